@@ -11,7 +11,7 @@ public enum ErrorCode {
     SYNTAX(ErrorClass.FATAL),
     /** A size or count exceeds a limit; {@code max=} gives the limit. */
     TOO_LARGE(ErrorClass.FATAL),
-    /** The key is empty. */
+    /** The key is reserved, or missing. */
     BAD_KEY(ErrorClass.FATAL),
     /** The verb is in no protocol version that this build knows. */
     UNKNOWN_COMMAND(ErrorClass.FATAL),

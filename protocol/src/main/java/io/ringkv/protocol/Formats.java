@@ -56,7 +56,18 @@ public final class Formats {
     /** The first format whose coordinators can colocate database 0, and whose heartbeats report the load. */
     public static final int COLOCATION = 4;
 
+    /** The first format with the empty key, and with names and lines above the following two limits. */
+    public static final int LONG_KEYS = 4;
+
+    public static final int SHORT_KEY_BYTES_MAX = 1 << 10;
+    public static final int SHORT_LINE_BYTES_MAX = 8 << 10;
+
     private Formats() {}
+
+    /** Whether the members of a format can take this key. */
+    public static boolean allowsKey(int format, byte[] key) {
+        return format >= LONG_KEYS || key.length > 0 && key.length <= SHORT_KEY_BYTES_MAX;
+    }
 
     /** Returns the minimum format that a data request requires. */
     public static int neededBy(Request request) {

@@ -29,7 +29,9 @@ public record Limits(
     /** The maximum size that one atomic operation writes or returns, unless two values of maximum size are larger. */
     public static final int OPERATION_BYTES_MAX = 16 << 20;
 
-    public static final Limits DEFAULT = new Limits(8 << 10, 1 << 10, 1 << 20, 1024, 1024, 8 << 20);
+    /** A line holds the bounds, the cursor and the pattern of a scan, even if each of their bytes is escaped. */
+    public static final Limits DEFAULT =
+            new Limits(128 << 10, 8 << 10, 1 << 20, 1024, 1024, 8 << 20);
 
     private static final int BLOCK_BYTES_CEILING = 1 << 30;
 
@@ -97,6 +99,11 @@ public record Limits(
                 pipelineRequestsMax,
                 pipelineBytesMax,
                 transactionBytesMax);
+    }
+
+    /** Returns the limit for a channel or a pattern, which leaves room for a prefix such as {@code __keyspace@0__:}. */
+    public int channelBytesMax() {
+        return keyBytesMax + 64;
     }
 
     /** Returns the longest announced block that is still read; a longer one closes the connection. */

@@ -18,7 +18,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "Negotiates the protocol version and returns the limits.",
                         "HELLO --client=shell 1",
                         "OK proto=1 node=n1 cluster=c1 epoch=17 session=1760000000000-5f session-ms=600000"
-                                + " line=8192 key=1024 value=1048576");
+                                + " line=131072 key=8192 value=1048576");
             case AUTH -> UserHelp.AUTH;
             case LIST_USERS -> UserHelp.LIST_USERS;
             case SET_USER -> UserHelp.SET_USER;

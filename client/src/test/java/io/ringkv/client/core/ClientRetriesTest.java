@@ -169,7 +169,7 @@ class ClientRetriesTest extends ClientCoreTestBase {
 
     @Test
     void anOversizedKeyIsRejectedWithoutBeingSent() {
-        submit(Request.builder(Verb.GET).argument("k".repeat(1025)).build(), Route.PRIMARY, false);
+        submit(Request.builder(Verb.GET).argument("k".repeat(8193)).build(), Route.PRIMARY, false);
         assertThat(outcomes).containsExactly("ERR TOO_LARGE");
         assertThat(servers.sent).isEmpty();
     }

@@ -1,6 +1,5 @@
 package io.ringkv.protocol.codec;
 
-import static io.ringkv.protocol.ErrorCode.BAD_KEY;
 import static io.ringkv.protocol.ErrorCode.SYNTAX;
 import static io.ringkv.protocol.ErrorCode.TOO_LARGE;
 
@@ -72,9 +71,6 @@ final class RequestChecks {
     }
 
     static @Nullable Reply checkKey(int bytes, Limits limits) {
-        if (bytes == 0) {
-            return Reply.error(BAD_KEY, "a key must not be empty");
-        }
         return bytes <= limits.keyBytesMax()
                 ? null
                 : Reply.error(

@@ -283,7 +283,8 @@ final class RequestLine {
         arguments++;
         if (error == null && request != null) {
             byte[] argument = words.copy();
-            boolean isKey = arguments == 1 && knownVerb.shape().keyed() && !blocks.hasKey();
+            boolean isKey = knownVerb.hasDestination()
+                    || arguments == 1 && knownVerb.shape().keyed() && !blocks.hasKey();
             recordError(isKey ? RequestChecks.checkKey(argument.length, limits) : null);
             request.argument(argument);
         }

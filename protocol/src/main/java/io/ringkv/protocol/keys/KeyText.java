@@ -14,6 +14,9 @@ public final class KeyText {
     /** The first character of a numeric cursor, as Redis clients use. No encoded key starts with it. */
     public static final char NUMERIC_CURSOR_PREFIX = '#';
 
+    /** Stands for the empty key, because an empty cursor means the start of a scan. */
+    private static final String EMPTY = "%EMPTY";
+
     private KeyText() {}
 
     public static String of(byte[] key) {
@@ -25,12 +28,12 @@ public final class KeyText {
                 text.append('%').append(HEX.toHexDigits(b));
             }
         }
-        return text.toString();
+        return key.length == 0 ? EMPTY : text.toString();
     }
 
     /** Decodes a key. A percent sign without two hex digits is taken literally, since users may type it. */
     public static byte[] parse(String text) {
-        byte[] typed = text.getBytes(StandardCharsets.UTF_8);
+        byte[] typed = text.equals(EMPTY) ? new byte[0] : text.getBytes(StandardCharsets.UTF_8);
         byte[] key = new byte[typed.length];
         int length = 0;
         for (int i = 0; i < typed.length; i++) {

@@ -15,7 +15,7 @@ public final class Message {
         SHARD_PUBLISHED,
         /** A keyspace notification. Clients receive it like a published message. */
         KEY_EVENT,
-        /** The channel is a key that has changed, or empty for all keys. */
+        /** The channel is a key that has changed. With a payload, all keys may have changed. */
         INVALIDATION,
         /** The payload describes a command. */
         MONITORED
@@ -39,6 +39,14 @@ public final class Message {
 
     public static Message invalidation(byte[] key) {
         return new Message(Kind.INVALIDATION, key, EMPTY);
+    }
+
+    public static Message invalidationOfAllKeys() {
+        return new Message(Kind.INVALIDATION, EMPTY, new byte[] {'*'});
+    }
+
+    public boolean invalidatesAllKeys() {
+        return kind == Kind.INVALIDATION && payload.length > 0;
     }
 
     public static Message monitored(byte[] line) {

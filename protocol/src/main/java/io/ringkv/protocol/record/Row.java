@@ -268,6 +268,11 @@ public final class Row {
         return bytes[16] == NO_OP;
     }
 
+    /** Whether the record concerns the whole slot. Its key is empty, but does not mean the empty key. */
+    public boolean isWatermark() {
+        return isFloor() || isPurge();
+    }
+
     public boolean isFloor() {
         return bytes[16] == FLOOR;
     }

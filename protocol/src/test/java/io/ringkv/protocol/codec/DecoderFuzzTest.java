@@ -166,7 +166,7 @@ class DecoderFuzzTest {
             byte[] value = request.value();
             assertThat(value == null ? 0 : value.length).isLessThanOrEqualTo(SMALL.valueBytesMax());
             assertThat(request.hasKey() ? request.key().length : 1)
-                    .isBetween(1, SMALL.keyBytesMax());
+                    .isBetween(0, SMALL.keyBytesMax());
             assertThat(request.arguments()).hasSizeLessThanOrEqualTo(SMALL.argumentsMax());
         } else if (found instanceof Refusal refusal && refusal.reply() != null) {
             assertThat(refusal.reply().text()).isNotEmpty();

@@ -178,7 +178,7 @@ class FramingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"8192, 1", "8193, 0"})
+    @CsvSource({"131072, 1", "131073, 0"})
     void aLineOfExactlyTheLimitIsReadAndOneByteMoreCloses(int length, int decodedCount) {
         for (String end : List.of("\n", "\r\n")) {
             String line = "PUT k " + "v".repeat(length - 6);
@@ -190,36 +190,38 @@ class FramingTest {
                     .asString()
                     .isEqualTo(
                             decodedCount == 1
-                                    ? "PUT k [8186 bytes]"
-                                    : "ERR FATAL TOO_LARGE max=8192 (closes)");
+                                    ? "PUT k [131066 bytes]"
+                                    : "ERR FATAL TOO_LARGE max=131072 (closes)");
         }
     }
 
     @Test
     void anOverlongLineIsRefusedBeforeItsEndArrives() {
-        assertThat(Wire.requests("x".repeat(8193))).hasSize(1);
-        assertThat(Wire.requests("x".repeat(8192) + "\r")).isEmpty();
-        assertThat(Wire.requests("x".repeat(8192) + "\rx")).hasSize(1);
+        assertThat(Wire.requests("x".repeat(131073))).hasSize(1);
+        assertThat(Wire.requests("x".repeat(131072) + "\r")).isEmpty();
+        assertThat(Wire.requests("x".repeat(131072) + "\rx")).hasSize(1);
     }
 
     @Test
     void aKeyOfExactlyTheLimitIsAcceptedInlineOrInABlock() {
-        String key = "k".repeat(1024);
+        String key = "k".repeat(8192);
 
-        assertThat(Wire.request("GET " + key + "\n").key()).hasSize(1024);
-        assertThat(Wire.request("GET --key-length=1024\n" + key + "\n").key()).hasSize(1024);
+        assertThat(Wire.request("GET " + key + "\n").key()).hasSize(8192);
+        assertThat(Wire.request("GET --key-length=8192\n" + key + "\n").key()).hasSize(8192);
     }
 
     @Test
     void anOversizedInlineKeyIsRefusedAndAnOversizedKeyBlockCloses() {
-        String key = "k".repeat(1025);
+        String key = "k".repeat(8193);
 
         assertThat(Wire.heads("GET " + key + "\nGET a\n"))
-                .containsExactly("ERR FATAL TOO_LARGE max=1024", "GET a");
+                .containsExactly("ERR FATAL TOO_LARGE max=8192", "GET a");
+        assertThat(Wire.heads("COPY a " + key + "\nGET a\n"))
+                .containsExactly("ERR FATAL TOO_LARGE max=8192", "GET a");
         assertThat(Wire.heads("PUT " + key + " v\nGET a\n"))
-                .containsExactly("ERR FATAL TOO_LARGE max=1024", "GET a");
-        assertThat(Wire.heads("GET --key-length=1025\n" + key + "\nGET a\n"))
-                .containsExactly("ERR FATAL TOO_LARGE max=1024 (closes)");
+                .containsExactly("ERR FATAL TOO_LARGE max=8192", "GET a");
+        assertThat(Wire.heads("GET --key-length=8193\n" + key + "\nGET a\n"))
+                .containsExactly("ERR FATAL TOO_LARGE max=8192 (closes)");
     }
 
     @Test

@@ -144,16 +144,9 @@ class RequestTableTest {
     }
 
     @Test
-    void anEmptyKeyIsABadKey() {
-        assertThat(
-                        Wire.heads(
-                                "GET \"\"\nPUT \"\" v\nGET --key-length=0\n\nPUT --key-length=0 --length=1\n\nv\nGET a\n"))
-                .containsExactly(
-                        "ERR FATAL BAD_KEY",
-                        "ERR FATAL BAD_KEY",
-                        "ERR FATAL BAD_KEY",
-                        "ERR FATAL BAD_KEY",
-                        "GET a");
+    void aKeyMayBeEmpty() {
+        assertThat(Wire.request("PUT \"\" v\n").key()).isEmpty();
+        assertThat(Wire.request("PUT --key-length=0 --length=1\n\nv\n").key()).isEmpty();
     }
 
     @Test

@@ -189,10 +189,9 @@ class RespCodecTest {
     @Test
     void aKeyThatCannotBeStoredIsRefusedBeforeAnyRequestOfItsCommand() {
         String longKey = "k".repeat(Limits.DEFAULT.keyBytesMax() + 1);
-        assertThat(send("GET \"\"", "MSET a 1 " + longKey + " 2")).isEmpty();
+        assertThat(send("MSET a 1 " + longKey + " 2")).isEmpty();
         assertThat(replies(RespCodecTest::echoKey))
-                .isEqualTo("-ERR a key must have 1 to 1024 bytes, not 0\r\n"
-                        + "-ERR a key must have 1 to 1024 bytes, not 1025\r\n");
+                .isEqualTo("-ERR a key may have at most 8192 bytes, not 8193\r\n");
     }
 
     /** Clients retry a command after TRYAGAIN and after CLUSTERDOWN, so neither may be used for an unknown outcome. */

@@ -85,7 +85,7 @@ public final class ClusterEndpoint implements Endpoint {
     }
 
     private static HttpReply slot(@Nullable String key) {
-        if (key == null || key.isEmpty()) {
+        if (key == null) {
             return Problem.refused(
                     400,
                     ErrorCode.BAD_KEY.name(),

@@ -37,7 +37,8 @@ import java.util.concurrent.CompletionStage;
 public final class HttpPort implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpPort.class);
     private static final int CONNECTIONS_MAX = 1_000;
-    private static final int LINE_BYTES_MAX = 4 << 10;
+    /** Enough for the longest prefix and cursor, with every byte escaped. */
+    private static final int LINE_BYTES_MAX = 64 << 10;
     /** A browser sends the cursor of {@link FollowEndpoint} in a header. */
     private static final int HEADER_BYTES_MAX = 64 << 10;
 

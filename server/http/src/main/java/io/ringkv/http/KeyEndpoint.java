@@ -61,10 +61,9 @@ public final class KeyEndpoint implements Endpoint {
         } catch (IllegalArgumentException invalid) {
             return CompletableFuture.completedStage(Problem.of(invalid));
         }
-        if (request.verb() != Verb.SCAN
-                && (request.key().length == 0 || request.key().length > keyBytesMax)) {
+        if (request.verb() != Verb.SCAN && request.key().length > keyBytesMax) {
             return CompletableFuture.completedStage(Problem.refused(
-                    400, ErrorCode.BAD_KEY.name(), "a key has 1 to " + keyBytesMax + " bytes"));
+                    400, ErrorCode.BAD_KEY.name(), "a key has at most " + keyBytesMax + " bytes"));
         }
         return execute(request, httpRequest)
                 .completeOnTimeout(timeoutReply(), TIMEOUT_SECONDS, TimeUnit.SECONDS)

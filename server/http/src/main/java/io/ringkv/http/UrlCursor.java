@@ -9,6 +9,8 @@ import java.util.HexFormat;
  * byte that is special in URLs becomes a tilde and two hex digits.
  */
 final class UrlCursor {
+    private static final String EMPTY_KEY = "~";
+
     private UrlCursor() {}
 
     /** @param cursor in the text protocol's format */
@@ -21,11 +23,14 @@ final class UrlCursor {
                 text.append('~').append(HexFormat.of().toHexDigits(b));
             }
         }
-        return text.toString();
+        return text.isEmpty() ? EMPTY_KEY : text.toString();
     }
 
     /** Returns the cursor in the text protocol's format. */
     static String parse(String given) {
-        return KeyText.of(KeyText.parse(given.replaceAll("~(?=\\p{XDigit}{2})", "%")));
+        return KeyText.of(
+                given.equals(EMPTY_KEY)
+                        ? new byte[0]
+                        : KeyText.parse(given.replaceAll("~(?=\\p{XDigit}{2})", "%")));
     }
 }

@@ -278,7 +278,7 @@ class HttpPortTest {
 
     @Test
     void bad_requests_are_refused_before_a_node_sees_them() throws Exception {
-        assertThat(get("/v1/keys/").statusCode()).isEqualTo(400);
+        assertThat(get("/v1/keys/").statusCode()).isEqualTo(404);
         assertThat(get("/v1/keys/" + "k".repeat(21)).statusCode()).isEqualTo(400);
         assertThat(get("/v1/keys/k?level=most").statusCode()).isEqualTo(400);
         HttpResponse<byte[]> patch = send("PATCH", "/v1/keys/k", new byte[1]);

@@ -215,7 +215,7 @@ class ActorLoopTest {
     void anErrorThatClosesTheConnectionIsTheLastReply() throws Exception {
         start(0);
         Socket socket = connect();
-        send(socket, "GET later\nGET " + "x".repeat(9000) + "\nGET c\n");
+        send(socket, "GET later\nGET " + "x".repeat(132_000) + "\nGET c\n");
         String all = readAll(socket);
         assertThat(all).startsWith("VALUE 5\nlater\nERR FATAL TOO_LARGE");
         assertThat(actor.requests.get()).isEqualTo(1);
@@ -367,7 +367,7 @@ class ActorLoopTest {
     void betweenServersLinesMayBeLongerThanThoseOfClients() throws Exception {
         start(0);
         Socket socket = connect();
-        String longLine = "@x PUT --request-id=" + "x".repeat(20_000) + " k v\n";
+        String longLine = "@x PUT --request-id=" + "x".repeat(132_000) + " k v\n";
         send(socket, "HELLO --role=node 1\n");
         assertThat(read(socket, 3)).startsWith("OK");
         send(socket, longLine);

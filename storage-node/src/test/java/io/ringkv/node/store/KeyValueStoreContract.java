@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /** The contract of every store implementation. */
 public abstract class KeyValueStoreContract extends RowSnapshotContract {
@@ -176,5 +177,16 @@ public abstract class KeyValueStoreContract extends RowSnapshotContract {
                 batch.put(RowSpace.DATA, slot, key, bytes("r" + random.nextInt()));
             }
         }
+    }
+
+    @Test
+    void a_slot_holds_many_of_the_longest_keys_in_order() {
+        List<String> keys = IntStream.range(1_000, 2_100)
+                .mapToObj(i -> "k".repeat(KEY_BYTES_MAX - 4) + i)
+                .toList();
+        for (int i = 0; i < keys.size(); i++) {
+            put(store, 1, keys.get(i * 7 % keys.size()), "");
+        }
+        assertThat(scan(store, 1)).isEqualTo(keys.stream().map(key -> key + "=").toList());
     }
 }

@@ -94,6 +94,12 @@ final class Workload {
                 keys.add(key);
             }
         }
+        List<String> tags = List.copyOf(keys);
+        if (keys.size() > 2 && world.stream("names").nextInt(3) == 0) {
+            // The empty key is in slot 0, which every cluster has.
+            keys.set(1, "");
+            keys.set(2, "{" + keys.get(2) + "}" + "k".repeat(8_000));
+        }
         SimHost scannerHost =
                 new SimHost(world, "scanner", 1, settings.cluster().driftPpm());
         RequestSender anyNode =
@@ -129,7 +135,7 @@ final class Workload {
                 : new TransactionClients(world, settings, network, cluster);
         pipelines = evicts || !settings.usesPipelines()
                 ? null
-                : new SimPipelineClient(world, network, cluster, keys);
+                : new SimPipelineClient(world, network, cluster, tags);
         SimHost backupHost = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
         backup = new SimBackup(
                 world, network.of(backupHost), cluster.nodes(), keys, counterPair, operations);

@@ -168,17 +168,18 @@ public final class Args implements Invocation {
             throw RespException.syntax();
         }
         if (command.channels() != Declaration.Channels.NONE
-                && channels().stream().anyMatch(channel -> channel.length > limits.keyBytesMax())) {
+                && channels().stream()
+                        .anyMatch(channel -> channel.length > limits.channelBytesMax())) {
             throw new RespException(
-                    "ERR a channel may have at most " + limits.keyBytesMax() + " bytes");
+                    "ERR a channel may have at most " + limits.channelBytesMax() + " bytes");
         }
         for (int i = 0; i < keys.size(); i++) {
             if (PageKeys.isReserved(keys.get(i))) {
                 throw new RespException("ERR " + PageKeys.RESERVED);
             }
             int length = keys.get(i).length;
-            if (length < 1 || length > limits.keyBytesMax()) {
-                throw new RespException("ERR a key must have 1 to " + limits.keyBytesMax()
+            if (length > limits.keyBytesMax()) {
+                throw new RespException("ERR a key may have at most " + limits.keyBytesMax()
                         + " bytes, not " + length);
             }
         }

@@ -16,7 +16,7 @@ public final class MessageWriter {
     public static void write(Message message, RespWriter out) {
         switch (message.kind()) {
             case MONITORED -> out.simple(new String(message.payload(), StandardCharsets.UTF_8));
-            case INVALIDATION -> writeInvalidation(message.channel(), out);
+            case INVALIDATION -> writeInvalidation(message, out);
             case SHARD_PUBLISHED -> writePublished("smessage", message, out);
             case PUBLISHED, KEY_EVENT ->
                 writePublished(message.pattern() == null ? "message" : "pmessage", message, out);
@@ -34,7 +34,7 @@ public final class MessageWriter {
         out.bulk(message.payload());
     }
 
-    private static void writeInvalidation(byte[] key, RespWriter out) {
+    private static void writeInvalidation(Message message, RespWriter out) {
         if (out.isResp3()) {
             out.push(2);
             out.bulk("invalidate");
@@ -43,11 +43,11 @@ public final class MessageWriter {
             out.bulk("message");
             out.bulk(INVALIDATION_CHANNEL);
         }
-        if (key.length == 0) {
+        if (message.invalidatesAllKeys()) {
             out.nil();
         } else {
             out.array(1);
-            out.bulk(key);
+            out.bulk(message.channel());
         }
     }
 

@@ -91,7 +91,8 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
     void track(long connection, int database, List<byte[]> names) {
         Map<String, List<byte[]>> byPrimary = new TreeMap<>();
         for (byte[] name : names) {
-            if (addReader(connection, keyOf(database, name))) {
+            if (Formats.allowsKey(views.view().format(), name)
+                    && addReader(connection, keyOf(database, name))) {
                 byPrimary
                         .computeIfAbsent(primaryOf(database, name), any -> new ArrayList<>())
                         .add(name);
@@ -148,7 +149,7 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
             return;
         }
         if (reads.isEmpty()) {
-            send(connection, Message.invalidation(new byte[0]));
+            send(connection, Message.invalidationOfAllKeys());
         }
         Set<Key> declared = new LinkedHashSet<>();
         ScriptCall.of(script).keys().forEach(name -> declared.add(keyOf(database, name)));

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Tags;
@@ -178,10 +178,10 @@ public final class UserSync {
                         + " LIST_USERS, FUNCTION LIST or CONFIG GET, then try again");
     }
 
-    /** The coordinator would close this node's connection at such a line. RESP clients are not bound by its limit. */
+    /** An older coordinator would close this node's connection at such a line. RESP clients are not bound by its limit. */
     private static boolean exceedsLineLimit(Request request) {
         ByteBuf line = Unpooled.buffer();
         RequestEncoder.encode(request.withTag("0".repeat(Tags.CHARS_MAX)), line);
-        return line.readableBytes() > Limits.DEFAULT.lineBytesMax();
+        return line.readableBytes() > Formats.SHORT_LINE_BYTES_MAX;
     }
 }

@@ -91,7 +91,7 @@ final class ChangeScan {
                 }
                 after = cursor.key();
                 Row row = Row.of(cursor.row());
-                scannedBytes += row.length();
+                scannedBytes += after.length + row.length();
                 if (isWanted(row) && scope.contains(cursor.key())) {
                     changes.add(cursor.key(), Rows.verified(slot, cursor.key(), cursor.row()));
                 }

@@ -214,7 +214,7 @@ public final class ReplicaStream implements StatsSource {
                     ? 0
                     : Math.max(0, row.length() - record.replacedBytes());
         }
-        return row.isPut() || row.isNote() ? row.bytes().length : 0;
+        return row.isPut() || row.isNote() ? record.key().length + row.bytes().length : 0;
     }
 
     /** @param bytes the space needed by the operation that starts with this record */

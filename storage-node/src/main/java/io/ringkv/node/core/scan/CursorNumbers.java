@@ -8,6 +8,7 @@ import io.ringkv.protocol.keys.KeyText;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -17,16 +18,11 @@ import java.util.Map;
  * search for it.
  */
 final class CursorNumbers {
-    private static final int KEYS_MAX = 10_000;
+    private static final int BYTES_MAX = 4 << 20;
+    private static final int ENTRY_BYTES = 100;
 
-    private final Map<Long, byte[]> keys = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, byte[]> eldest) {
-            return size() > KEYS_MAX;
-        }
-    };
+    private final Map<Long, byte[]> keys = new LinkedHashMap<>(16, 0.75f, true);
+    private long bytes;
 
     static boolean hasNumericCursor(Request request) {
         String cursor = request.option(Option.CURSOR);
@@ -80,7 +76,13 @@ final class CursorNumbers {
     long numberOf(int database, byte[] key) {
         int slot = Slots.of(database, key);
         long number = new Key(slot, key).scanCursor(slot);
-        keys.put(number, key);
+        byte[] replaced = keys.put(number, key);
+        bytes += key.length + (replaced == null ? ENTRY_BYTES : -replaced.length);
+        for (Iterator<byte[]> oldest = keys.values().iterator();
+                bytes > BYTES_MAX;
+                oldest.remove()) {
+            bytes -= ENTRY_BYTES + oldest.next().length;
+        }
         return number;
     }
 

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.scan;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -32,7 +33,7 @@ record KeyQuery(
         boolean values,
         boolean deletes) {
     /** No key is longer, so a longer pattern is a mistake, and would take long for each key. */
-    private static final int PATTERN_BYTES_MAX = 4_096;
+    private static final int PATTERN_BYTES_MAX = Limits.DEFAULT.channelBytesMax();
 
     private static final byte[] NO_PREFIX = {};
 

@@ -21,6 +21,7 @@ import java.util.random.RandomGenerator;
 final class KeySamples {
     private static final int KEYS_MAX = 100;
     private static final int RANDOM_BYTES = 4;
+    private static final int BYTES_MAX = 1 << 20;
 
     /** Sampling gives up after this many deleted or expired rows. */
     private static final int ROWS_MAX = 2_000;
@@ -93,8 +94,10 @@ final class KeySamples {
     private byte @Nullable [] sampleFrom(int slot, byte[] from, long nowMs) {
         List<byte[]> next = new ArrayList<>();
         try (KeyCursor keys = rows.listed(Slots.databaseOf(slot), from, false)) {
-            while (next.size() < rowsLeft && keys.next()) {
-                next.add(keys.key());
+            for (long bytes = 0; next.size() < rowsLeft && bytes < BYTES_MAX && keys.next(); ) {
+                byte[] key = keys.key();
+                next.add(key);
+                bytes += key.length;
             }
         }
         int start = next.isEmpty() ? 0 : random.nextInt(Math.min(KEYS_MAX, next.size()));

@@ -121,6 +121,7 @@ final class LocalKeyReader {
         if (query.range().isEmpty()) {
             return null;
         }
+        long bytes = 0;
         long before = query.patternSteps();
         byte[] begin = query.range().begin(query.backwards());
         try (KeyCursor listed = rows.listed(query.database(), begin, query.backwards())) {
@@ -133,7 +134,9 @@ final class LocalKeyReader {
                 if (role != null && query.matches(listed.slot(), key)) {
                     found.add(new Found(role, key));
                 }
+                bytes += key.length;
                 if (steps == STEPS_MAX
+                        || bytes >= BYTES_MAX
                         || found.size() >= limit
                         || query.patternSteps() - before > PATTERN_STEPS_MAX) {
                     return key;

@@ -172,7 +172,9 @@ final class ScatterGatherScan extends ScatterGatherRequest {
     @Override
     long partBytes() {
         long keys = query.deletes() ? 0 : Math.min(limit, LocalScanHandler.LIMIT_MAX);
-        return query.values() ? PAGE_BYTES_MAX : keys * Limits.DEFAULT.keyBytesMax();
+        return query.values()
+                ? PAGE_BYTES_MAX
+                : Math.min(PAGE_BYTES_MAX, keys * Limits.DEFAULT.keyBytesMax());
     }
 
     private Comparator<byte[]> inOrder() {

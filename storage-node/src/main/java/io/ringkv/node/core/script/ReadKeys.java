@@ -41,7 +41,7 @@ public final class ReadKeys {
     }
 
     void add(byte[] key) {
-        if (bytes <= BYTES_MAX && key.length > 0 && !reads.containsKey(key)) {
+        if (bytes <= BYTES_MAX && !reads.containsKey(key)) {
             SlotLogPosition position = store.rowsOf(key).position();
             reads.put(key, new Read(key, new Version(position.term(), position.lastSequence())));
             bytes += ENTRY_BYTES + key.length;

@@ -142,7 +142,9 @@ final class RequestAdmission {
     /** Returns the error for a request that needs a newer format than the cluster has enabled; otherwise null. */
     @Nullable
     Reply formatError(Request request) {
-        return Formats.neededBy(request) > views.view().format() && views.accepting()
+        int format = views.view().format();
+        return Formats.neededBy(request) > format && views.accepting()
+                        || !NameLengths.areAllowed(format, request)
                 ? OperationReplies.UNSUPPORTED_FORMAT
                 : null;
     }

@@ -15,7 +15,7 @@ public final class AppliedRecord {
     public static void apply(
             Rows rows, Slot slot, Key key, ReplicatedRecord record, boolean isPrimary) {
         Row row = record.row();
-        boolean isWatermark = row.isFloor() || row.isPurge();
+        boolean isWatermark = row.isWatermark();
         slot.addToTail(isWatermark ? null : key.bytes());
         if (isWatermark) {
             // Raising a watermark flushes the batch. Flush first, so that the slot state stored

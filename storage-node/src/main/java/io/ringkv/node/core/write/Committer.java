@@ -335,12 +335,13 @@ public final class Committer {
         return true;
     }
 
-    /** A script can call commands that are newer than the request that carries it. */
+    /** A script can use commands and keys that are newer than the request that carries it. */
     private boolean refuseIfFormatTooOld(
             Operation write, List<OperationRows.Written> written, boolean hasPagesOrMessages) {
-        boolean isTooOld = !log.acceptsCollections()
-                && (hasPagesOrMessages
-                        || written.stream().anyMatch(each -> each.row().holdsCollection()));
+        boolean isTooOld = !log.acceptsKeys(written)
+                || !log.acceptsCollections()
+                        && (hasPagesOrMessages
+                                || written.stream().anyMatch(each -> each.row().holdsCollection()));
         if (isTooOld) {
             replies.complete(write, OperationReplies.UNSUPPORTED_FORMAT);
         }

@@ -2,6 +2,7 @@ package io.ringkv.node.core.write;
 
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
+import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.multikey.PageWrite;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -154,6 +155,13 @@ public final class SlotLog {
         return views.view().format() >= Formats.COLLECTIONS;
     }
 
+    boolean acceptsKeys(List<OperationRows.Written> written) {
+        int format = views.view().format();
+        return format >= Formats.LONG_KEYS
+                || written.stream()
+                        .allMatch(each -> Formats.allowsKey(format, each.key().bytes()));
+    }
+
     private void apply(PrimaryRole role, Key key, ReplicatedRecord record) {
         AppliedRecord.apply(rows, role.slot(), key, record, true);
         if (PageKeys.isReserved(key.bytes())) {
@@ -174,10 +182,11 @@ public final class SlotLog {
     /** Returns the record, extended to drop the request ids of its key that their clients have acknowledged. */
     private ReplicatedRecord withAcknowledgedIdsDropped(
             PrimaryRole role, Key key, ReplicatedRecord record) {
-        List<StoredRequestId> acknowledgedIds =
-                !role.hasStoredIds() || views.view().format() < EXTENDED_RECORDS_FORMAT
-                        ? List.of()
-                        : role.storedIds().takeAcknowledged(key, requestIds::isAcknowledged);
+        List<StoredRequestId> acknowledgedIds = !role.hasStoredIds()
+                        || record.row().isWatermark()
+                        || views.view().format() < EXTENDED_RECORDS_FORMAT
+                ? List.of()
+                : role.storedIds().takeAcknowledged(key, requestIds::isAcknowledged);
         if (record.storedId() != null) {
             role.storedIds().add(key, record.storedId());
         }

@@ -44,10 +44,11 @@ final class IndexPartParser {
             if (IndexFormat.isRowTag(slot)) {
                 next += row(IndexFormat.slotOf(slot), part, next);
             } else if (slot < 0) {
-                int checksum = IndexFormat.checksum(part, next, next + KeyLeaf.BYTES);
+                leaf.at(data, next);
+                int checksum = IndexFormat.checksum(part, next, next + leaf.size());
                 visitor.page(
-                        SavedPage.of(slot, firstKey(slot, leaf.at(data, next)), inFile, checksum));
-                next += KeyLeaf.BYTES;
+                        SavedPage.of(slot, leaf.size(), firstKey(slot, leaf), inFile, checksum));
+                next += leaf.size();
             } else {
                 page.at(data, next);
                 int checksum = IndexFormat.checksum(part, next, next + page.size());

@@ -152,9 +152,9 @@ final class IndexSaver {
                 page.copyTo(part, at);
                 left -= size;
             } else if (leaf != null) {
-                int at = begin(IndexFormat.leafTag(leaves.database()), KeyLeaf.BYTES);
+                int at = begin(IndexFormat.leafTag(leaves.database()), leaf.size());
                 leaf.copyTo(part, at);
-                left -= KeyLeaf.BYTES;
+                left -= leaf.size();
             } else if (slot < Slots.ALL) {
                 if (slot == 0) {
                     endPart();

@@ -88,7 +88,7 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
             if (first == null) {
                 int memoryPage = read(number);
                 list.addAll(leaf.at(memoryPage));
-                memory.freePage(memoryPage, KeyLeaf.BYTES);
+                memory.freePage(memoryPage, saved.size());
             } else {
                 list.restore(first, number, this);
             }
@@ -104,7 +104,7 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
             checksums = Arrays.copyOf(checksums, 2 * pages);
         }
         int kind = saved.slot() < 0 ? IS_LEAF : 0;
-        pageEntries[pages] = saved.at() << AT_SHIFT | kind | saved.size() / SavedPage.SIZE_UNIT;
+        pageEntries[pages] = saved.at() << AT_SHIFT | kind | PageMemory.sizeCode(saved.size());
         checksums[pages] = saved.checksum();
         return pages++;
     }
@@ -135,7 +135,7 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
     @Override
     public int read(int number) {
         long location = pageEntries[number];
-        int size = (int) (location & IS_LEAF - 1) * SavedPage.SIZE_UNIT;
+        int size = PageMemory.sizeOf((int) (location & IS_LEAF - 1));
         int memoryPage = memory.allocatePage(size);
         ByteBuffer read = memory.bytes(memoryPage, size);
         try {
@@ -167,10 +167,11 @@ final class SavedIndex implements UnreadPages, IndexPartParser.Visitor {
     boolean readSome(long bytesMax) {
         for (long left = bytesMax; left > 0 && !isFullyLoaded; ) {
             HashPage next = walk.next();
+            KeyLeaf nextLeaf = next == null ? leaves.next() : null;
             if (next != null) {
                 left -= next.size();
-            } else if (leaves.next() != null) {
-                left -= KeyLeaf.BYTES;
+            } else if (nextLeaf != null) {
+                left -= nextLeaf.size();
             } else {
                 isFullyLoaded = true;
                 pageEntries = new long[0];

@@ -1,7 +1,7 @@
 package io.ringkv.node.store.log;
 
 import io.ringkv.node.store.log.index.HashPage;
-import io.ringkv.node.store.log.index.KeyLeaf;
+import io.ringkv.node.store.log.index.PageMemory;
 import io.ringkv.node.store.log.segment.LittleEndian;
 
 import org.jspecify.annotations.Nullable;
@@ -10,12 +10,13 @@ import java.util.Arrays;
 
 /**
  * The metadata that startup needs about a page of the saved index. In the file's page table it is {@code slot or leaf 4
- * | page offset 8 | its checksum 4 | size/512 1 | depth 1 | spaces 1 | 0 1 | entries 2 | length of the first key 2 |
+ * | page offset 8 | its checksum 4 | size code 1 | depth 1 | spaces 1 | 0 1 | entries 2 | length of the first key 2 |
  * first key}.
  *
  * @param slot the slot field that precedes the page in {@link IndexFormat}; negative for a leaf of a key list
  * @param spaces a bit for each row space that occurs in the entries
- * @param first the first key of a leaf that does not overlap earlier leaves; null for any other page
+ * @param first the first key of a leaf that does not overlap earlier leaves; null for any other page. The empty key
+ *     is decoded as null, which only makes startup read that leaf
  */
 record SavedPage(
         int slot,
@@ -27,15 +28,14 @@ record SavedPage(
         int entries,
         byte @Nullable [] first) {
     static final int HEADER_BYTES = 24;
-    static final int SIZE_UNIT = 512;
 
     static SavedPage of(int slot, HashPage page, long at, int checksum) {
         return new SavedPage(
                 slot, at, checksum, page.size(), page.depth(), page.spaces(), page.count(), null);
     }
 
-    static SavedPage of(int leaf, byte @Nullable [] first, long at, int checksum) {
-        return new SavedPage(leaf, at, checksum, KeyLeaf.BYTES, 0, 0, 0, first);
+    static SavedPage of(int leaf, int size, byte @Nullable [] first, long at, int checksum) {
+        return new SavedPage(leaf, at, checksum, size, 0, 0, 0, first);
     }
 
     /** Returns the bytes of this entry in the table. */
@@ -47,7 +47,7 @@ record SavedPage(
         LittleEndian.putInt(table, entry, slot);
         LittleEndian.putLong(table, entry + 4, at);
         LittleEndian.putInt(table, entry + 12, checksum);
-        table[entry + 16] = (byte) (size / SIZE_UNIT);
+        table[entry + 16] = PageMemory.sizeCode(size);
         table[entry + 17] = (byte) depth;
         table[entry + 18] = (byte) spaces;
         LittleEndian.putShort(table, entry + 20, entries);
@@ -64,7 +64,7 @@ record SavedPage(
                 LittleEndian.getInt(table, entry),
                 LittleEndian.getLong(table, entry + 4),
                 LittleEndian.getInt(table, entry + 12),
-                table[entry + 16] * SIZE_UNIT,
+                PageMemory.sizeOf(table[entry + 16]),
                 table[entry + 17],
                 table[entry + 18],
                 LittleEndian.getShort(table, entry + 20),

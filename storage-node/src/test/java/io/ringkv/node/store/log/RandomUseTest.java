@@ -10,6 +10,7 @@ import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.store.MemoryStore;
 import io.ringkv.node.store.Rows;
+import io.ringkv.node.store.log.index.HashPage;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,14 @@ class RandomUseTest {
     private final List<RowCursor[]> cursors = new ArrayList<>();
 
     private byte[] key(int i) {
-        byte[] key = Rows.bytes(Integer.toString(KEYS[i] * 31 + random.nextInt(KEYS[i]), 7));
+        int number = random.nextInt(KEYS[i]);
+        byte[] key = Rows.bytes(Integer.toString(KEYS[i] * 31 + number, 7));
+        if (number == 0 && i > 0) {
+            return new byte[0];
+        }
+        if (number % 97 == 1 || i == 0 && number < 20) {
+            return Arrays.copyOf(key, HashPage.KEY_BYTES_MAX - 3 * number);
+        }
         return key.length % 5 == 0 ? Arrays.copyOf(key, 90 * key.length) : key;
     }
 

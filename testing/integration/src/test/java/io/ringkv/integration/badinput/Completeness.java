@@ -29,7 +29,10 @@ final class Completeness {
                     subject, table, missing, BadLine.Kind.CONTRADICTORY, BadLine.Kind.NO_CONFLICTS);
         }
         for (PositionalParamSpec word : command.positionalParameters()) {
-            requireRow(name + " " + word.paramLabel(), table, missing, BadLine.Kind.MALFORMED);
+            // Any word is a name.
+            if (!word.paramLabel().matches("KEY|CHANNEL")) {
+                requireRow(name + " " + word.paramLabel(), table, missing, BadLine.Kind.MALFORMED);
+            }
         }
         return missing;
     }

@@ -84,7 +84,7 @@ class WireTest extends SharedClusterTestBase {
             Request get = Request.builder(Verb.GET).key(key).build();
             assertThat(text(wire.call(get))).isEqualTo("quoted");
             assertThat(wire.call("GET \"a\"b").errorCode()).isEqualTo("SYNTAX");
-            assertThat(wire.call("GET \"\"").errorCode()).isEqualTo("BAD_KEY");
+            assertThat(wire.call("GET \"\"").status()).isEqualTo(Status.NOT_FOUND);
         }
     }
 
@@ -122,15 +122,15 @@ class WireTest extends SharedClusterTestBase {
     @Test
     void oversizedInputIsRejectedWithItsLimit() throws IOException {
         try (Wire wire = node.wire()) {
-            assertThat(wire.send("GET " + "k".repeat(9_000) + "\n").readToEnd())
+            assertThat(wire.send("GET " + "k".repeat(131_069) + "\n").readToEnd())
                     .startsWith("ERR FATAL TOO_LARGE")
-                    .contains("8192");
+                    .contains("131072");
         }
         try (Wire wire = node.wire()) {
-            assertThat(wire.call("PUT " + "k".repeat(1_024) + " edge").isOk()).isTrue();
-            Reply key = wire.call("GET " + "k".repeat(1_025));
+            assertThat(wire.call("PUT " + "k".repeat(8_192) + " edge").isOk()).isTrue();
+            Reply key = wire.call("GET " + "k".repeat(8_193));
             assertThat(key.isError()).isTrue();
-            assertThat(key.toString()).contains("1024");
+            assertThat(key.toString()).contains("8192");
             int over = (1 << 20) + 1;
             wire.send("PUT --length=" + over + " big\n").send(new byte[over]).send("\n");
             assertThat(wire.reply().errorCode()).isEqualTo("TOO_LARGE");

@@ -120,7 +120,7 @@ class TypedWaitsAndMessagesTest extends SharedClusterTestBase {
         client.publish("broken", "boom").join();
         assertThatThrownBy(() -> subscription.ended().join()).hasRootCauseMessage("boom");
         awaitNoReceiver("broken");
-        assertThatThrownBy(() -> client.subscribe(List.of("x".repeat(2_000)), message -> {})
+        assertThatThrownBy(() -> client.subscribe(List.of("x".repeat(9_000)), message -> {})
                         .join())
                 .hasMessageContaining("bytes");
     }

@@ -151,9 +151,9 @@ class KvTextTest extends InProcessKv {
         assertThat(err().lines())
                 .satisfiesExactly(
                         second -> assertThat(second)
-                                .startsWith("kv: line 2: the line is longer than 8192"),
+                                .startsWith("kv: line 2: the line is longer than 131072"),
                         last -> assertThat(last)
-                                .startsWith("kv: line 4: the line is longer than 8192"));
+                                .startsWith("kv: line 4: the line is longer than 131072"));
     }
 
     @Test

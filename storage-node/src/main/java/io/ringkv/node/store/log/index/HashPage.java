@@ -1,21 +1,29 @@
 package io.ringkv.node.store.log.index;
 
+import io.ringkv.protocol.Limits;
+
 import java.nio.ByteBuffer;
 
 /**
  * A flyweight over one page of the hash index, which has some of a slot's keys. Its layout, with sizes in bytes:
  *
- * <p>{@code count 2 | offset of the entries 2 | bytes of removed entries 2 | depth 1 | size/512 1 | tags size/32 |
+ * <p>{@code count 2 | offset of the entries 2 | bytes of removed entries 2 | depth 1 | size code 1 | tags size/32 |
  * offsets size/16 | free | entries}, and each entry is {@code row location 8 | key length 2 | row space and key list
  * flag 1 | key}.
  *
  * <p>The tags, a byte of each key's hash, find the candidates, and the whole key decides. Entries have no order.
+ * In the pages above 32 KiB, which only long keys need, offsets and removed bytes count units of 8 bytes.
  */
 public final class HashPage {
     /**
      * The key of a request id's row is the client's key, with each zero byte escaped to two bytes, and 26 bytes more.
      */
-    public static final int KEY_BYTES_MAX = 2 * 1024 + 26;
+    public static final int KEY_BYTES_MAX = 2 * Limits.DEFAULT.keyBytesMax() + 26;
+
+    /** Keeps the search short in a page that has grown for a long key. */
+    private static final int ENTRIES_MAX = 64;
+
+    private static final int BYTE_OFFSETS_SIZE_MAX = 32 << 10;
 
     private static final int ENTRIES_AT = 2;
     private static final int REMOVED_AT = 4;
@@ -36,23 +44,23 @@ public final class HashPage {
     private ByteBuffer bytes = ByteBuffer.allocate(0);
     private int start;
     private int offsets;
+    private int unitShift;
 
     public HashPage(PageMemory memory) {
         this.memory = memory;
     }
 
     public HashPage at(int page) {
-        bytes = memory.slab(page);
-        start = PageMemory.offset(page);
-        offsets = start + TAGS_AT + size() / 32;
-        return this;
+        return at(memory.slab(page), PageMemory.offset(page));
     }
 
     /** Points this object at a copy of a page. */
     public HashPage at(ByteBuffer copy, int at) {
         bytes = copy;
         start = at;
-        offsets = start + TAGS_AT + size() / 32;
+        int size = size();
+        offsets = start + TAGS_AT + size / 32;
+        unitShift = size > BYTE_OFFSETS_SIZE_MAX ? 3 : 0;
         return this;
     }
 
@@ -65,11 +73,11 @@ public final class HashPage {
         ByteBuffer slab = memory.slab(page);
         int at = PageMemory.offset(page);
         slab.putShort(at, (short) 0);
-        slab.putShort(at + ENTRIES_AT, (short) size);
         slab.putShort(at + REMOVED_AT, (short) 0);
         slab.put(at + DEPTH_AT, (byte) depth);
-        slab.put(at + SIZE_AT, (byte) (size / PageMemory.PAGE_BYTES_MIN));
-        return at(page);
+        slab.put(at + SIZE_AT, PageMemory.sizeCode(size));
+        at(page).putUnits(at + ENTRIES_AT, size);
+        return this;
     }
 
     public int count() {
@@ -81,16 +89,24 @@ public final class HashPage {
     }
 
     public int size() {
-        return bytes.get(start + SIZE_AT) * PageMemory.PAGE_BYTES_MIN;
+        return PageMemory.sizeOf(bytes.get(start + SIZE_AT));
     }
 
     /** Returns the bytes that rewriting the page would free. */
     int removedBytes() {
-        return bytes.getShort(start + REMOVED_AT);
+        return getUnits(start + REMOVED_AT);
     }
 
     private int entriesStart() {
-        return bytes.getShort(start + ENTRIES_AT) & 0xffff;
+        return getUnits(start + ENTRIES_AT);
+    }
+
+    private int getUnits(int at) {
+        return (bytes.getShort(at) & 0xffff) << unitShift;
+    }
+
+    private void putUnits(int at, int byteCount) {
+        bytes.putShort(at, (short) (byteCount >>> unitShift));
     }
 
     /** Returns the entry's number, or -1 if the page lacks the key. */
@@ -135,7 +151,7 @@ public final class HashPage {
     }
 
     private int entry(int i) {
-        return start + (bytes.getShort(offsets + 2 * i) & 0xffff);
+        return start + getUnits(offsets + 2 * i);
     }
 
     public long location(int i) {
@@ -193,7 +209,8 @@ public final class HashPage {
 
     boolean fits(int keyLength) {
         int offsetsEnd = TAGS_AT + size() / 32 + size() / 16;
-        return count() < size() / 32 && entriesStart() - KEY_AT - keyLength >= offsetsEnd;
+        return count() < Math.min(size() / 32, ENTRIES_MAX)
+                && entriesStart() - KEY_AT - keyLength >= offsetsEnd;
     }
 
     /** Adds a key that the page lacks and has space for. Returns the entry's number. */
@@ -216,11 +233,11 @@ public final class HashPage {
 
     private int begin(int length, byte tag) {
         int count = count();
-        int begin = entriesStart() - length;
+        int begin = (entriesStart() - length) >>> unitShift << unitShift;
         bytes.put(start + TAGS_AT + count, tag);
-        bytes.putShort(offsets + 2 * count, (short) begin);
+        putUnits(offsets + 2 * count, begin);
         bytes.putShort(start, (short) (count + 1));
-        bytes.putShort(start + ENTRIES_AT, (short) begin);
+        putUnits(start + ENTRIES_AT, begin);
         return start + begin;
     }
 
@@ -228,7 +245,7 @@ public final class HashPage {
     void remove(int i) {
         int last = count() - 1;
         int length = KEY_AT + bytes.getShort(entry(i) + LENGTH_AT);
-        bytes.putShort(start + REMOVED_AT, (short) (removedBytes() + length));
+        putUnits(start + REMOVED_AT, removedBytes() + length);
         bytes.put(start + TAGS_AT + i, bytes.get(start + TAGS_AT + last));
         bytes.putShort(offsets + 2 * i, bytes.getShort(offsets + 2 * last));
         bytes.putShort(start, (short) last);

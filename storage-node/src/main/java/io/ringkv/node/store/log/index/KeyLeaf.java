@@ -4,15 +4,18 @@ import java.nio.ByteBuffer;
 
 /**
  * A flyweight over one page of {@link OrderedKeys}. Its layout, with sizes in bytes, is {@code count 2 | offset of the
- * entries 2 | bytes of removed entries 2 | 0 2 | offsets 2 each, in key order | free | entries}, and each entry is
+ * entries 2 | bytes of removed entries 2 | doublings of the size 2 | offsets 2 each, in key order | free | entries}, and each entry is
  * {@code slot 2 | key length 2 | key}.
  */
 public final class KeyLeaf {
-    /** Space for three of the longest keys, so that a leaf can always be split. */
-    public static final int BYTES = 8 << 10;
+    static final int BYTES_MIN = 8 << 10;
+
+    /** Space for three of the longest keys, so that a leaf of this size can always be split. */
+    static final int BYTES_MAX = 64 << 10;
 
     private static final int ENTRIES_AT = 2;
     private static final int REMOVED_AT = 4;
+    private static final int DOUBLINGS_AT = 6;
     private static final int OFFSETS_AT = 8;
     private static final int LENGTH_AT = 2;
     private static final int KEY_AT = 4;
@@ -39,14 +42,34 @@ public final class KeyLeaf {
     }
 
     public void copyTo(byte[] copy, int at) {
-        bytes.get(start, copy, at, BYTES);
+        bytes.get(start, copy, at, size());
     }
 
-    KeyLeaf clear(int page) {
+    KeyLeaf clear(int page, int size) {
         at(page);
         bytes.putLong(start, 0);
-        bytes.putShort(start + ENTRIES_AT, (short) BYTES);
+        bytes.putShort(
+                start + DOUBLINGS_AT, (short) Integer.numberOfTrailingZeros(size / BYTES_MIN));
+        bytes.putShort(start + ENTRIES_AT, (short) end());
         return this;
+    }
+
+    public int size() {
+        return BYTES_MIN << bytes.getShort(start + DOUBLINGS_AT);
+    }
+
+    /** An offset has 16 bits, so the largest leaf does not use its last byte. */
+    private int end() {
+        return Math.min(size(), BYTES_MAX - 1);
+    }
+
+    /** Returns the size of the smallest leaf that holds these entries. */
+    int sizeFor(int from, int to) {
+        int needed = OFFSETS_AT;
+        for (int i = from; i < to; i++) {
+            needed += 2 + KEY_AT + bytes.getShort(entry(i) + LENGTH_AT);
+        }
+        return Math.max(BYTES_MIN, 2 * Integer.highestOneBit(needed - 1));
     }
 
     public int count() {
@@ -55,19 +78,19 @@ public final class KeyLeaf {
 
     /** Returns the bytes of all entries with their offsets. */
     int usedBytes() {
-        return BYTES - entriesStart() - removedBytes() + 2 * count();
+        return end() - entriesStart() - removedBytes() + 2 * count();
     }
 
     private int entriesStart() {
-        return bytes.getShort(start + ENTRIES_AT);
+        return bytes.getChar(start + ENTRIES_AT);
     }
 
     private int removedBytes() {
-        return bytes.getShort(start + REMOVED_AT);
+        return bytes.getChar(start + REMOVED_AT);
     }
 
     private int entry(int i) {
-        return start + bytes.getShort(start + OFFSETS_AT + 2 * i);
+        return start + bytes.getChar(start + OFFSETS_AT + 2 * i);
     }
 
     int slot(int i) {
@@ -111,7 +134,7 @@ public final class KeyLeaf {
 
     /** Whether the key would fit if the removed entries' bytes were free. */
     boolean wouldFit(int keyLength) {
-        return OFFSETS_AT + usedBytes() + KEY_AT + keyLength + 2 <= BYTES;
+        return OFFSETS_AT + usedBytes() + KEY_AT + keyLength + 2 <= end();
     }
 
     void insert(int i, int slot, byte[] key, int from, int length) {

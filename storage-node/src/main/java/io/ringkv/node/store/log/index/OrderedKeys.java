@@ -10,12 +10,15 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Keys in unsigned byte order, each with its slot. They are stored in off-heap leaves of 8 KiB. The heap has one map
- * entry for each leaf, under a separator key that is not above the leaf's first key and above all keys of the previous
- * leaf.
+ * Keys in unsigned byte order, each with its slot. They are stored in off-heap leaves of 8 KiB, or more for long keys.
+ * The heap has one map entry for each leaf, under a separator key that is not above the leaf's first key and above all
+ * keys of the previous leaf.
  */
 public final class OrderedKeys {
     private static final byte[] LOWEST = {};
+
+    /** A full leaf grows, instead of being split, until it has space for this many keys. */
+    private static final int KEYS_MIN = 7;
 
     private final PageMemory memory;
     private final KeyLeaf leaf;
@@ -54,7 +57,7 @@ public final class OrderedKeys {
         modCount++;
         byte[] key = Arrays.copyOfRange(bytes, from, from + length);
         if (leaves.isEmpty()) {
-            leaves.put(LOWEST, newLeaf());
+            leaves.put(LOWEST, newLeaf(KeyLeaf.BYTES_MIN));
         }
         while (true) {
             Map.Entry<byte[], Integer> found = Objects.requireNonNull(leafOf(key));
@@ -68,7 +71,10 @@ public final class OrderedKeys {
                 return;
             }
             if (leaf.wouldFit(length)) {
-                rewrite(found);
+                rewrite(found, leaf.size());
+            } else if (leaf.size() < KeyLeaf.BYTES_MAX
+                    && (leaf.count() < KEYS_MIN || length > leaf.size() / KEYS_MIN)) {
+                rewrite(found, 2 * leaf.size());
             } else {
                 split(found, -1 - at);
             }
@@ -86,8 +92,8 @@ public final class OrderedKeys {
         leaf.remove(at);
         if (leaf.count() == 0 && (found.getKey() != LOWEST || leaves.size() == 1)) {
             leaves.remove(found.getKey());
-            memory.freePage(found.getValue(), KeyLeaf.BYTES);
-        } else if (leaf.usedBytes() < KeyLeaf.BYTES / 4) {
+            freeLeaf(found.getValue());
+        } else if (leaf.usedBytes() < leaf.size() / 4) {
             mergeWithNext(found);
         }
     }
@@ -123,7 +129,7 @@ public final class OrderedKeys {
     public OrderedKeys copy() {
         OrderedKeys copy = new OrderedKeys(memory);
         for (var entry = loaded(leaves.firstEntry()); entry != null; entry = after(entry)) {
-            int page = newLeaf();
+            int page = newLeaf(leaf.at(entry.getValue()).size());
             appendTo(page, entry.getValue(), 0, Integer.MAX_VALUE);
             copy.leaves.put(entry.getKey(), page);
         }
@@ -138,17 +144,21 @@ public final class OrderedKeys {
         }
     }
 
-    private int newLeaf() {
-        int page = memory.allocatePage(KeyLeaf.BYTES);
-        target.clear(page);
+    private int newLeaf(int size) {
+        int page = memory.allocatePage(size);
+        target.clear(page, size);
         return page;
     }
 
-    private void rewrite(Map.Entry<byte[], Integer> old) {
-        int next = newLeaf();
+    private void freeLeaf(int page) {
+        memory.freePage(page, target.at(page).size());
+    }
+
+    private void rewrite(Map.Entry<byte[], Integer> old, int size) {
+        int next = newLeaf(size);
         appendTo(next, old.getValue(), 0, leaf.count());
         leaves.put(old.getKey(), next);
-        memory.freePage(old.getValue(), KeyLeaf.BYTES);
+        freeLeaf(old.getValue());
     }
 
     /** An insert at the end moves only the last key, so that sequential inserts produce full leaves. */
@@ -157,13 +167,13 @@ public final class OrderedKeys {
         int half = insertPosition == count ? count - 1 : Math.max(1, count / 2);
         byte[] first = leaf.key(half);
         byte[] separator = Arrays.copyOf(first, Arrays.mismatch(leaf.key(half - 1), first) + 1);
-        int left = newLeaf();
+        int left = newLeaf(leaf.sizeFor(0, half));
         appendTo(left, old.getValue(), 0, half);
-        int right = newLeaf();
+        int right = newLeaf(leaf.sizeFor(half, count));
         appendTo(right, old.getValue(), half, count);
         leaves.put(old.getKey(), left);
         leaves.put(separator, right);
-        memory.freePage(old.getValue(), KeyLeaf.BYTES);
+        freeLeaf(old.getValue());
     }
 
     /** Merges a leaf with few keys with the next one if the result has some free space. */
@@ -172,17 +182,18 @@ public final class OrderedKeys {
         if (next == null) {
             return;
         }
+        int size = leaf.size();
         int combinedBytes = leaf.usedBytes() + leaf.at(next.getValue()).usedBytes();
-        if (combinedBytes > KeyLeaf.BYTES / 4 * 3) {
+        if (combinedBytes > size / 4 * 3) {
             return;
         }
-        int merged = newLeaf();
+        int merged = newLeaf(size);
         appendTo(merged, small.getValue(), 0, Integer.MAX_VALUE);
         appendTo(merged, next.getValue(), 0, Integer.MAX_VALUE);
         leaves.remove(next.getKey());
         leaves.put(small.getKey(), merged);
-        memory.freePage(small.getValue(), KeyLeaf.BYTES);
-        memory.freePage(next.getValue(), KeyLeaf.BYTES);
+        freeLeaf(small.getValue());
+        freeLeaf(next.getValue());
     }
 
     private void appendTo(int page, int source, int from, int to) {
@@ -196,7 +207,7 @@ public final class OrderedKeys {
 
     public void free() {
         modCount++;
-        leaves.values().forEach(page -> memory.freePage(page, KeyLeaf.BYTES));
+        leaves.values().forEach(this::freeLeaf);
         leaves.clear();
     }
 

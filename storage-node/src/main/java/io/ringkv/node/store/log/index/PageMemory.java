@@ -8,15 +8,18 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Off-heap memory, in pages of 512 bytes to 32 KiB. A page's size is a power of two, and its number is its address in
+ * Off-heap memory, in pages of 512 bytes to 256 KiB. A page's size is a power of two, and its number is its address in
  * units of 512 bytes.
  */
 public final class PageMemory {
     static final int PAGE_BYTES_MIN = 512;
-    static final int PAGE_BYTES_MAX = 32 << 10;
+    static final int PAGE_BYTES_MAX = 256 << 10;
+
+    /** Up to this size code, a code counts units of the smallest page. Each further one doubles the size. */
+    private static final int LINEAR_CODE_MAX = 64;
 
     /** Small enough that allocating a slab blocks no request: the system clears new memory at its first use. */
-    private static final int SLAB_BYTES = 256 << 10;
+    private static final int SLAB_BYTES = PAGE_BYTES_MAX;
 
     private static final int SLAB_SHIFT =
             Integer.numberOfTrailingZeros(SLAB_BYTES / PAGE_BYTES_MIN);
@@ -83,6 +86,20 @@ public final class PageMemory {
         return usedBytes;
     }
 
+    /** Returns the size of a page in seven bits, as pages and the saved index store it. */
+    public static byte sizeCode(int bytes) {
+        int units = bytes / PAGE_BYTES_MIN;
+        return (byte)
+                (units <= LINEAR_CODE_MAX
+                        ? units
+                        : LINEAR_CODE_MAX + Integer.numberOfTrailingZeros(units / LINEAR_CODE_MAX));
+    }
+
+    public static int sizeOf(int code) {
+        return PAGE_BYTES_MIN
+                * (code <= LINEAR_CODE_MAX ? code : LINEAR_CODE_MAX << (code - LINEAR_CODE_MAX));
+    }
+
     private static int classOf(int bytes) {
         return Integer.numberOfTrailingZeros(bytes / PAGE_BYTES_MIN);
     }
@@ -103,18 +120,13 @@ public final class PageMemory {
         free[sizeClass][count] = page;
     }
 
-    /** Returns the first of the largest pages of a new slab, and frees the others. */
+    /** Returns a new slab as one page. */
     private int newSlab() {
         if (slabCount == slabs.length) {
             slabs = Arrays.copyOf(slabs, 2 * slabCount);
         }
         slabs[slabCount] = allocateSlab();
-        int first = slabCount++ << SLAB_SHIFT;
-        int step = PAGE_BYTES_MAX / PAGE_BYTES_MIN;
-        for (int page = first + SLAB_MASK + 1 - step; page > first; page -= step) {
-            addToFreeList(page, CLASSES - 1);
-        }
-        return first;
+        return slabCount++ << SLAB_SHIFT;
     }
 
     private ByteBuffer allocateSlab() {

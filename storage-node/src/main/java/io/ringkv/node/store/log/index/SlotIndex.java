@@ -28,6 +28,7 @@ public final class SlotIndex {
     private final PageMemory memory;
     private final HashPage page;
     private final HashPage target;
+    private final HashPage half;
     private final KeyRef moved;
     private final int[][] directories = new int[Slots.ALL][];
     private final int[] entries = new int[Slots.ALL];
@@ -45,6 +46,7 @@ public final class SlotIndex {
         this.memory = memory;
         this.page = new HashPage(memory);
         this.target = new HashPage(memory);
+        this.half = new HashPage(memory);
         this.moved = new KeyRef(seed);
         this.restored = new DirectoryRestorer(memory);
         moved.bytes = new byte[HashPage.KEY_BYTES_MAX];
@@ -306,12 +308,28 @@ public final class SlotIndex {
     }
 
     private void replace(KeyRef key, int size) {
-        int next = memory.allocatePage(size);
-        target.clear(next, size, page.depth());
-        for (int i = page.count() - 1; i >= 0; i--) {
-            target.copy(page, i);
-        }
+        int next = copyOf(page, size);
         setPages(key, next, next);
+    }
+
+    private int copyOf(HashPage source, int size) {
+        int copy = memory.allocatePage(size);
+        target.clear(copy, size, source.depth());
+        for (int i = source.count() - 1; i >= 0; i--) {
+            target.copy(source, i);
+        }
+        return copy;
+    }
+
+    /** Only the half of a split page that has its long keys stays large. */
+    private int shrunk(int number) {
+        half.at(number);
+        if (half.size() <= SPLIT_FROM_BYTES || !half.fitsIntoHalfSize()) {
+            return number;
+        }
+        int smaller = copyOf(half, half.size() / 2);
+        memory.freePage(number, half.size());
+        return shrunk(smaller);
     }
 
     private void split(KeyRef key) {
@@ -330,7 +348,7 @@ public final class SlotIndex {
             boolean isLeft = (moved.hash >>> Long.SIZE - 1 - depth & 1) == 0;
             target.at(isLeft ? left : right).copy(page, i);
         }
-        setPages(key, left, right);
+        setPages(key, shrunk(left), shrunk(right));
     }
 
     static int[] doubled(int[] directory) {

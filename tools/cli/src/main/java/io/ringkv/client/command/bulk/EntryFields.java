@@ -181,9 +181,6 @@ final class EntryFields {
         ValueType type = ValueType.named(partFields.getOrDefault(EntryWriter.TYPE, ""));
         String number = partFields.getOrDefault(EntryWriter.PART, "1");
         String more = partFields.getOrDefault(EntryWriter.MORE, "false");
-        if (key.length == 0) {
-            throw new IOException("the key is empty");
-        }
         if (type == null
                 || !number.matches("[1-9][0-9]{0,17}")
                 || !more.matches("true|false")
@@ -203,9 +200,6 @@ final class EntryFields {
     }
 
     static Request.Builder putOf(byte[] key, byte[] value) throws IOException {
-        if (key.length == 0) {
-            throw new IOException("the key is empty");
-        }
         if (value.length > Limits.VALUE_BYTES_CEILING) {
             throw FileErrors.tooLong();
         }

@@ -177,7 +177,8 @@ public final class EntryWriter implements KeyWriter {
     static List<String> csvCells(byte[] key, byte[] value, long expiryMs) {
         String until = expiryMs == Row.NEVER ? "" : Long.toString(expiryMs);
         Base64.Encoder base64 = Base64.getEncoder();
-        return Utf8.isValid(key) && Utf8.isValid(value)
+        // A row whose cells are all empty would be skipped.
+        return key.length + value.length > 0 && Utf8.isValid(key) && Utf8.isValid(value)
                 ? List.of(utf8(key), utf8(value), until, "")
                 : List.of(base64.encodeToString(key), base64.encodeToString(value), until, BASE64);
     }
@@ -191,7 +192,7 @@ public final class EntryWriter implements KeyWriter {
             throw new CommandException(
                     ExitCode.REJECTED,
                     TerminalEscaper.key(utf8(key))
-                            + " has a space in the key, a line end, or bytes that are not text, and cannot be"
+                            + " has an empty key, a space in the key, a line end, or bytes that are not text, and cannot be"
                             + " loaded from a line; the export is incomplete. Use --format=jsonl");
         }
         if (expiryMs != Row.NEVER) {

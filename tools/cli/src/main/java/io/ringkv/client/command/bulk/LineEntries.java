@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 
 /** Reads entries from lines with a key, a space and the value. Empty lines are skipped. */
 final class LineEntries implements EntryReader {
-    private static final int INSPECTED_BYTES = 2_048;
+    private static final int INSPECTED_BYTES = 2 * Limits.DEFAULT.keyBytesMax();
     private static final Pattern REDIS_COMMAND = Pattern.compile(
             "(?i:p?setex|[mh]?set(nx)?|hmset|[lr]push|[sz]add) \\S+ |SELECT [0-9]+$");
     private static final String OR_LINES = ", or --format=lines if the first word is a key";
@@ -77,7 +77,8 @@ final class LineEntries implements EntryReader {
     /** Whether this key and value survive a round trip through this format. */
     static boolean canHold(byte[] key, byte[] value) {
         String name = new String(key, StandardCharsets.UTF_8);
-        return isOneLine(key)
+        return key.length > 0
+                && isOneLine(key)
                 && isOneLine(value)
                 && !name.contains(" ")
                 && !name.startsWith("\uFEFF");

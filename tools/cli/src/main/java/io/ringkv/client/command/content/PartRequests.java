@@ -48,8 +48,8 @@ public final class PartRequests {
 
     /** Returns why RingKV cannot store a key of this name; empty if it can. */
     public static String keyProblem(byte[] key) {
-        if (key.length == 0 || key.length > Limits.DEFAULT.keyBytesMax()) {
-            return "key not of 1 to " + Limits.DEFAULT.keyBytesMax() + " bytes";
+        if (key.length > Limits.DEFAULT.keyBytesMax()) {
+            return "key longer than " + Limits.DEFAULT.keyBytesMax() + " bytes";
         }
         return PageKeys.isReserved(key) ? PageKeys.RESERVED : "";
     }

@@ -4,7 +4,6 @@ import io.ringkv.client.CannotConnectException;
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
-import io.ringkv.client.command.invocation.Bounds;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.client.core.HostAndPort;
@@ -37,7 +36,6 @@ public final class ExplainCommand extends InspectCommand {
 
     @Override
     public int inspect(Cluster cluster) {
-        Bounds.key(key);
         Reply reply = fetchExplanation(cluster);
         Report report = new Report(
                 "replicas",

@@ -34,18 +34,4 @@ public final class Bounds {
                             + "-; kv nodes lists them");
         }
     }
-
-    public static void key(String key) {
-        if (key.isEmpty()) {
-            throw new CommandException(
-                    ExitCode.USAGE, "KEY is empty; write a key of at least one byte");
-        }
-    }
-
-    public static void channel(String name) {
-        if (name.isEmpty()) {
-            throw new CommandException(
-                    ExitCode.USAGE, "CHANNEL is empty; write a name of at least one byte");
-        }
-    }
 }

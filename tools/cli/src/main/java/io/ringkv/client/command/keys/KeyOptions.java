@@ -1,6 +1,5 @@
 package io.ringkv.client.command.keys;
 
-import io.ringkv.client.command.invocation.Bounds;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Option;
@@ -36,7 +35,6 @@ final class KeyOptions {
 
     Request.Builder request(Verb verb) {
         Request.Builder request = Request.builder(verb);
-        Bounds.key(key);
         String given = level;
         if (given != null) {
             set(request, Option.LEVEL, given);

@@ -1,6 +1,5 @@
 package io.ringkv.client.command.keys;
 
-import io.ringkv.client.command.invocation.Bounds;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.protocol.Request;
 
@@ -41,7 +40,6 @@ public final class PublishCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Bounds.channel(channel);
         CommonOptions common = Objects.requireNonNull(options);
         List<byte[]> command = new ArrayList<>(CallCommand.utf8(List.of("PUBLISH", channel)));
         command.add(message.bytes(source, common.streams().in()));

@@ -41,7 +41,6 @@ public final class SubscribeCommand extends InspectCommand {
 
     @Override
     public int inspect(Cluster cluster) {
-        channels.forEach(Bounds::channel);
         MessageFeed feed = CallCommand.feed(options());
         if (count != null) {
             Bounds.number("--count", count, 1, COUNT_MAX);

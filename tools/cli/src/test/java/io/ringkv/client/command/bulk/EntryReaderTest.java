@@ -134,7 +134,6 @@ class EntryReaderTest {
                         "key,value\na,one, two\nb,2\n",
                         "line 2: the row has 3 cells, but the header has 2"),
                 csv("key,value\na\n", "line 2: the row has 1 cells"),
-                csv("key,value\n,1\n", "line 2: the key is empty"),
                 csv("a,1\n", "but it has: a, 1"),
                 csv("Report\nkey,value\n", "line 1: the first row must be a header"),
                 csv("k\0e\0y\0", "UTF-16 without a byte-order mark"),

@@ -175,7 +175,7 @@ class RedisLoadTest {
     void unsupportedKeysAreListedBeforeAnythingIsCopied() {
         redis.strings.put("good", "1");
         redis.strings.put("long", "x".repeat((1 << 20) + 1));
-        redis.strings.put("k".repeat(1_025), "1");
+        redis.strings.put("k".repeat(8_193), "1");
         for (int i = 0; i < 5; i++) {
             redis.otherTypes.put("queue" + i, "ReJSON-RL");
         }
@@ -184,7 +184,7 @@ class RedisLoadTest {
         assertThat(err)
                 .contains("type ReJSON-RL: 5 keys, such as queue0, queue1, queue2\n")
                 .contains("value longer than 1048576 bytes: 1 keys, such as long\n")
-                .contains("key not of 1 to 1024 bytes: 1 keys, such as kkk")
+                .contains("key longer than 8192 bytes: 1 keys, such as kkk")
                 .contains("add --partial to copy the others; nothing is written");
         assertThat(load("--partial", "--final")).as(err).isZero();
         assertThat(cluster.rows).containsOnlyKeys("good");
