@@ -2,6 +2,7 @@ package io.ringkv.node.core.transaction;
 
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.multikey.OperationRows;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.write.MultiKeyEvaluator;
 import io.ringkv.node.core.write.SlotChanges;
@@ -33,11 +34,13 @@ final class Evaluator {
 
     private final ManagerServices services;
     private final Reservation resultMemory;
+    private final int format;
     private long bytes;
     private long guessedBytes;
 
     Evaluator(ManagerServices services) {
         this.services = services;
+        this.format = services.views().view().format();
         this.resultMemory = services.memory().reservation(Purpose.COMMANDS);
     }
 
@@ -56,6 +59,7 @@ final class Evaluator {
     }
 
     Outcome evaluate(Run run) {
+        run.format = format;
         Reply earlier = earlierReply(run);
         Reply reply = replyOf(run, earlier);
         Outcome outcome = keepResult(run, earlier, reply);
@@ -136,7 +140,7 @@ final class Evaluator {
                                     : 0);
             return reply;
         } catch (StoppedException | Background.WorkCancelledException e) {
-            return run.limitError();
+            return run.needsNewerFormat ? OperationReplies.UNSUPPORTED_FORMAT : run.limitError();
         }
     }
 }

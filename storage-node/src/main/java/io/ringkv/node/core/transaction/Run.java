@@ -9,6 +9,7 @@ import io.ringkv.node.core.multikey.RowKeyStore;
 import io.ringkv.node.core.multikey.WriteSize;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.script.ScriptBudget;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.record.Row;
@@ -32,6 +33,11 @@ abstract class Run implements ScriptBudget {
 
     /** Whether the run has taken a row that it lacks as absent. Its result is then worthless (rule X7). */
     boolean hasGuessed;
+
+    /** The cluster's format, and whether the run was stopped at a key that it does not allow. */
+    int format = Formats.NEWEST;
+
+    boolean needsNewerFormat;
 
     /** The stores that the current command has used, with their sizes before it. */
     private final Map<RowKeyStore, WriteSize> touched = new LinkedHashMap<>();
@@ -71,6 +77,10 @@ abstract class Run implements ScriptBudget {
 
     /** @param key the key that is about to be used, which is fetched together with the lock */
     RowKeyStore storeOf(int number, byte[] key) {
+        if (!Formats.allowsKey(format, key)) {
+            needsNewerFormat = true;
+            throw new StoppedException();
+        }
         LockedSlot slot = slots.get(number);
         RowKeyStore store = stores.get(slot);
         if (store == null) {
