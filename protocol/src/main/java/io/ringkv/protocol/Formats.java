@@ -62,6 +62,9 @@ public final class Formats {
     public static final int SHORT_KEY_BYTES_MAX = 1 << 10;
     public static final int SHORT_LINE_BYTES_MAX = 8 << 10;
 
+    /** The first format that deletes all keys of a slot with one record. */
+    public static final int FLUSH_MARKS = 4;
+
     private Formats() {}
 
     /** Whether the members of a format can take this key. */

@@ -21,6 +21,8 @@ public final class Row {
     private static final int HAS_EXPIRY = 1;
     private static final int HAS_REQUEST_ID = 2;
     private static final int HAS_PAGES = 4;
+    private static final int IS_FLUSHED = 64;
+    private static final byte FLUSH = 0;
     private static final byte PUT = 1;
     private static final byte TOMBSTONE = 2;
     private static final byte NO_OP = 3;
@@ -132,6 +134,11 @@ public final class Row {
         return build(slot, key, version, PURGE, null, NEVER, value);
     }
 
+    /** A record in the slot's log that deletes all keys with lower versions. Their rows are removed later. */
+    public static Row flushMark(int slot, byte[] key, Version version) {
+        return build(slot, key, version, FLUSH, null, NEVER, EMPTY);
+    }
+
     /** Wraps the bytes of a row without validation; {@link #intactFor} verifies them. */
     public static Row of(byte[] bytes) {
         return new Row(bytes);
@@ -205,7 +212,7 @@ public final class Row {
     /** Whether these bytes are a complete, undamaged row that was written for this slot and key. */
     public boolean intactFor(int slot, byte[] key) {
         return bytes.length >= FIXED_BYTES + CHECKSUM_BYTES
-                && bytes[16] >= PUT
+                && bytes[16] >= FLUSH
                 && bytes[16] <= PAGE
                 && bytes.length >= valueOffset() + CHECKSUM_BYTES
                 && Bytes.getInt(bytes, bytes.length - CHECKSUM_BYTES) == checksum(slot, key, bytes);
@@ -270,7 +277,35 @@ public final class Row {
 
     /** Whether the record concerns the whole slot. Its key is empty, but does not mean the empty key. */
     public boolean isWatermark() {
-        return isFloor() || isPurge();
+        return isFloor() || isPurge() || isFlushMark();
+    }
+
+    public boolean isFlushMark() {
+        return bytes[16] == FLUSH;
+    }
+
+    /** Whether the row holds a key that a flush has deleted. Pages are freed through their head instead. */
+    public boolean isBelow(Version flushMark) {
+        return !flushMark.isNone() && holdsKey() && version().compareTo(flushMark) < 0;
+    }
+
+    /** Returns this row as a value that expired long ago, with only what is needed to replace it. It is never stored. */
+    public Row asFlushed(int slot, byte[] key) {
+        byte[] expired = encode(
+                        version(),
+                        bytes[16],
+                        requestId(),
+                        1,
+                        hasPages() ? value() : EMPTY,
+                        hasPages())
+                .bytes;
+        expired[17] |= IS_FLUSHED;
+        return new Row(expired, length).sealed(slot, key);
+    }
+
+    /** Whether this is a result of {@link #asFlushed}. */
+    public boolean isFlushed() {
+        return (bytes[17] & IS_FLUSHED) != 0;
     }
 
     public boolean isFloor() {

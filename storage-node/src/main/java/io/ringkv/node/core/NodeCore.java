@@ -266,6 +266,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.purges.tick(now);
         parts.expiries.tick(now);
         parts.clients.tick(now);
+        parts.flushedKeys.tick(now);
         parts.pageCollector.tick(now);
         parts.scans.tick(now);
         parts.backups.tick(now);
@@ -287,6 +288,7 @@ public final class NodeCore implements Actor, DiskEvents {
                 || parts.backups.hasPendingWork()
                 || parts.subscriptions.hasPendingWork()
                 || parts.expiries.hasPendingWork()
+                || parts.flushedKeys.hasPendingWork()
                 || parts.pageCollector.hasPendingWork()
                 || parts.requests.hasPendingWork()
                 || parts.chunkRequests.hasPendingWork()
@@ -320,6 +322,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.requests.writes.longOperations.stagePages(now);
         parts.evictions.endTurn(now);
         parts.expiries.endTurn(now);
+        parts.flushedKeys.endTurn();
         parts.pageCollector.endTurn();
         parts.requests.writes.log.endTurn(parts.durableEffects);
         parts.peers.endTurn(now);

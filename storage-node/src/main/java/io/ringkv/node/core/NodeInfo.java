@@ -72,11 +72,13 @@ final class NodeInfo {
     Reply stats() {
         long keys = 0;
         long primaryKeys = 0;
+        long flushedKeys = 0;
         long pages = 0;
         long tombstones = 0;
         for (Slot slot : slots.all()) {
             keys += slot.counts().keys();
             primaryKeys += roles.of(slot.number()) == null ? 0 : slot.counts().keys();
+            flushedKeys += slot.counts().flushedKeys();
             pages += slot.counts().pages();
             tombstones += slot.counts().tombstones();
         }
@@ -96,6 +98,7 @@ final class NodeInfo {
                 .withItem(StatsSource.count("epoch", views.epoch()))
                 .withItem(StatsSource.count("keys", keys))
                 .withItem(StatsSource.count("keys-primary", primaryKeys))
+                .withItem(StatsSource.count("flushed-keys", flushedKeys))
                 .withItem(StatsSource.count("pages", pages))
                 .withItem(StatsSource.count("tombstones", tombstones))
                 .withItem(StatsSource.count("bytes-on-disk", rows.bytesOnDisk()))
@@ -121,8 +124,9 @@ final class NodeInfo {
         PrimaryRole role = roles.of(number);
         Row row = rows.find(number, new Key(number, request.key()));
         Assignment assignment = views.view().assignment(number);
-        String version =
-                row == null ? "none" : row.version() + (row.isTombstone() ? " (deleted)" : "");
+        String version = row == null
+                ? "none"
+                : row.version() + (row.isTombstone() || row.isFlushed() ? " (deleted)" : "");
         return Reply.ok()
                 .withItems(walk(number))
                 .with("node", config.node())

@@ -21,6 +21,7 @@ import io.ringkv.node.core.forward.FrameSender;
 import io.ringkv.node.core.gossip.GossipLink;
 import io.ringkv.node.core.maintenance.Evictions;
 import io.ringkv.node.core.maintenance.Expiries;
+import io.ringkv.node.core.maintenance.FlushedKeyCollector;
 import io.ringkv.node.core.maintenance.PageCollector;
 import io.ringkv.node.core.maintenance.Purges;
 import io.ringkv.node.core.maintenance.SessionFloors;
@@ -110,6 +111,7 @@ final class NodeParts {
     final Expiries expiries;
     final Evictions evictions;
     final PageCollector pageCollector;
+    final FlushedKeyCollector flushedKeys;
     final PrimaryHandoff handoff;
     final Promotion promotion;
     final MovedSlotCleanup movedSlotCleanup;
@@ -138,6 +140,7 @@ final class NodeParts {
         views = new DurableView(
                 ports.disk(), config.clusterId(), config.savedEpoch(), config.rules());
         rows = new Rows(ports.store(), config.bounds().rowCacheBytes(), memory);
+        rows.useFlushMarks(slot -> table.get(slot).watermarks().flushed());
         if (ports.store().writesSlotStatePerBatch()) {
             rows.beforeWriting(slots::addStatesTo);
         }
@@ -277,6 +280,7 @@ final class NodeParts {
                 network, peers, requests.writes.longOperations, transactions::killScript);
 
         pageCollector = new PageCollector(primaryRoles, rows, requests.writes, config);
+        flushedKeys = new FlushedKeyCollector(primaryRoles, rows, requests.writes, purges, config);
         evictions = new Evictions(
                 config,
                 capacity,
@@ -288,6 +292,7 @@ final class NodeParts {
                 requests.writes,
                 purges,
                 pageCollector,
+                flushedKeys,
                 clock);
         info = new NodeInfo(
                 config,

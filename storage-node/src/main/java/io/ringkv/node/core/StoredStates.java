@@ -29,6 +29,8 @@ public final class StoredStates {
                     scan == null
                             || scan.matchesExpected()
                                     && scan.counts().keys() == slot.counts().keys()
+                                    && scan.counts().flushedKeys()
+                                            == slot.counts().flushedKeys()
                                     && scan.counts().pages() == slot.counts().pages()
                                     && scan.counts().garbageLists()
                                             == slot.counts().garbageLists(),

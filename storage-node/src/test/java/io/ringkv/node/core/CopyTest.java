@@ -271,8 +271,8 @@ class CopyTest {
         broken[broken.length - 1] ^= 1;
         StoredKey good = new StoredKey(KEY.bytes(), Replica.row(2, null).bytes(), List.of());
         StoredKey bad = new StoredKey(OTHER_KEY.bytes(), broken, List.of());
-        TransferChunk chunk =
-                new TransferChunk(false, 2, 0, SlotWatermarks.NONE, null, null, List.of(bad, good));
+        TransferChunk chunk = new TransferChunk(
+                false, 2, 0, SlotWatermarks.NONE, 0, null, null, List.of(bad, good));
         assertThat(applyChunk(chunk)).isFalse();
         assertThat(target.slot.transferring()).isFalse();
         assertThat(target.slot.digest()).isEqualTo(before);
@@ -308,6 +308,7 @@ class CopyTest {
                 1,
                 0,
                 SlotWatermarks.NONE,
+                0,
                 null,
                 null,
                 List.of(new StoredKey(KEY.bytes(), conflicting.bytes(), List.of())));

@@ -55,7 +55,7 @@ class DiscardedWritesTest {
 
     private static Reply discardedWith(SlotWatermarks marks) {
         return Reply.ok()
-                .withBlock(new TransferChunk(true, 2, 9, marks, null, null, List.of(DISCARDED))
+                .withBlock(new TransferChunk(true, 2, 9, marks, 0, null, null, List.of(DISCARDED))
                         .encode());
     }
 

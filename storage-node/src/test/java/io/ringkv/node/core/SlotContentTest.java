@@ -197,7 +197,8 @@ class SlotContentTest {
         byte[] metadata = slot.encodeMetadata();
         Slot read = new Slot(SLOT, new DirtySlots(), new StoredBytes());
         read.restoreMetadata(Arrays.copyOf(metadata, 25));
-        assertThat(read.watermarks()).isEqualTo(new SlotWatermarks(2000, Version.NONE));
+        assertThat(read.watermarks())
+                .isEqualTo(new SlotWatermarks(2000, Version.NONE, Version.NONE));
         assertThat(read.position()).isEqualTo(1);
     }
 

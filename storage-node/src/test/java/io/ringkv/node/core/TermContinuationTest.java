@@ -135,7 +135,7 @@ class TermContinuationTest {
         long emptyDigest = SlotDigest.of(SlotWatermarks.NONE);
         node.promiseFrom("n2", report(6, 2, emptyDigest));
         TransferChunk all = new TransferChunk(
-                false, 2, emptyDigest, SlotWatermarks.NONE, null, null, List.of());
+                false, 2, emptyDigest, SlotWatermarks.NONE, 0, null, null, List.of());
         node.replies(
                 "n2", node.newestTo("n2", Verb.FETCH_SLOT), Reply.ok().withBlock(all.encode()));
         node.push(view(8, 8, "n1", "n1"));

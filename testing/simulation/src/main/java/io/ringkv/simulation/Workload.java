@@ -15,6 +15,7 @@ import io.ringkv.simulation.client.SimClient;
 import io.ringkv.simulation.client.SimCollectionClient;
 import io.ringkv.simulation.client.SimCounterPair;
 import io.ringkv.simulation.client.SimExpirer;
+import io.ringkv.simulation.client.SimFlusher;
 import io.ringkv.simulation.client.SimLocker;
 import io.ringkv.simulation.client.SimPipelineClient;
 import io.ringkv.simulation.client.SimScanner;
@@ -58,6 +59,7 @@ final class Workload {
     private final @Nullable MessagingClients messaging;
     private final @Nullable TransactionClients transactions;
     private final @Nullable SimPipelineClient pipelines;
+    private final @Nullable SimFlusher flusher;
     private final SimBackup backup;
     private final SimSubscriber subscriber;
 
@@ -136,6 +138,9 @@ final class Workload {
         pipelines = evicts || !settings.usesPipelines()
                 ? null
                 : new SimPipelineClient(world, network, cluster, tags);
+        flusher = evicts || settings.hunted() != null || world.stream("flushes").nextBoolean()
+                ? null
+                : new SimFlusher(world, network, cluster);
         SimHost backupHost = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
         backup = new SimBackup(
                 world, network.of(backupHost), cluster.nodes(), keys, counterPair, operations);
@@ -232,6 +237,9 @@ final class Workload {
             scanner.expectMoreKeys(() -> pipelines.keysMax() + SimEventOrder.KEYS_MAX);
             pipelines.runUntil(end);
         }
+        if (flusher != null) {
+            flusher.runUntil(end);
+        }
         backup.backUpUntil(end);
     }
 
@@ -262,6 +270,7 @@ final class Workload {
                 && scanner.idle()
                 && expirer.idle()
                 && locker.idle()
+                && (flusher == null || flusher.idle())
                 && (pipelines == null || pipelines.idle())
                 && (transactions == null || transactions.idle())
                 && (collections == null || collections.idle())

@@ -129,7 +129,7 @@ public final class ScanCommands {
         call.send(request(Verb.COUNT, call).option(Option.SAMPLE), ReplyHandlers.VALUE);
     }
 
-    /** Deletes are versioned writes, so the reply waits for them, also with ASYNC. */
+    /** With ASYNC and with SYNC, the keys are gone at the reply, and their space is freed later. */
     private static void flush(Call call, boolean allDatabases) throws RespException {
         if (call.count() > 2
                 || call.count() == 2

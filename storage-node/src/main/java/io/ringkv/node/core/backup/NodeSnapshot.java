@@ -1,6 +1,7 @@
 package io.ringkv.node.core.backup;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.protocol.ErrorCode;
@@ -14,6 +15,8 @@ import io.ringkv.protocol.keys.PartBuilder;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.redis.collection.CollectionDump;
 import io.ringkv.redis.tree.DamagedCollectionException;
 
@@ -41,6 +44,7 @@ final class NodeSnapshot {
     private record OpenCollection(CollectionDump dump, PartBuilder parts) {}
 
     private final RowSnapshot rows;
+    private final Version[] flushMarks = new Version[SlotSet.SLOTS];
     private final long atMs;
     private final String shards;
     private boolean hasUnreadRow;
@@ -53,10 +57,12 @@ final class NodeSnapshot {
     private Reply lastPage = Reply.ok();
 
     /** @param shards the value of {@link Backups#SHARDS} */
-    NodeSnapshot(RowSnapshot rows, long atMs, String shards) {
+    NodeSnapshot(RowSnapshot rows, List<PrimaryRole> roles, long atMs, String shards) {
         this.shards = shards;
         this.rows = rows;
         this.atMs = atMs;
+        roles.forEach(
+                role -> flushMarks[role.slotNumber()] = role.slot().watermarks().flushed());
     }
 
     /**
@@ -135,7 +141,7 @@ final class NodeSnapshot {
         int slot = rows.slot();
         Row row = Rows.verified(slot, key, rows.row());
         ValueType type = row.type();
-        if (type == null || row.hasExpiredAt(atMs)) {
+        if (type == null || row.hasExpiredAt(atMs) || row.isBelow(flushMarks[slot])) {
             return 0;
         }
         if (type == ValueType.STRING) {

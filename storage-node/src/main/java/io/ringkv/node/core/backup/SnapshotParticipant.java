@@ -134,7 +134,11 @@ final class SnapshotParticipant {
         snapshots.add(
                 now,
                 id,
-                new NodeSnapshot(rows.snapshot(SlotSet.of(primarySlots)), atMs, primaryShards()));
+                new NodeSnapshot(
+                        rows.snapshot(SlotSet.of(primarySlots)),
+                        roles.all(),
+                        atMs,
+                        primaryShards()));
         Reply frozen = Reply.ok().with("held-us", (now - pausedAt) / 1_000);
         readBarrier.add(now, now + CONFIRM_TIMEOUT_NANOS, frozen, onReply);
         resumeWrites(now);

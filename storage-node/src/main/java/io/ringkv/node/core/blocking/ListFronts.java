@@ -114,6 +114,10 @@ final class ListFronts {
         }
     }
 
+    void clear() {
+        byKey.values().forEach(front -> front.elements.clear());
+    }
+
     void tick(long now) {
         int before = byKey.size();
         byKey.values().removeIf(front -> now - front.usedAt > IDLE_NANOS);

@@ -267,6 +267,11 @@ public final class WaitQueues implements WaiterGate {
         }
     }
 
+    public void allKeysChanged() {
+        fronts.clear();
+        changed.addAll(byKey.keySet());
+    }
+
     public boolean hasPendingWork() {
         return !changed.isEmpty();
     }

@@ -100,6 +100,7 @@ public final class ClientServices implements StatsSource {
         replies.filterScriptReplies(caches::trackScripts);
         requests.writes.multiKey.admitWaitersWith(waitQueues);
         requests.writes.log.onKeyChanged(this::keyChanged);
+        requests.writes.internal.onFlush(flushed -> allKeysChanged());
         broker.subscribers().invalidateWith(caches::send);
         peers.listen(broker);
         peers.listen(blocked);
@@ -123,6 +124,14 @@ public final class ClientServices implements StatsSource {
         }
         if (broker.table().count(Topic.Kind.KEY_PREFIX) > 0) {
             broker.publishOrReportGap(Message.invalidation(key.bytes()), () -> {});
+        }
+    }
+
+    private void allKeysChanged() {
+        waitQueues.allKeysChanged();
+        trackedKeys.invalidateAll();
+        if (broker.table().count(Topic.Kind.KEY_PREFIX) > 0) {
+            broker.publishOrReportGap(Message.invalidationOfAllKeys(), () -> {});
         }
     }
 

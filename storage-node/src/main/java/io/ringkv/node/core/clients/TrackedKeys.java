@@ -145,12 +145,16 @@ public final class TrackedKeys {
     /** The next primary of a slot knows no readers, so they must drop what they have cached (rule K5). */
     public void viewAdopted() {
         if (usedRoles.stream().anyMatch(PrimaryRole::hasEnded)) {
-            connections.forEach(connection -> send(connection, Push.of(Push.INVALIDATE)));
-            connections.clear();
-            usedRoles.clear();
-            byKey = new LinkedHashMap<>();
-            memory.releaseAll();
+            invalidateAll();
         }
+    }
+
+    void invalidateAll() {
+        connections.forEach(connection -> send(connection, Push.of(Push.INVALIDATE)));
+        connections.clear();
+        usedRoles.clear();
+        byKey = new LinkedHashMap<>();
+        memory.releaseAll();
     }
 
     void retainConnections(LongPredicate isOpen) {

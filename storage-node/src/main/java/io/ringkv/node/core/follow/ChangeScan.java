@@ -105,6 +105,7 @@ final class ChangeScan {
         Version version = row.version();
         return version.compareTo(from) > 0
                 && version.compareTo(through) <= 0
+                && !row.isBelow(role.slot().watermarks().flushed())
                 && (row.holdsKey() || row.isTombstone() && !isGap);
     }
 }

@@ -302,7 +302,8 @@ final class PrimaryFeed {
                 Row row = rows.peek(slot, key);
                 if (row == null) {
                     changes.addDelete(key.bytes(), version);
-                } else {
+                } else if (!row.isFlushed()) {
+                    // A flushed key is reported when its tombstone is written.
                     changes.add(key.bytes(), row);
                 }
             }

@@ -52,6 +52,7 @@ public final class Evictions implements StatsSource {
     private final WritePath writes;
     private final Purges purges;
     private final PageCollector collector;
+    private final FlushedKeyCollector flushedKeys;
     private final ClusterClock clock;
     private final EvictionCandidates candidates;
     private long primaryBytes;
@@ -74,6 +75,7 @@ public final class Evictions implements StatsSource {
             WritePath writes,
             Purges purges,
             PageCollector collector,
+            FlushedKeyCollector flushedKeys,
             ClusterClock clock) {
         this.limit = config.storeLimit();
         this.usesLru = accessTimes.usesLru();
@@ -84,6 +86,7 @@ public final class Evictions implements StatsSource {
         this.writes = writes;
         this.purges = purges;
         this.collector = collector;
+        this.flushedKeys = flushedKeys;
         this.clock = clock;
         this.candidates = new EvictionCandidates(config, rows, accessTimes, writes);
     }
@@ -195,12 +198,14 @@ public final class Evictions implements StatsSource {
         }
     }
 
-    /** Frees the pages of evicted collections first, so that no other keys are evicted in their place. */
+    /** Flushed keys and the pages of evicted collections go first, so that no other keys are evicted in their place. */
     private boolean mustFree(long targetBytes) {
         if (slots.bytes().sum() > targetBytes) {
             pagesLeft = collector.collect(pagesLeft);
         }
-        return slots.bytes().sum() > targetBytes && !collector.hasPendingWork();
+        return slots.bytes().sum() > targetBytes
+                && !collector.hasPendingWork()
+                && !flushedKeys.hasPendingWork();
     }
 
     /** Whether a follower of the slot is over its limit. */

@@ -113,7 +113,7 @@ public final class Purges implements StatsSource {
      * Raises the slot's purge mark to the given replicated sequence, or just above the oldest tombstones if there are
      * many. Returns the number of tombstones purged.
      */
-    private int purge(PrimaryRole role, long replicatedSequence) {
+    int purge(PrimaryRole role, long replicatedSequence) {
         Version mark = new Version(role.term(), Math.max(0, replicatedSequence));
         if (replicatedSequence < 0
                 || !role.active()

@@ -97,7 +97,7 @@ public final class OperationMessages {
         for (OperationRows.Written write : written) {
             Row before = write.before();
             boolean hasExpired = before != null && before.hasExpiredAt(nowMs);
-            if (hasExpired) {
+            if (before != null && hasExpired && !before.isFlushed()) {
                 first.addEvent(KeyEvents.EXPIRED, "expired", write.key().bytes());
             }
             if (write.row().holdsKey() && (before == null || before.isTombstone() || hasExpired)) {

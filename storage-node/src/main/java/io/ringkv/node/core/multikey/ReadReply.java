@@ -15,7 +15,7 @@ public final class ReadReply {
 
     /** @param nowMs the time in milliseconds since 1970 */
     public static Reply of(Verb verb, @Nullable Row row, long nowMs) {
-        if (row == null || row.isTombstone()) {
+        if (row == null || row.isTombstone() || row.isFlushed()) {
             return Reply.notFound();
         }
         boolean isGet = verb == Verb.GET;

@@ -26,6 +26,6 @@ public final class WatchPosition {
      */
     public static boolean isUnchanged(Version purged, @Nullable Row newest, Version since) {
         Version last = newest == null ? purged : newest.version();
-        return last.compareTo(since) <= 0;
+        return last.compareTo(since) <= 0 && (newest == null || !newest.isFlushed());
     }
 }

@@ -198,7 +198,13 @@ public final class SubscriptionTable {
             }
             case SHARD_PUBLISHED -> addIfKnown(new Topic(Topic.Kind.SHARD_CHANNEL, channel), found);
             case MONITORED -> addIfKnown(Topic.MONITOR, found);
-            case INVALIDATION -> addMatching(Topic.Kind.KEY_PREFIX, channel, found);
+            case INVALIDATION -> {
+                if (message.invalidatesAllKeys()) {
+                    all(Topic.Kind.KEY_PREFIX).forEach(found::add);
+                } else {
+                    addMatching(Topic.Kind.KEY_PREFIX, channel, found);
+                }
+            }
         }
         return found;
     }

@@ -25,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
 /**
  * Access to the current rows: a cache in front of the store, and one batch with everything that an event loop turn
@@ -53,6 +54,7 @@ public final class Rows {
 
     private Consumer<StoreBatch> beforeWriting = batch -> {};
 
+    private IntFunction<Version> flushMarks = slot -> Version.NONE;
     private long batches;
     private boolean isAtomic;
 
@@ -80,23 +82,36 @@ public final class Rows {
         return store.bytesLeft() - 2 * batch.bytes();
     }
 
-    /** Returns the newest row of a key, which may be a tombstone; null if the key has none. */
+    /** @param marks returns the flush mark of a slot */
+    public void useFlushMarks(IntFunction<Version> marks) {
+        flushMarks = marks;
+    }
+
+    /**
+     * Returns the newest row of a key, which may be a tombstone; null if the key has none. A value below the flush mark
+     * is returned {@linkplain Row#asFlushed as expired}. Cursors and snapshots return rows as they are stored.
+     */
     public @Nullable Row find(int slot, Key key) {
-        Row recent = inMemory(key);
-        if (recent != null) {
-            return recent;
+        Row row = inMemory(key);
+        if (row == null) {
+            row = stored(slot, key);
+            if (row != null) {
+                addToCache(slot, key, row);
+            }
         }
-        Row row = stored(slot, key);
-        if (row != null) {
-            addToCache(slot, key, row);
-        }
-        return row;
+        return visible(slot, key, row);
+    }
+
+    private @Nullable Row visible(int slot, Key key, @Nullable Row row) {
+        return row != null && row.isBelow(flushMarks.apply(slot))
+                ? row.asFlushed(slot, key.bytes())
+                : row;
     }
 
     /** Like {@link #peek}, for a row that is about to be replaced. It may lack its value. */
     public @Nullable Row findReplaced(int slot, Key key) {
         Row cached = cache.findWithoutValue(key);
-        return cached != null ? cached : peek(slot, key);
+        return cached != null ? visible(slot, key, cached) : peek(slot, key);
     }
 
     private void addToCache(int slot, Key key, Row row) {
@@ -107,7 +122,7 @@ public final class Rows {
     /** Like {@link #find}, but does not add the row to the cache; for scans. */
     public @Nullable Row peek(int slot, Key key) {
         Row recent = inMemory(key);
-        return recent != null ? recent : stored(slot, key);
+        return visible(slot, key, recent != null ? recent : stored(slot, key));
     }
 
     /** Loads the key's bucket of the row cache into the CPU cache. The result is meaningless. */

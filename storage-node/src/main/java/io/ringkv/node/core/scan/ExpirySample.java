@@ -4,6 +4,7 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
 
 /**
  * Estimates how many keys of a database have a time to live, from its first rows. There is no exact count, because replicas
@@ -32,16 +33,17 @@ final class ExpirySample {
         }
         try (RowCursor all = new KeyRows(rows, slot.number(), null)) {
             while (!isComplete() && all.next()) {
-                add(Row.of(all.row()), nowMs);
+                add(Row.of(all.row()), slot.watermarks().flushed(), nowMs);
             }
         }
     }
 
-    private void add(Row row, long nowMs) {
+    private void add(Row row, Version flushMark, long nowMs) {
         read++;
         bytes += row.bytes().length;
-        sampled += row.holdsKey() ? 1 : 0;
-        if (row.holdsKey() && row.expiryMs() != Row.NEVER) {
+        boolean exists = row.holdsKey() && !row.isBelow(flushMark);
+        sampled += exists ? 1 : 0;
+        if (exists && row.expiryMs() != Row.NEVER) {
             expiring++;
             ttlSumMs += Math.max(0, row.expiryMs() - nowMs);
         }

@@ -112,6 +112,15 @@ record KeyQuery(
         return (onlySlot < 0 || onlySlot == slotOfKey) && (match == null || match.matches(key));
     }
 
+    /** Whether the query deletes every key of its slots. */
+    boolean isFlush() {
+        return deletes
+                && range.from().length == 0
+                && range.to() == null
+                && match == null
+                && type == null;
+    }
+
     /** Whether the key list is not enough, so that the row of each key must be read. */
     boolean needsRows() {
         return values || deletes || type != null;

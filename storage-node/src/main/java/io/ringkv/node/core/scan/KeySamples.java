@@ -66,7 +66,8 @@ final class KeySamples {
         int seen = 0;
         try (RowCursor cursor = new KeyRows(rows, slot, null)) {
             while (seen < KEYS_MAX && rowsLeft > 0 && cursor.next()) {
-                if (isLive(Row.of(cursor.row()), nowMs) && random.nextInt(++seen) == 0) {
+                if (isLive(rows.peek(slot, new Key(slot, cursor.key())), nowMs)
+                        && random.nextInt(++seen) == 0) {
                     chosen = cursor.key();
                 }
             }

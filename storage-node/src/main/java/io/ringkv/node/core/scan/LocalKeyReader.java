@@ -20,7 +20,7 @@ import java.util.List;
 
 /**
  * Reads the keys of this primary's slots, a bounded number at a time. Keys come from the store's ordered key list. A
- * row is read only for its value or type, or if a value of its slot may have expired.
+ * row is read only for its value or type, or if a value of its slot may have expired or been flushed.
  */
 final class LocalKeyReader {
     /** About a millisecond of work. Examining a key takes one step, and reading a row takes {@link #STEPS_PER_ROW}. */
@@ -50,7 +50,8 @@ final class LocalKeyReader {
 
     private record Found(PrimaryRole role, byte[] key) {
         boolean mayHaveExpired(long nowMs) {
-            return role.slot().counts().firstExpiryMs() <= nowMs;
+            return role.slot().counts().firstExpiryMs() <= nowMs
+                    || role.slot().counts().flushedKeys() > 0;
         }
     }
 
@@ -76,7 +77,7 @@ final class LocalKeyReader {
                 if (row == null || !row.holdsKey()) {
                     continue;
                 }
-                if (query.type() != null && query.type() != row.type()) {
+                if (row.isFlushed() || query.type() != null && query.type() != row.type()) {
                     bytes += row.length();
                     continue;
                 }
@@ -131,7 +132,9 @@ final class LocalKeyReader {
                     return null;
                 }
                 PrimaryRole role = roles.of(listed.slot());
-                if (role != null && query.matches(listed.slot(), key)) {
+                if (role != null
+                        && role.slot().counts().keys() > 0
+                        && query.matches(listed.slot(), key)) {
                     found.add(new Found(role, key));
                 }
                 bytes += key.length;

@@ -7,6 +7,7 @@ import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Executes the part of a scan, count or delete that concerns this primary's slots, for the node that received the
@@ -85,16 +87,34 @@ final class LocalScanHandler {
                     now, deadline, keys.find(number, CursorNumbers.resumeKeyIn(request)), onReply);
             return;
         }
+        readBarrier.add(now, deadline, scan(now, request).toReply(), onReply);
+    }
+
+    private PartialScan scan(long now, Request request) {
+        KeyQuery query = KeyQuery.of(request);
+        Stream<PrimaryRole> withKeys = rolesOf(query.onlySlot()).stream()
+                .filter(role -> Slots.databaseOf(role.slotNumber()) == query.database()
+                        && role.slot().counts().keys() > 0);
+        if (query.isFlush() && views.view().format() >= Formats.FLUSH_MARKS) {
+            return new PartialScan(
+                    List.of(), null, requests.writes.internal.flush(withKeys.toList()));
+        }
         long limit = Math.min(LIMIT_MAX, request.longOption(Option.LIMIT, LIMIT_MAX));
-        PartialScan part = keys.read(now, KeyQuery.of(request), Math.max(1, limit));
-        readBarrier.add(now, deadline, part.toReply(), onReply);
+        // The key list of an empty database may still have millions of flushed keys.
+        return withKeys.findFirst().isEmpty()
+                ? new PartialScan(List.of(), null, 0)
+                : keys.read(now, query, Math.max(1, limit));
+    }
+
+    /** @param slot -1 for all slots */
+    private List<PrimaryRole> rolesOf(int slot) {
+        PrimaryRole role = slot < 0 ? null : roleTable.of(slot);
+        return slot < 0 ? roles.all() : role == null ? List.of() : List.of(role);
     }
 
     private Reply count(long now, Request request) {
         int slot = KeyQuery.slotOf(request);
-        PrimaryRole slotRole = slot < 0 ? null : roleTable.of(slot);
-        List<PrimaryRole> selected =
-                slot < 0 ? roles.all() : slotRole == null ? List.of() : List.of(slotRole);
+        List<PrimaryRole> selected = rolesOf(slot);
         // The keys that the request selects are reported as database 0.
         ToIntFunction<PrimaryRole> database =
                 role -> slot < 0 ? Slots.databaseOf(role.slot().number()) : 0;

@@ -17,8 +17,8 @@ public final class AppliedRecord {
         Row row = record.row();
         boolean isWatermark = row.isWatermark();
         slot.addToTail(isWatermark ? null : key.bytes());
-        if (isWatermark) {
-            // Raising a watermark flushes the batch. Flush first, so that the slot state stored
+        if (isWatermark && !row.isFlushMark()) {
+            // The cleanup flushes the batch. Flush first, so that the slot state stored
             // with the earlier changes does not include this record.
             rows.flush();
         }
@@ -30,6 +30,10 @@ public final class AppliedRecord {
             WatermarkCleanup.raise(rows, slot, slot.watermarks().withFloor(row.floorMs()));
         } else if (row.isPurge()) {
             WatermarkCleanup.raise(rows, slot, slot.watermarks().withPurged(row.purgeMark()));
+        } else if (row.isFlushMark()) {
+            slot.setFlushMark(
+                    row.version(), slot.counts().keys() + slot.counts().flushedKeys());
+            rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
         } else if (!row.isNote()) {
             applyRow(rows, slot, key, record, isPrimary);
         }

@@ -5,6 +5,7 @@ import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,6 @@ public final class Slot {
     private static final StoredSessions NO_SESSIONS = new StoredSessions();
 
     private static final int WATERMARKS_AT = 17;
-    private static final int METADATA_BYTES = WATERMARKS_AT + SlotWatermarks.BYTES;
     private static final byte TRANSFERRING = 1;
     private static final byte INSTALLING = 2;
 
@@ -343,6 +343,14 @@ public final class Slot {
         watermarks = newMarks;
     }
 
+    /** @param keysBelow the number of stored keys with a lower version */
+    public void setFlushMark(Version mark, long keysBelow) {
+        SlotWatermarks marks = watermarks.withFlushed(mark);
+        changeDigest(SlotDigest.of(watermarks), SlotDigest.of(marks));
+        watermarks = marks;
+        counts.flushedKeys(keysBelow);
+    }
+
     /** Returns the sessions whose ids have rows of their own here or are in tombstones. */
     public StoredSessions sessions() {
         sessions = sessions == null ? new StoredSessions() : sessions;
@@ -385,7 +393,8 @@ public final class Slot {
                 hasIds ? storedSessions.oldestMs() : 0,
                 hasIds ? storedSessions.newestMs() + 1 : 0,
                 counts.pages(),
-                counts.garbageLists());
+                counts.garbageLists(),
+                counts.flushedKeys());
     }
 
     /** Restores the state. Call it after {@link #restoreMetadata}. */
@@ -400,7 +409,7 @@ public final class Slot {
     }
 
     public byte[] encodeMetadata() {
-        byte[] row = new byte[METADATA_BYTES];
+        byte[] row = new byte[WATERMARKS_AT + SlotWatermarks.bytes(watermarks.hasFlushMark())];
         Bytes.putLong(row, 0, syncedTerm);
         Bytes.putLong(row, 8, position);
         row[16] = installing ? INSTALLING : transferring ? TRANSFERRING : 0;
@@ -413,8 +422,7 @@ public final class Slot {
         position = Bytes.getLong(row, 8);
         installing = row[16] == INSTALLING;
         transferring = installing || row[16] == TRANSFERRING;
-        // Metadata of an earlier version ends after the session floor and has no purge watermark.
-        watermarks = SlotWatermarks.decode(Arrays.copyOf(row, METADATA_BYTES), WATERMARKS_AT);
+        watermarks = SlotWatermarks.decode(row, WATERMARKS_AT);
         digest = SlotDigest.of(watermarks);
         changes.metadataChanged(number);
     }

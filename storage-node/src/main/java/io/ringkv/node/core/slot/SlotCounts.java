@@ -7,6 +7,7 @@ import io.ringkv.protocol.record.Version;
 /** Counts the keys and tombstones of a slot. Every written row updates the counts, so they never need a scan. */
 public final class SlotCounts {
     private long keys;
+    private long flushedKeys;
     private long pages;
     private long garbageLists;
     private long tombstones;
@@ -16,6 +17,7 @@ public final class SlotCounts {
     static SlotCounts of(SlotState state) {
         SlotCounts counts = new SlotCounts();
         counts.keys = state.keys();
+        counts.flushedKeys = state.flushedKeys();
         counts.pages = state.pages();
         counts.garbageLists = state.garbageLists();
         counts.tombstones = state.tombstones();
@@ -27,6 +29,16 @@ public final class SlotCounts {
     /** Returns the number of keys with a value. */
     public long keys() {
         return keys;
+    }
+
+    /** Returns the number of keys that a flush has deleted, and whose rows are still stored. */
+    public long flushedKeys() {
+        return flushedKeys;
+    }
+
+    void flushedKeys(long count) {
+        keys += flushedKeys - count;
+        flushedKeys = count;
     }
 
     /** Returns the number of pages of collections, including garbage lists and an intent. */
@@ -70,7 +82,7 @@ public final class SlotCounts {
             tombstones++;
             unpurged += row.version().compareTo(marks.purged()) > 0 ? 1 : 0;
         } else {
-            addLive(key, 1);
+            addLive(key, row.isBelow(marks.flushed()), 1);
             if (row.expiryMs() != Row.NEVER) {
                 firstExpiryMs = Math.min(firstExpiryMs, row.expiryMs());
             }
@@ -80,7 +92,7 @@ public final class SlotCounts {
     /** @param version {@link Version#NONE} if there was no row */
     void replaced(byte[] key, Version version, boolean hadValue, SlotWatermarks marks) {
         if (hadValue) {
-            addLive(key, -1);
+            addLive(key, version.compareTo(marks.flushed()) < 0, -1);
         } else if (!version.isNone()) {
             tombstones--;
             unpurged -= version.compareTo(marks.purged()) > 0 ? 1 : 0;
@@ -98,11 +110,13 @@ public final class SlotCounts {
         tombstones -= isGone ? 1 : 0;
     }
 
-    private void addLive(byte[] key, int change) {
+    private void addLive(byte[] key, boolean isBelowFlushMark, int change) {
         if (PageKeys.isReserved(key)) {
             // The rows of the transaction log stay, and would look like pages that are never freed.
             pages += PageKeys.isDecision(key) ? 0 : change;
             garbageLists += PageKeys.isGarbageList(key) ? change : 0;
+        } else if (isBelowFlushMark) {
+            flushedKeys += change;
         } else {
             keys += change;
         }

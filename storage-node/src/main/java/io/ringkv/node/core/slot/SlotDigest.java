@@ -17,6 +17,7 @@ public final class SlotDigest {
     private static final long FLOOR_SALT = 0xD1B54A32D192ED03L;
 
     private static final long PURGE_SALT = 0xABC98388FB8FAC03L;
+    private static final long FLUSH_SALT = 0x8CB92BA72F3D8DD7L;
 
     private SlotDigest() {}
 
@@ -42,10 +43,11 @@ public final class SlotDigest {
     /** Returns the contribution of a slot's watermarks; 0 before the first one was raised. */
     public static long of(SlotWatermarks marks) {
         long floor = marks.floorMs() == 0 ? 0 : mix(mix(marks.floorMs()) ^ FLOOR_SALT);
-        Version purged = marks.purged();
-        return purged.isNone()
-                ? floor
-                : floor + mix(mix(purged.term()) + mix(purged.sequence() ^ PURGE_SALT));
+        return floor + ofMark(marks.purged(), PURGE_SALT) + ofMark(marks.flushed(), FLUSH_SALT);
+    }
+
+    private static long ofMark(Version mark, long salt) {
+        return mark.isNone() ? 0 : mix(mix(mark.term()) + mix(mark.sequence() ^ salt));
     }
 
     /** The finaliser of SplitMix64 (Steele, Lea, Flood 2014). */

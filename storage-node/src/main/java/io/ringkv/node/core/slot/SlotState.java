@@ -27,8 +27,9 @@ record SlotState(
         long oldestSessionMs,
         long sessionsEndMs,
         long pages,
-        long garbageLists) {
-    private static final int NUMBERS = 12;
+        long garbageLists,
+        long flushedKeys) {
+    private static final int NUMBERS = 13;
     private static final int NUMBER_BYTES_MAX = 10;
     static final int BYTES_MAX = Long.BYTES + NUMBERS * NUMBER_BYTES_MAX;
 
@@ -46,8 +47,11 @@ record SlotState(
         end = put(buffer, end, ids);
         end = put(buffer, end, oldestSessionMs);
         end = put(buffer, end, sessionsEndMs);
-        if (pages > 0) {
+        if (pages > 0 || flushedKeys > 0) {
             end = put(buffer, put(buffer, end, pages), garbageLists);
+        }
+        if (flushedKeys > 0) {
+            end = put(buffer, end, flushedKeys);
         }
         return Arrays.copyOf(buffer, end);
     }
@@ -87,6 +91,7 @@ record SlotState(
                 numbers[8],
                 numbers[9],
                 numbers[10],
-                numbers[11]);
+                numbers[11],
+                numbers[12]);
     }
 }

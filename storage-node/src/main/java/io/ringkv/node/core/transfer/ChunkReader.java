@@ -204,6 +204,7 @@ public final class ChunkReader implements SlotWatcher, AutoCloseable {
                 slot.position(),
                 slot.digest(),
                 slot.watermarks(),
+                slot.counts().flushedKeys(),
                 after,
                 through,
                 current);

@@ -17,6 +17,7 @@ import java.util.List;
  *
  * @param incremental the chunk has only keys that may differ at the receiver; one without row and ids is deleted there
  * @param marks the primary's watermarks, below which it has dropped request ids and tombstones
+ * @param flushedKeys the number of stored keys below the flush mark, which saves the receiver a scan
  * @param after exclusive; null for the start of the slot, where the receiver starts a new transfer
  * @param through inclusive; null for the end of the slot, which completes the transfer
  */
@@ -25,17 +26,20 @@ public record TransferChunk(
         long position,
         long digest,
         SlotWatermarks marks,
+        long flushedKeys,
         byte @Nullable [] after,
         byte @Nullable [] through,
         List<StoredKey> keys) {
 
     private static final int NONE = 0xffff;
     private static final int MARKS_AT = 17;
-    private static final int BOUNDS_AT = MARKS_AT + SlotWatermarks.BYTES;
+    private static final int INCREMENTAL = 1;
+    private static final int HAS_FLUSH_MARK = 2;
     private static final int LENGTHS_BYTES = 10;
 
     TransferChunk with(List<StoredKey> newKeys) {
-        return new TransferChunk(incremental, position, digest, marks, after, through, newKeys);
+        return new TransferChunk(
+                incremental, position, digest, marks, flushedKeys, after, through, newKeys);
     }
 
     /** Returns the part of the chunk after one key and through another. */
@@ -44,7 +48,8 @@ public record TransferChunk(
                 .filter(stored -> from == null || Arrays.compareUnsigned(stored.key(), from) > 0)
                 .filter(stored -> to == null || Arrays.compareUnsigned(stored.key(), to) <= 0)
                 .toList();
-        return new TransferChunk(incremental, position, digest, marks, from, to, within);
+        return new TransferChunk(
+                incremental, position, digest, marks, flushedKeys, from, to, within);
     }
 
     public boolean first() {
@@ -65,16 +70,22 @@ public record TransferChunk(
     }
 
     public byte[] encode() {
-        int size = BOUNDS_AT + 4 + length(after) + length(through);
+        boolean hasFlushMark = marks.hasFlushMark();
+        int boundsAt =
+                MARKS_AT + SlotWatermarks.bytes(hasFlushMark) + (hasFlushMark ? Long.BYTES : 0);
+        int size = boundsAt + 4 + length(after) + length(through);
         for (StoredKey stored : keys) {
             size += bytes(stored);
         }
         byte[] to = new byte[size];
-        to[0] = (byte) (incremental ? 1 : 0);
+        to[0] = (byte) ((incremental ? INCREMENTAL : 0) | (hasFlushMark ? HAS_FLUSH_MARK : 0));
         Bytes.putLong(to, 1, position);
         Bytes.putLong(to, 9, digest);
         marks.encode(to, MARKS_AT);
-        int at = putLengthPrefixed(to, putLengthPrefixed(to, BOUNDS_AT, after), through);
+        if (hasFlushMark) {
+            Bytes.putLong(to, boundsAt - Long.BYTES, flushedKeys);
+        }
+        int at = putLengthPrefixed(to, putLengthPrefixed(to, boundsAt, after), through);
         for (StoredKey stored : keys) {
             at = put(to, at, stored);
         }
@@ -118,17 +129,22 @@ public record TransferChunk(
      */
     public static TransferChunk decode(byte[] block) {
         Reader reader = new Reader(block);
-        boolean incremental = reader.number(1) != 0;
+        int flags = reader.number(1);
+        boolean incremental = (flags & INCREMENTAL) != 0;
+        boolean hasFlushMark = (flags & HAS_FLUSH_MARK) != 0;
         long position = Bytes.getLong(reader.take(8), 0);
         long digest = Bytes.getLong(reader.take(8), 0);
-        SlotWatermarks marks = SlotWatermarks.decode(reader.take(SlotWatermarks.BYTES), 0);
+        SlotWatermarks marks =
+                SlotWatermarks.decode(reader.take(SlotWatermarks.bytes(hasFlushMark)), 0);
+        long flushedKeys = hasFlushMark ? Bytes.getLong(reader.take(8), 0) : 0;
         byte[] after = reader.lengthPrefixed();
         byte[] through = reader.lengthPrefixed();
         List<StoredKey> keys = new ArrayList<>();
         while (reader.at < block.length) {
             keys.add(reader.key());
         }
-        return new TransferChunk(incremental, position, digest, marks, after, through, keys);
+        return new TransferChunk(
+                incremental, position, digest, marks, flushedKeys, after, through, keys);
     }
 
     private static final class Reader {

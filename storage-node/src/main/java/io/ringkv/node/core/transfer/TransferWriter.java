@@ -87,6 +87,10 @@ public final class TransferWriter {
         if (!chunk.last()) {
             return true;
         }
+        if (!chunk.marks().flushed().equals(slot.watermarks().flushed())) {
+            slot.setFlushMark(chunk.marks().flushed(), chunk.flushedKeys());
+            rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
+        }
         adoptWatermarks(slot, chunk.marks());
         if (slot.digest() != chunk.digest()) {
             // The incrementally maintained digest may not match the rows on disk, so recompute it.

@@ -293,7 +293,7 @@ public final class Committer {
     /** Commits writes that were evaluated together. There is one result for each of the first ones. */
     void commitGroup(
             List<Operation> writes, PrimaryRole role, OperationRows rows, List<Reply> results) {
-        internal.countExpirations(rows.expired().size());
+        internal.countExpirations(rows.expired().values());
         if (rows.count() == 0) {
             for (int i = 0; i < results.size(); i++) {
                 reads.add(writes.get(i), role, rows.highestSequenceRead(), results.get(i));

@@ -14,6 +14,10 @@ import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+
 /** Appends the changes that no client of this primary waits for: its own maintenance, and the steps of cross-slot transactions. */
 public final class InternalWrites {
 
@@ -23,6 +27,7 @@ public final class InternalWrites {
     private final SlotLog log;
     private final UncommittedMessages messages;
     private final ClusterClock clock;
+    private Consumer<List<PrimaryRole>> onFlush = roles -> {};
     private long expirations;
     private long commits;
 
@@ -42,6 +47,9 @@ public final class InternalWrites {
 
     /** Deletes a value that has expired. */
     public Row expire(PrimaryRole role, Key key, Row expired) {
+        if (expired.isFlushed()) {
+            return delete(role, key, expired);
+        }
         expirations++;
         Row tombstone = delete(role, key, expired);
         messages.addEvent(role, KeyEvents.EXPIRED, "expired", key);
@@ -62,13 +70,38 @@ public final class InternalWrites {
         return tombstone;
     }
 
-    void countExpirations(int more) {
-        expirations += more;
+    void countExpirations(Collection<Row> expired) {
+        for (Row row : expired) {
+            expirations += row.isFlushed() ? 0 : 1;
+        }
     }
 
     /** Returns the number of values that this process deleted because they had expired. */
     public long expirations() {
         return expirations;
+    }
+
+    /** Deletes all keys of these slots, in one batch of the store. Returns their number. No slot may have an intent. */
+    public long flush(List<PrimaryRole> roles) {
+        long deleted = 0;
+        for (PrimaryRole role : roles) {
+            deleted += role.slot().counts().keys();
+            LogEntry entry = log.newEntry(role);
+            entry.addRow(
+                    NO_KEY,
+                    null,
+                    Row.flushMark(role.slotNumber(), NO_KEY.bytes(), entry.nextVersion()));
+            log.append(entry);
+        }
+        if (deleted > 0) {
+            onFlush.accept(roles);
+        }
+        return deleted;
+    }
+
+    /** Adds an action for each flush, whose keys are not reported to {@link SlotLog#onKeyChanged}. It must not write. */
+    public void onFlush(Consumer<List<PrimaryRole>> action) {
+        onFlush = onFlush.andThen(action);
     }
 
     /** Raises one of the slot's watermarks: its session floor or its purged version. */

@@ -174,9 +174,15 @@ public final class SlotLog {
         if (listener != null) {
             listener.appended(role, key, record.row());
         }
-        if (record.row().holdsKey() || record.row().isTombstone()) {
+        if (record.row().holdsKey()
+                || record.row().isTombstone() && !replacesFlushedKey(role, record)) {
             onKeyChanged.appended(role, key, record.row());
         }
+    }
+
+    private static boolean replacesFlushedKey(PrimaryRole role, ReplicatedRecord record) {
+        return record.replacesLive()
+                && record.previous().compareTo(role.slot().watermarks().flushed()) < 0;
     }
 
     /** Returns the record, extended to drop the request ids of its key that their clients have acknowledged. */

@@ -235,4 +235,13 @@ class SubscriptionsTest {
         assertThat(events()).containsExactly("END");
         assertThat(primary.node.network.closed()).contains(1L);
     }
+
+    @Test
+    void a_flush_is_reported_as_deletes() {
+        put("a", "1");
+        follow();
+        primary.execute("DELETE_ALL --forwarded --epoch=5");
+        primary.node.seconds(0.1);
+        assertThat(events()).containsExactly("a");
+    }
 }

@@ -20,7 +20,7 @@ class TransferChunkTest {
     private static final byte[] KEY = {1, 2};
     private static final byte[] EMPTY = {};
     private static final SlotWatermarks MARKS =
-            new SlotWatermarks(1_700_000_000_000L, new Version(7, 9));
+            new SlotWatermarks(1_700_000_000_000L, new Version(7, 9), Version.NONE);
     private static final byte[] ID = new StoredRequestId(
                     new RequestId(1, 2, 3), new Version(4, 5), RequestResult.WRITTEN)
             .encode();
@@ -30,6 +30,7 @@ class TransferChunkTest {
             7,
             -9,
             MARKS,
+            0,
             EMPTY,
             KEY,
             List.of(
@@ -47,7 +48,7 @@ class TransferChunkTest {
     @Test
     void null_bounds_mark_the_first_and_the_last_chunk() {
         TransferChunk decoded = TransferChunk.decode(
-                new TransferChunk(false, 0, 0, SlotWatermarks.NONE, null, null, List.of())
+                new TransferChunk(false, 0, 0, SlotWatermarks.NONE, 0, null, null, List.of())
                         .encode());
         assertThat(decoded.first()).isTrue();
         assertThat(decoded.last()).isTrue();
@@ -87,5 +88,12 @@ class TransferChunkTest {
                 .isFalse();
         assertThat(report.sameContentAs(new SlotReport(1, 5, 10, true, false, 100)))
                 .isFalse();
+    }
+
+    @Test
+    void a_flush_mark_travels_with_the_number_of_keys_below_it() {
+        SlotWatermarks marks = new SlotWatermarks(1, new Version(2, 3), new Version(4, 5));
+        TransferChunk chunk = new TransferChunk(false, 6, 7, marks, 8, null, null, List.of());
+        assertThat(TransferChunk.decode(chunk.encode())).isEqualTo(chunk);
     }
 }

@@ -1,0 +1,190 @@
+package io.ringkv.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.StoredStates;
+import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.port.KeyCursor;
+import io.ringkv.node.port.StoreHealth;
+import io.ringkv.simulation.cluster.PageAudit;
+import io.ringkv.simulation.cluster.SimCluster;
+import io.ringkv.simulation.world.SimHost;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+
+class FlushScenarioTest {
+    private static final int KEYS = 2_000;
+    private static final String FILL = "for i = 1, " + KEYS
+            + " do redis.call('set', KEYS[1] .. i, i) end for i = 1, 100 do redis.call('rpush', KEYS[1], i) end return 1";
+
+    private final Script script = new Script(Rules.ALL);
+    private final SimCluster cluster = script.cluster();
+    private final String tag = "{" + script.keyOf(cluster.nodes().get(0)) + "}";
+
+    /** The collector reaches the keys with this prefix last. */
+    private final String last = tag + 99;
+
+    private int database;
+    private SimHost primary = cluster.nodes().get(0);
+    private SimHost other = cluster.nodes().get(1);
+
+    private void fill(int number) {
+        database = number;
+        int slot = Slots.of(database, tag.getBytes(StandardCharsets.UTF_8));
+        primary = cluster.member(
+                Objects.requireNonNull(cluster.view().assignment(slot)).primary());
+        other = cluster.nodes().get((cluster.nodes().indexOf(primary) + 1) % 3);
+        assertThat(replies(connect(other).send("EVAL", FILL, "1", tag), 1)).containsExactly("1");
+        script.seconds(2);
+    }
+
+    private RedisClient connect(SimHost node) {
+        return script.redis(node).send("SELECT " + database);
+    }
+
+    private List<String> replies(RedisClient client, int count) {
+        script.waitFor("the replies", () -> client.received().size() > count);
+        return client.received().subList(1, client.received().size());
+    }
+
+    private List<String> run(SimHost node, String... commands) {
+        RedisClient client = connect(node);
+        List.of(commands).forEach(client::send);
+        return replies(client, commands.length);
+    }
+
+    private long storedKeys(SimHost node) {
+        long keys = 0;
+        try (KeyCursor listed =
+                cluster.disks().of(node).store().scanKeyList(database, null, false)) {
+            while (listed.next()) {
+                keys++;
+            }
+        }
+        return keys;
+    }
+
+    private void awaitOnlyStored(long keys) {
+        script.waitFor(
+                "the rows and pages to be freed",
+                () -> cluster.replicas().firstOutOfSyncSlot() < 0
+                        && cluster.nodes().stream().allMatch(node -> storedKeys(node) == keys)
+                        && PageAudit.problems(cluster).isEmpty());
+        cluster.nodes()
+                .forEach(node ->
+                        StoredStates.requireMatchesRows(cluster.disks().of(node).store()));
+        assertThat(run(other, "DBSIZE")).containsExactly(Long.toString(keys));
+        assertThat(script.violations()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 15})
+    void keys_are_gone_before_their_rows_are(int number) {
+        fill(number);
+        String elsewhere = script.keyOf(cluster.nodes().get(2));
+        assertThat(run(
+                        other,
+                        "FLUSHALL",
+                        "DBSIZE",
+                        "GET " + last,
+                        "INCR " + last + 1,
+                        "MSETNX " + last + "2 v " + elsewhere + " v",
+                        "DBSIZE"))
+                .containsExactly("OK", "0", "nil", "1", "1", "3");
+        assertThat(storedKeys(primary)).isGreaterThan(3);
+        assertThat(run(other, "EVAL return#redis.call('keys','*') 1 " + tag, "KEYS {*"))
+                .containsExactly("3", List.of(last + 1, last + 2).toString());
+        awaitOnlyStored(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.0005, 0.002, 0.01, 0.05})
+    void a_flush_completes_through_a_failover(double seconds) {
+        fill(1);
+        RedisClient client = connect(other).send("FLUSHDB");
+        script.seconds(seconds);
+        cluster.kill(primary);
+        assertThat(replies(client, 1)).containsExactly("OK");
+        assertThat(run(other, "INCR " + last)).containsExactly("1");
+        cluster.startNode(primary, StoreHealth.INTACT);
+        awaitOnlyStored(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.002, 0.05, 0.5, 1.5})
+    void a_power_cut_leaves_all_keys_or_none(double seconds) {
+        fill(1);
+        connect(other).send("FLUSHDB");
+        script.seconds(seconds);
+        cluster.nodes().forEach(cluster::powerCut);
+        cluster.nodes().forEach(node -> cluster.startNode(node, StoreHealth.SUSPECT));
+        script.seconds(10);
+        awaitOnlyStored(run(other, "EXISTS " + last).contains("1") ? KEYS + 1 : 0);
+    }
+
+    @Test
+    void a_flush_that_reached_no_replica_is_undone() {
+        fill(1);
+        cluster.nodes().stream()
+                .filter(node -> !node.equals(primary))
+                .forEach(node -> script.cut(primary, node));
+        connect(primary).send("FLUSHDB");
+        script.waitFor("the first deletes", () -> storedKeys(primary) < KEYS);
+        cluster.kill(primary);
+        script.seconds(10);
+        script.heal();
+        cluster.startNode(primary, StoreHealth.INTACT);
+        awaitOnlyStored(KEYS + 1);
+    }
+
+    @Test
+    void a_flush_aborts_a_transaction_that_watches_an_existing_key() {
+        fill(1);
+        assertThat(run(
+                        other,
+                        "WATCH " + last,
+                        "FLUSHDB",
+                        "MULTI",
+                        "SET a 1",
+                        "EXEC",
+                        "WATCH " + last + 1,
+                        "MULTI",
+                        "SET a 1",
+                        "EXEC"))
+                .containsExactly("OK", "OK", "OK", "QUEUED", "nil", "OK", "OK", "QUEUED", "[OK]");
+    }
+
+    @Test
+    void caches_and_blocked_readers_are_told_once_and_no_key_expires() {
+        fill(1);
+        run(other, "CONFIG SET notify-keyspace-events Ex", "XGROUP CREATE stream g $ MKSTREAM");
+        RedisClient reader = connect(other).send("XREADGROUP GROUP g c BLOCK 0 STREAMS stream >");
+        RedisClient cache =
+                connect(other).send("HELLO 3").send("CLIENT TRACKING ON").send("GET " + last);
+        RedisClient broadcast =
+                connect(other).send("HELLO 3").send("CLIENT TRACKING ON BCAST PREFIX " + tag);
+        RedisClient events = connect(other).send("PSUBSCRIBE *");
+        script.seconds(1);
+        run(other, "FLUSHDB", "GET " + last, "DEL " + last + "1 " + last + 2);
+        awaitOnlyStored(0);
+        assertThat(replies(reader, 1).get(0)).containsAnyOf("UNBLOCKED", "NOGROUP");
+        assertThat(replies(cache, 4)).endsWith("99", "[invalidate, [" + last + "]]");
+        assertThat(replies(broadcast, 3)).endsWith("OK", "[invalidate, nil]");
+        assertThat(replies(events, 1)).hasSize(1);
+    }
+
+    @Test
+    void full_disks_can_be_flushed() {
+        fill(0);
+        cluster.nodes().forEach(node -> cluster.diskFull(node, true));
+        assertThat(run(other, "FLUSHDB")).containsExactly("OK");
+        awaitOnlyStored(0);
+    }
+}
