@@ -346,7 +346,9 @@ public final class OperationRows {
         long change = 0;
         for (Entry entry : written) {
             change += live(entry) == null ? 0 : 1;
-            change -= entry.before == null || entry.before.isTombstone() ? 0 : 1;
+            change -= entry.before == null || entry.before.isTombstone() || entry.before.isFlushed()
+                    ? 0
+                    : 1;
         }
         return change;
     }

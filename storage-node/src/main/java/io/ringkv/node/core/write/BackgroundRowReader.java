@@ -1,11 +1,10 @@
 package io.ringkv.node.core.write;
 
-import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.multikey.NewestRows;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.slot.Slot;
 import io.ringkv.node.port.Background;
-import io.ringkv.node.port.KeyCursor;
 import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
@@ -17,11 +16,9 @@ import java.util.List;
  * The rows of a slot for an operation that is evaluated on a background thread. Each read is delegated to the event
  * loop. The operation has locked the slot, so the rows are as they were when it started.
  */
-record BackgroundRowReader(Rows rows, int slot, Background.CoreAccess core) implements NewestRows {
+record BackgroundRowReader(Rows rows, Slot slot, Background.CoreAccess core) implements NewestRows {
     /** The number of rows that are read in one event loop turn. */
     private static final int ROWS_PER_TURN = 200;
-
-    private static final int KEYS_PER_TURN = 1_000;
 
     private static final class RowHolder {
         @Nullable
@@ -31,7 +28,7 @@ record BackgroundRowReader(Rows rows, int slot, Background.CoreAccess core) impl
     @Override
     public @Nullable Row find(Key key) {
         RowHolder holder = new RowHolder();
-        core.runOnLoop(() -> holder.row = rows.find(slot, key));
+        core.runOnLoop(() -> holder.row = rows.find(slot.number(), key));
         return holder.row;
     }
 
@@ -40,7 +37,7 @@ record BackgroundRowReader(Rows rows, int slot, Background.CoreAccess core) impl
         List<@Nullable Row> found = new ArrayList<>(keys.size());
         for (int from = 0; from < keys.size(); from += ROWS_PER_TURN) {
             List<Key> batch = keys.subList(from, Math.min(keys.size(), from + ROWS_PER_TURN));
-            NewestRows direct = key -> rows.find(slot, key);
+            NewestRows direct = key -> rows.find(slot.number(), key);
             core.runOnLoop(() -> found.addAll(direct.findWithoutValues(batch)));
         }
         return found;
@@ -50,21 +47,17 @@ record BackgroundRowReader(Rows rows, int slot, Background.CoreAccess core) impl
     public List<Row> findFirst(List<Key> keys) {
         List<Row> found = new ArrayList<>();
         // Reading through a large collection must not push everything else out of the row cache.
-        NewestRows direct = key -> rows.peek(slot, key);
+        NewestRows direct = key -> rows.peek(slot.number(), key);
         core.runOnLoop(() -> found.addAll(direct.findFirst(keys)));
         return found;
     }
 
     @Override
     public List<byte[]> keysFrom(byte[] first) {
-        List<byte[]> keys = new ArrayList<>();
-        core.runOnLoop(() -> {
-            try (KeyCursor cursor = rows.listed(Slots.databaseOf(slot), first, false)) {
-                while (keys.size() < KEYS_PER_TURN && cursor.next()) {
-                    keys.add(cursor.key());
-                }
-            }
-        });
-        return keys;
+        SlotKeys keys = new SlotKeys(rows, slot, first);
+        while (!keys.isDone()) {
+            core.runOnLoop(keys::read);
+        }
+        return keys.found();
     }
 }

@@ -180,7 +180,7 @@ public final class LongOperations {
 
         @Override
         public void run(Background.CoreAccess core) {
-            NewestRows reader = new BackgroundRowReader(rows, slotLock.operation.slot(), core);
+            NewestRows reader = new BackgroundRowReader(rows, slotLock.role.slot(), core);
             OperationRows operationRows = new OperationRows(
                     reader,
                     slotLock.position,
