@@ -15,6 +15,7 @@ import io.ringkv.simulation.client.SimClient;
 import io.ringkv.simulation.client.SimCollectionClient;
 import io.ringkv.simulation.client.SimCounterPair;
 import io.ringkv.simulation.client.SimExpirer;
+import io.ringkv.simulation.client.SimFlusher;
 import io.ringkv.simulation.client.SimLocker;
 import io.ringkv.simulation.client.SimPipelineClient;
 import io.ringkv.simulation.client.SimScanner;
@@ -58,6 +59,7 @@ final class Workload {
     private final @Nullable MessagingClients messaging;
     private final @Nullable TransactionClients transactions;
     private final @Nullable SimPipelineClient pipelines;
+    private final @Nullable SimFlusher flusher;
     private final SimBackup backup;
     private final SimSubscriber subscriber;
 
@@ -94,6 +96,12 @@ final class Workload {
                 keys.add(key);
             }
         }
+        List<String> tags = List.copyOf(keys);
+        if (keys.size() > 2 && world.stream("names").nextInt(3) == 0) {
+            // The empty key is in slot 0, which every cluster has.
+            keys.set(1, "");
+            keys.set(2, "{" + keys.get(2) + "}" + "k".repeat(8_000));
+        }
         SimHost scannerHost =
                 new SimHost(world, "scanner", 1, settings.cluster().driftPpm());
         RequestSender anyNode =
@@ -129,7 +137,10 @@ final class Workload {
                 : new TransactionClients(world, settings, network, cluster);
         pipelines = evicts || !settings.usesPipelines()
                 ? null
-                : new SimPipelineClient(world, network, cluster, keys);
+                : new SimPipelineClient(world, network, cluster, tags);
+        flusher = evicts || settings.hunted() != null || world.stream("flushes").nextBoolean()
+                ? null
+                : new SimFlusher(world, network, cluster);
         SimHost backupHost = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
         backup = new SimBackup(
                 world, network.of(backupHost), cluster.nodes(), keys, counterPair, operations);
@@ -227,6 +238,9 @@ final class Workload {
             scanner.expectMoreKeys(() -> pipelines.keysMax() + SimEventOrder.KEYS_MAX);
             pipelines.runUntil(end);
         }
+        if (flusher != null) {
+            flusher.runUntil(end);
+        }
         backup.backUpUntil(end);
     }
 
@@ -257,6 +271,7 @@ final class Workload {
                 && scanner.idle()
                 && expirer.idle()
                 && locker.idle()
+                && (flusher == null || flusher.idle())
                 && (pipelines == null || pipelines.idle())
                 && (transactions == null || transactions.idle())
                 && (collections == null || collections.idle())

@@ -96,7 +96,7 @@ final class ChangeScan {
                 }
                 after = cursor.key();
                 Row row = Row.of(cursor.row());
-                scannedBytes += row.length();
+                scannedBytes += after.length + row.length();
                 if (isWanted(row) && scope.contains(cursor.key())) {
                     changes.add(
                             cursor.key(), Rows.verified(slot, cursor.key(), cursor.row()), strings);
@@ -111,6 +111,7 @@ final class ChangeScan {
         Version version = row.version();
         return version.compareTo(from) > 0
                 && version.compareTo(through) <= 0
+                && !row.isBelow(role.slot().watermarks().flushed())
                 && (row.holdsKey() || row.isTombstone() && !isGap);
     }
 }

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.scan;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -32,7 +33,7 @@ record KeyQuery(
         boolean values,
         boolean deletes) {
     /** No key is longer, so a longer pattern is a mistake, and would take long for each key. */
-    private static final int PATTERN_BYTES_MAX = 4_096;
+    private static final int PATTERN_BYTES_MAX = Limits.DEFAULT.channelBytesMax();
 
     private static final byte[] NO_PREFIX = {};
 
@@ -109,6 +110,15 @@ record KeyQuery(
     /** Whether the query selects a key that is within its range. */
     boolean matches(int slotOfKey, byte[] key) {
         return (onlySlot < 0 || onlySlot == slotOfKey) && (match == null || match.matches(key));
+    }
+
+    /** Whether the query deletes every key of its slots. */
+    boolean isFlush() {
+        return deletes
+                && range.from().length == 0
+                && range.to() == null
+                && match == null
+                && type == null;
     }
 
     /** Whether the key list is not enough, so that the row of each key must be read. */

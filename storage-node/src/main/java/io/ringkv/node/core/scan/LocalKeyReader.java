@@ -21,7 +21,7 @@ import java.util.List;
 
 /**
  * Reads the keys of this primary's slots, a bounded number at a time. Keys come from the store's ordered key list. A
- * row is read only for its value or type, or if a value of its slot may have expired.
+ * row is read only for its value or type, or if a value of its slot may have expired or been flushed.
  */
 final class LocalKeyReader {
     /** About a millisecond of work. Examining a key takes one step, and reading a row takes {@link #STEPS_PER_ROW}. */
@@ -53,7 +53,8 @@ final class LocalKeyReader {
 
     private record Found(PrimaryRole role, byte[] key) {
         boolean mayHaveExpired(long nowMs) {
-            return role.slot().counts().firstExpiryMs() <= nowMs;
+            return role.slot().counts().firstExpiryMs() <= nowMs
+                    || role.slot().counts().flushedKeys() > 0;
         }
     }
 
@@ -79,7 +80,7 @@ final class LocalKeyReader {
                 if (row == null || !row.holdsKey()) {
                     continue;
                 }
-                if (query.type() != null && query.type() != row.type()) {
+                if (row.isFlushed() || query.type() != null && query.type() != row.type()) {
                     bytes += row.length();
                     continue;
                 }
@@ -127,6 +128,7 @@ final class LocalKeyReader {
         if (query.range().isEmpty()) {
             return null;
         }
+        long bytes = 0;
         long before = query.patternSteps();
         byte[] begin = query.range().begin(query.backwards());
         try (KeyCursor listed = rows.listed(query.database(), begin, query.backwards())) {
@@ -136,10 +138,14 @@ final class LocalKeyReader {
                     return null;
                 }
                 PrimaryRole role = roles.of(listed.slot());
-                if (role != null && query.matches(listed.slot(), key)) {
+                if (role != null
+                        && role.slot().counts().keys() > 0
+                        && query.matches(listed.slot(), key)) {
                     found.add(new Found(role, key));
                 }
+                bytes += key.length;
                 if (steps == STEPS_MAX
+                        || bytes >= BYTES_MAX
                         || found.size() >= limit
                         || query.patternSteps() - before > PATTERN_STEPS_MAX) {
                     return key;

@@ -358,7 +358,7 @@ public final class Committer {
     /** Commits writes that were evaluated together. There is one result for each of the first ones. */
     void commitGroup(
             List<Operation> writes, PrimaryRole role, OperationRows rows, List<Reply> results) {
-        internal.countExpirations(rows.expired().size());
+        internal.countExpirations(rows.expired().values());
         if (rows.count() == 0) {
             for (int i = 0; i < results.size(); i++) {
                 reads.add(writes.get(i), role, rows.highestSequenceRead(), results.get(i));
@@ -400,12 +400,13 @@ public final class Committer {
         return true;
     }
 
-    /** A script can call commands that are newer than the request that carries it. */
+    /** A script can use commands and keys that are newer than the request that carries it. */
     private boolean refuseIfFormatTooOld(
             Operation write, List<OperationRows.Written> written, boolean hasPagesOrMessages) {
-        boolean isTooOld = !log.acceptsCollections()
-                && (hasPagesOrMessages
-                        || written.stream().anyMatch(each -> each.row().holdsCollection()));
+        boolean isTooOld = !log.acceptsKeys(written)
+                || !log.acceptsCollections()
+                        && (hasPagesOrMessages
+                                || written.stream().anyMatch(each -> each.row().holdsCollection()));
         if (isTooOld) {
             replies.complete(write, OperationReplies.UNSUPPORTED_FORMAT);
         }
