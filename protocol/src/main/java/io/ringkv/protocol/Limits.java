@@ -38,7 +38,6 @@ public record Limits(
     public static final String RAISE_HEAP =
             "give the nodes a larger heap with -Xmx in KV_JAVA_OPTS";
 
-
     /** A line holds the bounds, the cursor and the pattern of a scan, even if each of their bytes is escaped. */
     public static final Limits DEFAULT =
             new Limits(128 << 10, 8 << 10, 1 << 20, 1024, 1024, 8 << 20);

@@ -34,7 +34,7 @@ public final class ConnectionTable implements ClientNetwork {
         this.dialer = dialer;
         // A record is longer than the value in it, and a batch is longer than a record.
         // A block between nodes holds two values of the largest size, and what surrounds them.
-this.nodeLimits = limits.withValueBytesMax(3 * Limits.VALUE_BYTES_CEILING)
+        this.nodeLimits = limits.withValueBytesMax(3 * Limits.VALUE_BYTES_CEILING)
                 .withLineBytesMax(FORWARDED_LINE_FACTOR * limits.lineBytesMax());
     }
 

@@ -1,6 +1,7 @@
 package io.ringkv.redis.command;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.keys.Glob;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.wire.RespException;
@@ -25,7 +26,7 @@ final class KeylessCommands {
 
     private static final int SAMPLE_KEYS = 100;
     private static final int BYTES_PER_KEY = 48;
-    private static final int PATTERN_BYTES_MAX = 4_096;
+    private static final int PATTERN_BYTES_MAX = Limits.DEFAULT.channelBytesMax();
     private static final byte[] FIRST = {};
 
     private KeylessCommands() {}
@@ -140,7 +141,8 @@ final class KeylessCommands {
     private static byte @Nullable [] randomKey(Keyspace keys) throws RespException {
         List<byte[]> sample = list(KeyFilter.ALL, FIRST, SAMPLE_KEYS, keys);
         if (sample.size() == SAMPLE_KEYS) {
-            byte[] key = sample.get(keys.random().nextInt(SAMPLE_KEYS));
+            // The first key may be empty.
+            byte[] key = sample.get(keys.random().nextInt(1, SAMPLE_KEYS));
             byte[] from = Arrays.copyOf(key, 1 + keys.random().nextInt(key.length));
             from[from.length - 1] = key[keys.random().nextInt(key.length)];
             sample.addAll(list(KeyFilter.ALL, from, SAMPLE_KEYS, keys));

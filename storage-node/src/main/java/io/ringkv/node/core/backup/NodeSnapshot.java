@@ -63,8 +63,13 @@ final class NodeSnapshot {
     private Reply lastPage = Reply.ok();
 
     /** @param shards the value of {@link Backups#SHARDS} */
-NodeSnapshot(RowSnapshot rows, List<PrimaryRole> roles, long atMs, String shards, int wholeBytesMax) {
-this.wholeBytesMax = wholeBytesMax;
+    NodeSnapshot(
+            RowSnapshot rows,
+            List<PrimaryRole> roles,
+            long atMs,
+            String shards,
+            int wholeBytesMax) {
+        this.wholeBytesMax = wholeBytesMax;
         this.shards = shards;
         this.rows = rows;
         this.atMs = atMs;

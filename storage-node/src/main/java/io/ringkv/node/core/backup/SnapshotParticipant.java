@@ -136,7 +136,10 @@ final class SnapshotParticipant {
                 id,
                 new NodeSnapshot(
                         rows.snapshot(SlotSet.of(primarySlots)),
-roles.all(), atMs, primaryShards(), config.bounds().eventLoopValueBytes()));
+                        roles.all(),
+                        atMs,
+                        primaryShards(),
+                        config.bounds().eventLoopValueBytes()));
         Reply frozen = Reply.ok().with("held-us", (now - pausedAt) / 1_000);
         readBarrier.add(now, now + CONFIRM_TIMEOUT_NANOS, frozen, onReply);
         resumeWrites(now);

@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param inBackground whether the operation has locked its slot and is evaluated outside the event loop
  */
 public record OperationLimits(
-NodeBounds bounds, int format, long memoryBytes, WorkingMemory memory, boolean inBackground) {
+        NodeBounds bounds,
+        int format,
+        long memoryBytes,
+        WorkingMemory memory,
+        boolean inBackground) {
     /** An operation that needs more is restarted in the background, where it reserves from the memory budget. */
     private static final long EVENT_LOOP_MEMORY_BYTES = 4 << 20;
 
@@ -33,18 +37,20 @@ NodeBounds bounds, int format, long memoryBytes, WorkingMemory memory, boolean i
         long allBytes =
                 EVENT_LOOP_MEMORY_BYTES + (long) EVENT_LOOP_VALUES * bounds.eventLoopValueBytes();
         return new OperationLimits(
-bounds, format,
+                bounds,
+                format,
                 EVENT_LOOP_MEMORY_BYTES,
                 WorkingMemory.onEventLoop(allBytes, reservation),
                 false);
     }
 
-public static OperationLimits inBackground(NodeBounds bounds, int format, WorkingMemory memory) {
-return new OperationLimits(bounds, format, bounds.commandBytes(), memory, true);
-}
+    public static OperationLimits inBackground(
+            NodeBounds bounds, int format, WorkingMemory memory) {
+        return new OperationLimits(bounds, format, bounds.commandBytes(), memory, true);
+    }
 
-public StringLimits strings() {
-return bounds.strings(format);
+    public StringLimits strings() {
+        return bounds.strings(format);
     }
 
     /** This is 256, and less with the tiny pages of tests, so that their small collections take several turns too. */

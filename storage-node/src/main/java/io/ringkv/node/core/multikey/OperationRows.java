@@ -117,7 +117,7 @@ public final class OperationRows {
         return highestSequenceRead;
     }
 
-    /** Returns the size of the new rows. */
+    /** Returns the size of the new rows and their keys. */
     public long bytes() {
         return bytes;
     }
@@ -131,7 +131,7 @@ public final class OperationRows {
     public long growth() {
         long growth = bytes + pages.growth();
         for (Entry entry : written) {
-            growth -= entry.before == null ? 0 : entry.before.length();
+            growth -= entry.before == null ? 0 : entry.key.bytes().length + entry.before.length();
         }
         return growth;
     }
@@ -187,7 +187,7 @@ public final class OperationRows {
             return known;
         }
         Row row = rows.find(key);
-        bytesRead += ENTRY_BYTES + length(row);
+        bytesRead += ENTRY_BYTES + bytes.length + length(row);
         Entry entry = new Entry(key, row);
         entries.put(key, entry);
         if (row != null && row.term() == position.term()) {
@@ -255,6 +255,7 @@ public final class OperationRows {
         Version version = entry.position;
         if (version == null) {
             written.add(entry);
+            bytes += entry.key.bytes().length;
             version = position.next(written.size());
             entry.position = version;
         }

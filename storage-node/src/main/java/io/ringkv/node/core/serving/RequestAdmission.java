@@ -15,6 +15,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.redis.CallRequests;
+import io.ringkv.redis.command.Args;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,7 @@ final class RequestAdmission {
 
     private static final int KEYS_PER_TIMEOUT = 25_000;
     private static final int BYTES_PER_TIMEOUT = 16 << 20;
-private static final int TIMEOUTS_PER_COPY = 6;
+    private static final int TIMEOUTS_PER_COPY = 6;
 
     private static final Reply RESERVED_KEY =
             Reply.error(ErrorCode.BAD_KEY, PageKeys.RESERVED + "; nothing was applied");
@@ -147,13 +148,15 @@ private static final int TIMEOUTS_PER_COPY = 6;
     private long defaultTimeoutNanos(Request request) {
         long sizes =
                 request.keyCount() / KEYS_PER_TIMEOUT + request.valueBytes() / BYTES_PER_TIMEOUT;
-        return (sizes + (copiesValues(request) ? TIMEOUTS_PER_COPY : 1)) * config.timing().requestTimeoutNanos();
+        return (sizes + (copiesValues(request) ? TIMEOUTS_PER_COPY : 1))
+                * config.timing().requestTimeoutNanos();
     }
 
     private static boolean copiesValues(Request request) {
         return request.invocation() instanceof Args args
                 ? args.command().copiesValues()
-                : !request.parts().isEmpty() && request.parts().stream().anyMatch(RequestAdmission::copiesValues);
+                : !request.parts().isEmpty()
+                        && request.parts().stream().anyMatch(RequestAdmission::copiesValues);
     }
 
     /** Returns the error for a request that needs a newer format than the cluster has enabled; otherwise null. */
@@ -182,7 +185,8 @@ private static final int TIMEOUTS_PER_COPY = 6;
 
     private static boolean hasReservedArgument(Request request) {
         return request.parts().isEmpty()
-                ? request.invocation() == null && request.arguments().stream().anyMatch(PageKeys::isReserved)
+                ? request.invocation() == null
+                        && request.arguments().stream().anyMatch(PageKeys::isReserved)
                 : request.parts().stream().anyMatch(RequestAdmission::hasReservedArgument);
     }
 

@@ -34,13 +34,13 @@ final class Evaluator {
 
     private final ManagerServices services;
     private final Reservation resultMemory;
-    private final int format;
+
     private long bytes;
     private long guessedBytes;
 
     Evaluator(ManagerServices services) {
         this.services = services;
-        this.format = services.views().view().format();
+
         this.resultMemory = services.memory().reservation(Purpose.COMMANDS);
     }
 
@@ -59,7 +59,7 @@ final class Evaluator {
     }
 
     Outcome evaluate(Run run) {
-        run.format = format;
+
         Reply earlier = earlierReply(run);
         Reply reply = replyOf(run, earlier);
         Outcome outcome = keepResult(run, earlier, reply);

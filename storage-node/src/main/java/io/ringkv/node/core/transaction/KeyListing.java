@@ -95,7 +95,7 @@ final class KeyListing {
 
     private List<byte[]> page(KeyFilter filter, KeyRange range, byte[] from) {
         // The successor of the longest key is no valid argument.
-        boolean isSuccessor = from.length > 1 && from[from.length - 1] == 0;
+        boolean isSuccessor = from.length > 0 && from[from.length - 1] == 0;
         byte[] first = isSuccessor ? Arrays.copyOf(from, from.length - 1) : from;
         Request.Builder request = Request.builder(Verb.SCAN)
                 .option(Option.RANGE)

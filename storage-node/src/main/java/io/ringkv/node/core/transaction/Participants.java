@@ -43,7 +43,7 @@ final class Participants {
     private static final class Awaited {
         final Link link;
         final long sentAt;
-final boolean isLock;
+        final boolean isLock;
         final Consumer<byte @Nullable []> onResult;
 
         @Nullable
@@ -52,7 +52,7 @@ final boolean isLock;
         boolean isOverdue;
 
         Awaited(Link link, long sentAt, boolean isLock, Consumer<byte @Nullable []> onResult) {
-this.isLock = isLock;
+            this.isLock = isLock;
             this.link = link;
             this.sentAt = sentAt;
             this.onResult = onResult;
@@ -189,7 +189,8 @@ this.isLock = isLock;
         awaited.removeIf(call -> {
             Link link = call.link;
             if (call.reply != null) {
-                // Locks are quick even on a slow disk, so their replies must not shorten the time for the intents.
+                // Locks are quick even on a slow disk, so their replies must not shorten the time
+                // for the intents.
                 long shortest = call.isLock ? link.timeoutNanos : link.timeoutNanos / 2;
                 link.timeoutNanos = bounded(Math.max(shortest, 2 * (now - call.sentAt)));
                 call.onResult.accept(call.reply.block());

@@ -34,9 +34,7 @@ abstract class Run implements ScriptBudget {
     /** Whether the run has taken a row that it lacks as absent. Its result is then worthless (rule X7). */
     boolean hasGuessed;
 
-    /** The cluster's format, and whether the run was stopped at a key that it does not allow. */
-    int format = Formats.NEWEST;
-
+    /** Whether the run was stopped at a key that the cluster's format does not allow. */
     boolean needsNewerFormat;
 
     /** The stores that the current command has used, with their sizes before it. */
@@ -77,7 +75,7 @@ abstract class Run implements ScriptBudget {
 
     /** @param key the key that is about to be used, which is fetched together with the lock */
     RowKeyStore storeOf(int number, byte[] key) {
-        if (!Formats.allowsKey(format, key)) {
+        if (!Formats.allowsKey(limits.format(), key)) {
             needsNewerFormat = true;
             throw new StoppedException();
         }

@@ -28,7 +28,7 @@ record BackgroundRowReader(Rows rows, Slot slot, Background.CoreAccess core) imp
     @Override
     public @Nullable Row find(Key key) {
         RowHolder holder = new RowHolder();
-core.read(() -> holder.row = rows.find(slot.number(), key));
+        core.read(() -> holder.row = rows.find(slot.number(), key));
         return holder.row;
     }
 

@@ -385,7 +385,12 @@ public final class Committer {
      */
     private long deleteExpired(PrimaryRole role, OperationRows rows) {
         Map<Key, Row> expired = rows.expired();
-        expired.forEach((key, row) -> internal.expire(role, key, row));
+        expired.forEach((key, row) -> {
+            // A flush is in the log already, and one read may find very many of its keys.
+            if (!row.isFlushed()) {
+                internal.expire(role, key, row);
+            }
+        });
         return expired.isEmpty() ? rows.highestSequenceRead() : role.lastSequence();
     }
 

@@ -14,10 +14,9 @@ import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Map;
-
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** Appends the changes that no client of this primary waits for: its own maintenance, and the steps of cross-slot transactions. */

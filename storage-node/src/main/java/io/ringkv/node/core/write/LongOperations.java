@@ -132,7 +132,6 @@ public final class LongOperations {
             this.nowMs = nowMs;
         }
 
-
         boolean hasTimedOut(long now) {
             return operation.deadline() <= now || attempt == null && memoryDeadline <= now;
         }

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -14,7 +15,6 @@ import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
-import io.ringkv.redis.collection.StringLimits;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -47,7 +47,8 @@ class OperationRowsTest {
                 new SlotLogPosition(SLOT, 1, 1, Version.NONE, Rules.ALL),
                 1,
                 new OperationLimits(
-NodeBounds.of(Limits.DEFAULT.withValueBytesMax(2 * VALUE_BYTES), 256 << 20), Formats.PAGED_STRINGS - 1,
+                        NodeBounds.of(Limits.DEFAULT.withValueBytesMax(2 * VALUE_BYTES), 256 << 20),
+                        Formats.PAGED_STRINGS - 1,
                         VALUE_BYTES,
                         WorkingMemory.onEventLoop(Long.MAX_VALUE, null),
                         false),

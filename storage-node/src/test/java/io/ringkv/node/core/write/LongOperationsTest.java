@@ -110,11 +110,14 @@ class LongOperationsTest {
             assertThat(node.lastClientReply().block()).asString().isEqualTo(":1\r\n");
             assertThat(recordsOfKeys()).hasSize(round * 4_000);
         }
-        assertThat(recordsOfKeys().subList(4_000, 8_000)).allMatch(record -> !record.previous().isNone());
+        assertThat(recordsOfKeys().subList(4_000, 8_000))
+                .allMatch(record -> !record.previous().isNone());
     }
 
     private List<ReplicatedRecord> recordsOfKeys() {
-        return primary.records().stream().filter(record -> record.row().holdsKey()).toList();
+        return primary.records().stream()
+                .filter(record -> record.row().holdsKey())
+                .toList();
     }
 
     @Test

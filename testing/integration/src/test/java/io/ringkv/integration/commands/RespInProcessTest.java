@@ -42,7 +42,10 @@ class RespInProcessTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void commands_get_the_replies_of_redis(int version) throws IOException {
-        RespTable.check(version == 2 ? server.port() : REDIS_PORT, "commands|collections|databases", version);
+        RespTable.check(
+                version == 2 ? server.port() : REDIS_PORT,
+                "commands|collections|databases",
+                version);
     }
 
     @ParameterizedTest

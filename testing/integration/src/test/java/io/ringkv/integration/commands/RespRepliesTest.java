@@ -16,7 +16,8 @@ class RespRepliesTest extends SharedClusterTestBase {
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void commandsAreAnsweredAsByRedis(int version) throws IOException {
-        RespTable.check(cluster.nodes().get(version - 1).port(), "commands|collections|databases", version);
+        RespTable.check(
+                cluster.nodes().get(version - 1).port(), "commands|collections|databases", version);
     }
 
     @Test

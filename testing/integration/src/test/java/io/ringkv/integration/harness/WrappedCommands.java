@@ -111,7 +111,9 @@ final class WrappedCommands {
         if (command == null
                 || !command.accepts(words.size())
                 || command.handler() instanceof SessionHandler
-                        && !command.name().matches("keys|scan|dbsize|randomkey|flush(db|all)|info|pubsub.*")) {
+                        && !command.name()
+                                .matches(
+                                        "keys|scan|dbsize|randomkey|flush(db|all)|info|pubsub.*")) {
             assertThat(reply).as("%s", words).matches("-ERR .*script.*\r\n");
             return wire.call(words);
         }

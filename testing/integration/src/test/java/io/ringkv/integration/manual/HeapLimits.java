@@ -26,7 +26,9 @@ public final class HeapLimits {
         Limits limits = settings.limits();
         NodeBounds bounds = (NodeBounds) Internals.call(settings, "bounds");
         MemoryBudget budget = settings.newMemoryBudget();
-        print("A value that is read or written whole, or an element of a collection", limits.valueBytesMax());
+        print(
+                "A value that is read or written whole, or an element of a collection",
+                limits.valueBytesMax());
         print("Arguments of one command; reply of `MGET`", limits.operationBytesMax());
         print("Queued commands of a transaction", limits.transactionBytesMax());
         print("Reply of `EXEC`", limits.transactionReplyBytesMax());
