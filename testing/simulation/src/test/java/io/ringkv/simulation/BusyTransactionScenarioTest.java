@@ -150,4 +150,13 @@ class BusyTransactionScenarioTest {
             assertThat(script.call(manager, request).text()).contains("are for nodes");
         }
     }
+
+    @Test
+    void a_transaction_commits_on_disks_that_sync_slowly() {
+        script.cluster()
+                .nodes()
+                .forEach(node -> script.cluster().disks().of(node).delaySyncs(700_000_000));
+
+        assertThat(cluster.replyOf(cluster.transfer(script.redis(manager)))).isEqualTo("1");
+    }
 }

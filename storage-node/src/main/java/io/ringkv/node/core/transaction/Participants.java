@@ -42,6 +42,7 @@ final class Participants {
     private static final class Awaited {
         final Link link;
         final long sentAt;
+        final boolean isLock;
         final Consumer<byte @Nullable []> onResult;
 
         @Nullable
@@ -49,7 +50,8 @@ final class Participants {
 
         boolean isOverdue;
 
-        Awaited(Link link, long sentAt, Consumer<byte @Nullable []> onResult) {
+        Awaited(Link link, long sentAt, boolean isLock, Consumer<byte @Nullable []> onResult) {
+            this.isLock = isLock;
             this.link = link;
             this.sentAt = sentAt;
             this.onResult = onResult;
@@ -104,7 +106,7 @@ final class Participants {
 
     /** @param onResult receives the block of the reply within {@link #collect}; null after an error or a timeout */
     void call(long now, String node, Request request, Consumer<byte @Nullable []> onResult) {
-        Awaited call = new Awaited(linkTo(node), now, onResult);
+        Awaited call = new Awaited(linkTo(node), now, Step.of(request) == Step.LOCK, onResult);
         awaited.add(call);
         send(now, node, request, call::received);
     }
@@ -181,8 +183,10 @@ final class Participants {
         awaited.removeIf(call -> {
             Link link = call.link;
             if (call.reply != null) {
-                link.timeoutNanos =
-                        bounded(Math.max(link.timeoutNanos / 2, 2 * (now - call.sentAt)));
+                // Locks are quick even on a slow disk, so their replies must not shorten the time
+                // for the intents.
+                long shortest = call.isLock ? link.timeoutNanos : link.timeoutNanos / 2;
+                link.timeoutNanos = bounded(Math.max(shortest, 2 * (now - call.sentAt)));
                 call.onResult.accept(call.reply.block());
             } else if (now - call.sentAt > link.timeoutNanos) {
                 link.timeoutNanos = bounded(2 * link.timeoutNanos);

@@ -40,6 +40,7 @@ public final class SimDisk implements NodeDisk {
     private @Nullable View delayedView;
     private Users users = Users.UNKNOWN;
     private long lastRegistered;
+    private long syncDelayNanos;
     private boolean markedSuspect;
     private boolean bootedBefore;
     private BooleanSupplier syncFails = () -> false;
@@ -254,7 +255,7 @@ public final class SimDisk implements NodeDisk {
     public void sync(long batch) {
         long generation = host.generation();
         int batches = store.unsyncedBatches();
-        world.after(settings.syncNanos(world.network()), () -> {
+        world.after(syncDelayNanos + settings.syncNanos(world.network()), () -> {
             if (host.generation() == generation && syncFails.getAsBoolean()) {
                 syncFails = () -> false;
             } else if (host.generation() == generation) {
@@ -262,5 +263,10 @@ public final class SimDisk implements NodeDisk {
                 host.deliver(actor -> ((DiskEvents) actor).synced(host.clock(), batch));
             }
         });
+    }
+
+    /** Makes each sync of the store take this much longer. */
+    public void delaySyncs(long nanos) {
+        syncDelayNanos = nanos;
     }
 }
