@@ -123,4 +123,18 @@ class PubSubScenarioTest extends Scenario {
 
         assertThat(subscriber.received()).containsExactly("[subscribe, news, 1]", "closed");
     }
+
+    @Test
+    void a_frame_that_the_partition_has_delayed_does_not_hide_that_gap() {
+        script.cut(replicas.get(0), replicas.get(1));
+        script.cut(replicas.get(0), replicas.get(2));
+        RedisClient subscriber = script.redis(replicas.get(1)).send("SUBSCRIBE news");
+        script.waitFor("the subscription", () -> !subscriber.received().isEmpty());
+
+        assertThat(script.redis(replicas.get(0), "PUBLISH news one")).isEqualTo("0");
+        script.heal();
+        script.seconds(3);
+
+        assertThat(subscriber.received()).containsExactly("[subscribe, news, 1]", "closed");
+    }
 }

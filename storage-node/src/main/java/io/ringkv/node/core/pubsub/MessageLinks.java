@@ -74,8 +74,11 @@ final class MessageLinks {
         long inFrame;
         boolean hasSubscriptions;
 
-        /** The value of {@link #publications} when the last frame arrived. */
-        long publicationsAtFrame;
+        /**
+         * The value of {@link #publications} when the peer last asked for a stream. A later frame does not show that the peer
+         * still counts this node as living, because a partition may have delayed it.
+         */
+        long publicationsAtContact;
 
         Link(Peer peer) {
             this.peer = peer;
@@ -188,8 +191,11 @@ final class MessageLinks {
             // it.
             boolean wasTakenForDead =
                     frame.has(Option.RESEND) && from.incarnation() == link.inIncarnation;
-            if (wasTakenForDead && publications != link.publicationsAtFrame) {
+            if (wasTakenForDead && publications != link.publicationsAtContact) {
                 reportGap(from.node());
+            }
+            if (frame.has(Option.RESEND) || from.incarnation() != link.inIncarnation) {
+                link.publicationsAtContact = publications;
             }
             link.forgetInbound();
             link.inIncarnation = from.incarnation();
@@ -206,7 +212,6 @@ final class MessageLinks {
         }
         if (number > link.inFrame || !config.rules().isEnabled(Rule.P3)) {
             link.inFrame = number;
-            link.publicationsAtFrame = publications;
             MessageStream.read(frame.requiredValue(), link);
         }
         return Reply.ok();
