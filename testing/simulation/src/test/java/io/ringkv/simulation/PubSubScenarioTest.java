@@ -2,6 +2,8 @@ package io.ringkv.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.node.port.StoreHealth;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.stream.Collectors;
@@ -128,6 +130,24 @@ class PubSubScenarioTest extends Scenario {
     void a_frame_that_the_partition_has_delayed_does_not_hide_that_gap() {
         script.cut(replicas.get(0), replicas.get(1));
         script.cut(replicas.get(0), replicas.get(2));
+        RedisClient subscriber = script.redis(replicas.get(1)).send("SUBSCRIBE news");
+        script.waitFor("the subscription", () -> !subscriber.received().isEmpty());
+
+        assertThat(script.redis(replicas.get(0), "PUBLISH news one")).isEqualTo("0");
+        script.heal();
+        script.seconds(3);
+
+        assertThat(subscriber.received()).containsExactly("[subscribe, news, 1]", "closed");
+    }
+
+    @Test
+    void a_restart_of_the_subscribers_node_does_not_hide_that_gap() {
+        script.cut(replicas.get(0), replicas.get(1));
+        script.cut(replicas.get(0), replicas.get(2));
+        script.cluster().powerCut(replicas.get(1));
+        script.cluster().coordinators().all().forEach(each -> script.cut(replicas.get(0), each));
+        script.cluster().startNode(replicas.get(1), StoreHealth.INTACT);
+        script.seconds(2);
         RedisClient subscriber = script.redis(replicas.get(1)).send("SUBSCRIBE news");
         script.waitFor("the subscription", () -> !subscriber.received().isEmpty());
 

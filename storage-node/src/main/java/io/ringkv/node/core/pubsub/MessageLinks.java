@@ -280,7 +280,7 @@ final class MessageLinks {
         }
         // Also a peer that has restarted is told. It has subscribers only if it has taken this node
         // for dead.
-        link.hasGap |= old != null && old.mayHaveLostMessages();
+        link.hasGap |= hasRestarted && publications > 0 || old != null && old.mayHaveLostMessages();
         link.out = isLiving ? start(now, link) : null;
         for (Delivery delivery : old == null ? List.<Delivery>of() : old.end()) {
             if (link.out != null && !isLate && delivery.isOfSubscription()) {
