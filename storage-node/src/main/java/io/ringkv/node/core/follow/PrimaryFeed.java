@@ -224,10 +224,12 @@ final class PrimaryFeed {
                 rowBudget > 0 && hasCapacity(bytesMax) && all.hasNext(); ) {
             Map.Entry<Integer, Version> next = all.next();
             PrimaryRole role = roles.of(next.getKey());
-            if (role == null || !canBeRead(role) || isOfLaterView(now, role, next.getValue())) {
+            // A TreeMap reuses a removed entry for its successor.
+            Version position = next.getValue();
+            if (role == null || !canBeRead(role) || isOfLaterView(now, role, position)) {
                 continue;
             }
-            Map<Key, Long> keys = keysWrittenSince(role, next.getValue());
+            Map<Key, Long> keys = keysWrittenSince(role, position);
             if (keys != null) {
                 Version through = readNewest(role, keys);
                 rowBudget -= SLOT_COST_IN_ROWS + keys.size();
@@ -238,7 +240,7 @@ final class PrimaryFeed {
                 }
             } else if (scan == null) {
                 all.remove();
-                scan = new ChangeScan(rows, role, scope, next.getValue());
+                scan = new ChangeScan(rows, role, scope, position);
                 rowBudget -= continueScan(rowBudget);
             }
         }

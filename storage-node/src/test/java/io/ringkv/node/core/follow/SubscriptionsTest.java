@@ -7,6 +7,7 @@ import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.node.core.TestViews;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -132,6 +133,27 @@ class SubscriptionsTest {
         primary.acknowledgeAndConfirm();
         assertThat(events()).containsExactlyInAnyOrder("new=3", "gone");
         assertThat(pushes().get(pushes().size() - 1).event()).isEqualTo("CURSOR");
+    }
+
+    @Test
+    void a_slot_resumes_from_its_own_position_while_its_neighbors_cannot_be_read() {
+        put("seen", "1");
+        put("missed", "1");
+        SlotVersions positions = new SlotVersions();
+        positions.add(ScriptedNode.SLOT - 1, version(2));
+        positions.add(ScriptedNode.SLOT, version(1));
+        positions.add(ScriptedNode.SLOT + 1, version(2));
+
+        primary.node.client(Request.builder(Verb.FOLLOW)
+                .option(Option.FORWARDED)
+                .option(Option.EPOCH, 5)
+                .argument(PrimaryFeeds.FROM)
+                .argument("id")
+                .value(positions.encode()));
+
+        assertThat(primary.node.lastClientReply().items())
+                .extracting(item -> item.word(1))
+                .containsExactly(KEY.strip() + "missed");
     }
 
     @Test
