@@ -34,6 +34,7 @@ public final class Turns {
     private @Nullable Actor actor;
     private boolean inTurn;
     private boolean isEnding;
+    private boolean isActorEnding;
     private boolean resumeScheduled;
     private boolean stopped;
     /** 0 before the actor starts. */
@@ -99,7 +100,9 @@ public final class Turns {
     /** Notes that a connection has output to flush at the end of the turn. */
     public void written(Output connection) {
         written.add(connection);
-        openTurn();
+        if (!isActorEnding) {
+            openTurn();
+        }
     }
 
     /** Ends the turn before the end of the iteration if it is large. Call it between two reads. */
@@ -130,12 +133,17 @@ public final class Turns {
             return;
         }
         clock.invalidate();
+        int writtenBefore = written.size();
+        isActorEnding = true;
         try {
             current.endTurn(now);
         } catch (Throwable failure) {
             fail(failure);
             return;
+        } finally {
+            isActorEnding = false;
         }
+        boolean hasWritten = written.size() > writtenBefore;
         List<Output> all = written;
         written = flushing;
         flushing = all;
@@ -144,7 +152,11 @@ public final class Turns {
             all.get(i).flush();
         }
         all.clear();
-        if (current.hasPendingWork() && !resumeScheduled) {
+        if (!current.hasPendingWork()) {
+            if (hasWritten) {
+                openTurn();
+            }
+        } else if (!resumeScheduled) {
             // Netty keeps running tasks that add tasks for up to a second before it polls its
             // sockets again. A scheduled task runs after that poll.
             resumeScheduled = true;

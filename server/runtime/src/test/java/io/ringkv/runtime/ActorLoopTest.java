@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Push;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -387,6 +388,29 @@ class ActorLoopTest {
             // The loop itself sends, so that the count starts with the request in the socket.
             if (actor.isBusy && turnsWaited.getAndIncrement() == 0) {
                 assertThatCode(() -> send(socket, "@1 PING\n")).doesNotThrowAnyException();
+            }
+        });
+        assertThat(read(socket, 8)).isEqualTo("@1 PONG\n");
+        assertThat(turnsWaited).hasValueLessThan(1_000);
+    }
+
+    @Test
+    void pendingWorkWithOutputDoesNotStarveSocketReads() throws IOException {
+        start(0);
+        Socket socket = connect();
+        send(socket, "@1 PING\n");
+        assertThat(read(socket, 8)).isEqualTo("@1 PONG\n");
+        Socket receiver = connect();
+        send(receiver, "@1 PING\n");
+        assertThat(read(receiver, 8)).isEqualTo("@1 PONG\n");
+        AtomicLong turnsWaited = new AtomicLong();
+        actor.eachTurn(() -> {
+            actor.isBusy = actor.requests.get() == 2;
+            if (actor.isBusy) {
+                loop.network().push(actor.lastAccepted, Push.of("CURSOR"));
+                if (turnsWaited.getAndIncrement() == 0) {
+                    assertThatCode(() -> send(socket, "@1 PING\n")).doesNotThrowAnyException();
+                }
             }
         });
         assertThat(read(socket, 8)).isEqualTo("@1 PONG\n");
