@@ -27,6 +27,9 @@ import java.util.Set;
 public final class FlushedKeyCollector {
     private static final int BYTES_PER_TURN = 1 << 20;
 
+    /** At full speed, the deletes would take all CPU of the primary and its replicas. That is right only if space is short. */
+    private static final int TURNS_PER_TICK = 10;
+
     /** Older tombstones are purged at once, or those of a large flush would double the store's index. */
     private static final int UNPURGED_MAX = 10_000;
 
@@ -40,6 +43,7 @@ public final class FlushedKeyCollector {
     private final Purges purges;
     private final RolePasses passes;
     private final long backlogBytesMax;
+    private final boolean hasSizeLimit;
 
     /** Fewer than one purge removes, and only a few with the tiny pages of tests. */
     private final int rowsPerTurn;
@@ -52,6 +56,7 @@ public final class FlushedKeyCollector {
 
     private final Deque<Deleted> unpurged = new ArrayDeque<>();
     private int unpurgedKeys;
+    private int turnsLeft = TURNS_PER_TICK;
     private int rowsLeft;
     private long bytesLeft;
 
@@ -60,8 +65,9 @@ public final class FlushedKeyCollector {
         this.rows = rows;
         this.writes = writes;
         this.purges = purges;
+        this.hasSizeLimit = config.storeLimit().bytesMax() != Long.MAX_VALUE;
         this.passes = RolePasses.quick(roles);
-        this.backlogBytesMax = config.bounds().peerBacklogBytes() / 64;
+        this.backlogBytesMax = config.bounds().peerBacklogBytes() / 256;
         this.rowsPerTurn = config.bounds().pageBytes() / 5;
         writes.internal.onFlush(this::enqueue);
     }
@@ -75,6 +81,7 @@ public final class FlushedKeyCollector {
     }
 
     public void tick(long now) {
+        turnsLeft = hasSizeLimit || writes.admission.full() ? Integer.MAX_VALUE : TURNS_PER_TICK;
         tasks.addAll(postponed);
         postponed.clear();
         enqueue(passes.due(now));
@@ -86,10 +93,14 @@ public final class FlushedKeyCollector {
 
     /** Whether there is more to delete in the next turn. */
     public boolean hasPendingWork() {
-        return !tasks.isEmpty();
+        return !tasks.isEmpty() && turnsLeft > 0;
     }
 
     public void endTurn() {
+        if (!hasPendingWork()) {
+            return;
+        }
+        turnsLeft--;
         bytesLeft = BYTES_PER_TURN;
         for (rowsLeft = rowsPerTurn; hasBudget() && !tasks.isEmpty(); rowsLeft--) {
             Task task = tasks.remove();
