@@ -132,6 +132,9 @@ final class LoopEvaluation implements Evaluation {
         if (evaluated.isEmpty() && !pending.isEmpty()) {
             pending.element().isLong = true;
         }
+        pending.stream()
+                .filter(each -> !blocked.contains(each.stream))
+                .forEach(each -> each.keepWaiting(now));
         return true;
     }
 

@@ -55,6 +55,9 @@ final class TransactionManager implements StatsSource {
     private final LongPredicate isGone;
     private final DurableView views;
     private final Set<Transaction> queue = new LinkedHashSet<>();
+    /** The streams that have completed a transaction since the last tick, so that their others only wait for their turn. */
+    private final Set<Transaction.Stream> advancing = new LinkedHashSet<>();
+
     private @Nullable TransactionBatch batch;
 
     /** Whether a transaction may be ready that was not when the queue was last searched. */
@@ -122,8 +125,13 @@ final class TransactionManager implements StatsSource {
                     || !each.isInBatch && (each.isStalled || each.wantedBytes > 0)) {
                 stalled.add(each.stream);
             }
+            if (advancing.contains(each.stream)
+                    || !each.isInBatch && !stalled.contains(each.stream)) {
+                each.keepWaiting(now);
+            }
             checkTimeout(now, each, stalled.contains(each.stream));
         }
+        advancing.clear();
     }
 
     private void checkTimeout(long now, Transaction transaction, boolean isStalled) {
@@ -133,9 +141,6 @@ final class TransactionManager implements StatsSource {
                 fail(transaction, transaction.reply == null ? notApplied : UNDECIDED);
             }
             return;
-        }
-        if (!isStalled) {
-            transaction.keepWaiting(now);
         }
         if (mustReturn(transaction)) {
             fail(transaction, NOT_MANAGER);
@@ -190,6 +195,7 @@ final class TransactionManager implements StatsSource {
                 completed++;
                 waitedNanos += now - each.arrivedAt;
                 each.respond.accept(reply.isOk() ? reply.with("acks", acks()) : reply);
+                advancing.add(each.stream);
             }
         }
     }
