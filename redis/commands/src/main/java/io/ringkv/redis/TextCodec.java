@@ -231,7 +231,8 @@ public final class TextCodec implements ClientCodec {
             return refusal(call, denied);
         }
         CallRequests.requireValueLengths(words, limits);
-        transactions.checkCommand(command, call, inTransaction, client.database());
+        transactions.checkCommand(
+                command, call, session == null ? null : session.transaction(), client.database());
         keepsOrder = !allowsOutOfOrder || call.tag() == null;
         boolean resp3 =
                 call.has(Option.RESP) ? call.longOption(Option.RESP, 2) == 3 : client.resp3();

@@ -78,12 +78,20 @@ public final class TextTransactionGuard {
      * Checks a Redis command.
      *
      * @param command null if it is unknown
-     * @param database the database that the connection has selected
+     * @param transaction null if the connection has no session yet
+     * @param selected the database that the connection has selected
      */
     public void checkCommand(
-            @Nullable Command command, Request line, boolean inTransaction, int database)
+            @Nullable Command command,
+            Request line,
+            @Nullable Transaction transaction,
+            int selected)
             throws RespException {
         String name = command == null ? "" : command.name();
+        boolean inTransaction = transaction != null && transaction.isOpen();
+        int database = transaction == null || name.equals("exec")
+                ? selected
+                : transaction.databaseOfNext(selected);
         String error = deferredError;
         if (inTransaction || name.equals("watch") || name.equals("unwatch")) {
             deferredError = null;

@@ -130,6 +130,18 @@ class TextCodecTest {
     }
 
     @Test
+    void the_database_option_of_a_queued_line_must_agree_with_a_queued_select() {
+        assertThat(type("MULTI", "SELECT 1", "CALL --db=0 FLUSHDB", "EXEC"))
+                .last()
+                .asString()
+                .contains("EXECABORT");
+        assertThat(received).isEmpty();
+
+        type("MULTI", "SELECT 1", "SET --db=1 a 1", "EXEC");
+        assertThat(received).extracting(Request::database).containsExactly(1);
+    }
+
+    @Test
     void select_also_applies_to_verbs() {
         type("SELECT 2", "GET a", "GET --db=1 a");
         assertThat(received).extracting(Request::database).containsExactly(2, 1);

@@ -60,6 +60,7 @@ public final class ClientState {
     private boolean resp3;
     private boolean readOnly;
     private int database;
+    private boolean batchesKeylessCommands;
     private int lastWriteReplicas;
     private boolean usesText;
     private boolean usesSentinel;
@@ -305,5 +306,14 @@ public final class ClientState {
                 + (readOnly ? "r" : "")
                 + (noEvict ? "e" : "");
         return flags.isEmpty() ? "N" : flags;
+    }
+
+    /** Makes commands such as {@code FLUSHDB} a part of their transaction's batch, as they are in a server. */
+    public void batchKeylessCommands() {
+        batchesKeylessCommands = true;
+    }
+
+    boolean batchesKeylessCommands() {
+        return batchesKeylessCommands || isInServer();
     }
 }

@@ -33,7 +33,7 @@ import java.util.function.LongPredicate;
 public final class Session {
     public static final String NO_MEMORY =
             "TRYAGAIN large commands take too much of this server's memory; nothing was applied."
-                    + " Try again, with fewer keys at a time";
+                    + " Try again with fewer keys at a time, or " + Limits.RAISE_HEAP;
 
     private static final Reply REPLY_DROPPED =
             Reply.error(ErrorCode.TIMEOUT, "there was no memory for this reply behind a long one");
@@ -229,8 +229,9 @@ public final class Session {
         dispatch(args);
         execParts = null;
         Exec.Part part = parts.get(0);
-        Args keyless =
-                client.isInServer() && !part.requests().isEmpty() ? args.asKeylessPart() : null;
+        Args keyless = client.batchesKeylessCommands() && !part.requests().isEmpty()
+                ? args.asKeylessPart()
+                : null;
         // For a cluster client, KEYS and its like cover only the slots of this node.
         boolean joinsBatch =
                 keyless != null && (!client.clusterMode() || args.command().has(Flag.PUBSUB));

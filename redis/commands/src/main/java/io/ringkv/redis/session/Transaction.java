@@ -53,7 +53,7 @@ public final class Transaction {
     }
 
     /** Returns the database in which the next command will run. */
-    int databaseOfNext(int current) {
+    public int databaseOfNext(int current) {
         return selected < 0 ? current : selected;
     }
 

@@ -18,6 +18,7 @@ import io.ringkv.redis.CallRequests;
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.TextTransactionGuard;
 import io.ringkv.redis.call.CallReplies;
+import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.session.ClientState;
@@ -93,12 +94,16 @@ final class RedisLines {
             if (isLocal && line.has(Option.DB)) {
                 throw rejected("this line takes no --db; SELECT the database first");
             }
-            checks.checkCommand(command, line, isInTransaction(), cluster.database());
+            checks.checkCommand(
+                    command,
+                    line,
+                    session == null ? null : session.transaction(),
+                    cluster.database());
             if (isInTransaction()
                     && command != null
                     && command.handler() instanceof SessionHandler
                     && command.keySpecs().isEmpty()
-                    && !command.name().endsWith("publish")
+                    && new Args(command, words).asKeylessPart() == null
                     && command.group() != CommandGroup.TRANSACTIONS) {
                 throw rejected(command + " names no key, so kv cannot queue it in a transaction");
             }
@@ -145,6 +150,7 @@ final class RedisLines {
     private Session newSession() {
 
         client.database(cluster.database());
+        client.batchKeylessCommands();
         return new Session(
                 RedisCommands.TABLE,
                 client,
