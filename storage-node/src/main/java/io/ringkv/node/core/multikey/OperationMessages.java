@@ -1,7 +1,6 @@
 package io.ringkv.node.core.multikey;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -21,7 +20,7 @@ public final class OperationMessages {
     private final int database;
     private List<Message> messages = List.of();
     private long bytes;
-    private boolean hasPublished;
+    private long publishedBytes;
 
     public OperationMessages(Audience audience, int slot) {
         this.audience = audience;
@@ -33,9 +32,8 @@ public final class OperationMessages {
         return !events.isEmpty();
     }
 
-    /** Notifications beyond the size limit of an operation are dropped, because they must not make a write fail. */
     public void addEvent(char eventClass, String event, byte[] key) {
-        if (publishesEvents() && bytes < Limits.OPERATION_BYTES_MAX) {
+        if (publishesEvents()) {
             events.publish(eventClass, event, database, key, this::add);
         }
     }
@@ -68,12 +66,12 @@ public final class OperationMessages {
 
     /** Returns the number of receivers. */
     long publish(Message message, long bytesMax) throws RespException {
-        if (bytes + message.bytes() > bytesMax) {
+        if (publishedBytes + message.bytes() > bytesMax) {
             throw new RespException("ERR one script or transaction may publish at most "
                     + (bytesMax >> 20) + " MiB");
         }
         add(message);
-        hasPublished = true;
+        publishedBytes += message.bytes();
         return audience.receivers(message);
     }
 
@@ -85,7 +83,7 @@ public final class OperationMessages {
 
     /** Whether a script has published, so that its reply must wait for the other nodes. */
     public boolean hasPublished() {
-        return hasPublished;
+        return publishedBytes > 0;
     }
 
     /** Returns all messages, after the notifications about the keys that have expired or are new. */

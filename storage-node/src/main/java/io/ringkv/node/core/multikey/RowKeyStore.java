@@ -185,6 +185,7 @@ public final class RowKeyStore implements OperationStore {
     @Override
     public void addEvent(char eventClass, String event, byte[] key) {
         rows.messages().addEvent(eventClass, event, key);
+        rows.requireMemory(0);
     }
 
     @Override

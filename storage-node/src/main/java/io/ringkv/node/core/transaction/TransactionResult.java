@@ -10,6 +10,7 @@ import io.ringkv.node.core.request.StoredReply;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.write.SlotChanges;
 import io.ringkv.node.core.write.WriteAdmission;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.message.Message;
@@ -26,6 +27,9 @@ import java.util.Map;
 /** Adds what a transaction has written to the changes of its batch, unless it has to be refused. */
 final class TransactionResult {
     private static final int ROW_OVERHEAD_BYTES = 200;
+    private static final Reply TOO_MANY_MESSAGES = Reply.error(
+            ErrorCode.TOO_LARGE,
+            "the transaction causes too many messages in one slot; nothing was written. Split it, or enable fewer notify-keyspace-events");
 
     private final Transaction transaction;
     private final LockedSlots slots;
@@ -98,6 +102,10 @@ final class TransactionResult {
             }
             if (size > slots.bytesMax()) {
                 return slots.tooLarge();
+            }
+            // The messages of a slot are part of its intent, which is one row.
+            if (rows.messages().bytes() > run.limits.protocol().transactionReplyBytesMax()) {
+                return TOO_MANY_MESSAGES;
             }
         }
         return slots.canStage || run.size().fitsIntoEntry(run.limits.protocol())
