@@ -3,7 +3,9 @@
 
 Usage: large-operations.py PORT DATABASE KEYS [PATTERN]
 
-Collections have ten times KEYS elements. PATTERN selects rows.
+With 100000 KEYS, collections have a million elements, the string has 64 MiB, and the flush deletes ten million keys.
+PATTERN selects rows. One reader waits for each reply, as redis-benchmark does. The other sends at a fixed rate, so that
+a pause counts for all reads that it delays.
 """
 import collections
 import multiprocessing
@@ -14,11 +16,10 @@ import sys
 import time
 
 PROBE_DATABASE = 9
-PROBE_INTERVAL = 0.005
+PROBE_INTERVAL = 0.002
 
 
-def probe(port, pipe):
-    """Sends reads at a fixed rate without waiting for their replies, so that a stall counts for all that it delays."""
+def probe(port, pipe, waits):
     connection = socket.create_connection(("127.0.0.1", port))
     connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     send(connection, encode([("SELECT", PROBE_DATABASE)]))
@@ -26,7 +27,7 @@ def probe(port, pipe):
         due, sent, latencies = time.monotonic(), collections.deque(), []
         while sent or not latencies or not pipe.poll():
             if due <= time.monotonic():
-                if not latencies or not pipe.poll():
+                if not (waits and sent) and (not latencies or not pipe.poll()):
                     sent.append(time.monotonic())
                     connection.sendall(encode([("EXISTS", "probe")]))
                 due += PROBE_INTERVAL
@@ -37,7 +38,7 @@ def probe(port, pipe):
 
 
 def encode(commands):
-    return "".join(f"*{len(words)}\r\n" + "".join(f"${len(str(word))}\r\n{word}\r\n" for word in words) for words in commands).encode()
+    return "".join(f"*{len(words)}\r\n" + "".join(f"${len(str(word))}\r\n{word}\r\n" for word in words) for words in commands).encode("latin-1")
 
 
 def send(connection, encoded):
@@ -53,7 +54,13 @@ def send(connection, encoded):
     return error and error[1].decode()
 
 
-def workloads(count):
+def dump(connection, key):
+    connection.sendall(encode([("DUMP", key)]))
+    with connection.makefile("rb") as reply:
+        return reply.read(int(reply.readline()[1:]) + 2)[:-2].decode("latin-1")
+
+
+def workloads(connection, count):
     """Yields the name of each row, the commands that prepare it, and those that are timed."""
     keys = [f"key:{i}" for i in range(1, count + 1)]
     yield "`MULTI` of `INCR`s", [], [("MULTI",), *(("INCR", key) for key in keys), ("EXEC",)]
@@ -69,11 +76,21 @@ def workloads(count):
     yield "`MOVE` of a large set", [], [("MOVE", "renamed", 2)]
     yield "`SUNIONSTORE` of a large set", [("SADD", "small", 1)], [("SUNIONSTORE", "union", "set", "small")]
     yield "`ZUNIONSTORE` of a large set", [], [("ZUNIONSTORE", "ranks", 2, "set", "small")]
+    yield "`RESTORE` of a large set", [], (("RESTORE", "restored", 0, dump(connection, key)) for key in ["set"])
+    bitmaps = keys[:7]
+    yield "`BITOP` of seven bitmaps", [("SET", key, "x" * 50 * count) for key in bitmaps], [("BITOP", "OR", "bits", *bitmaps)]
+    yield "`SET` of a large string", [], [("SET", "string", "x" * ((64 << 20) * count // 100_000))]
+    yield "`GET` of a large string", [], [("GET", "string")]
+    fill = "for i = 1, 500 do redis.call('SET', KEYS[1] .. i, i) end"
+    yield "`FLUSHDB`", [("EVAL", fill, 1, f"{{{tag}}}") for tag in range(count // 5)], [("FLUSHDB",)]
 
 
 def main(port, database, count, pattern="."):
-    pipe, other_end = multiprocessing.Pipe()
-    multiprocessing.Process(target=probe, args=(int(port), other_end), daemon=True).start()
+    pipes = []
+    for waits in True, False:
+        pipe, other_end = multiprocessing.Pipe()
+        multiprocessing.Process(target=probe, args=(int(port), other_end, waits), daemon=True).start()
+        pipes.append(pipe)
     connection = socket.create_connection(("127.0.0.1", int(port)))
 
     def prepare(commands):
@@ -84,20 +101,21 @@ def main(port, database, count, pattern="."):
                 sys.exit(error)
 
     prepare([("SELECT", database), ("FLUSHALL",)])
-    print("| operation | time | other reads: p99 | slowest |\n|---|---|---|---|")
-    for name, preparation, commands in workloads(int(count)):
+    print("| operation | time | other reads: p99 | p99 at a fixed rate |\n|---|---|---|---|")
+    for name, preparation, commands in workloads(connection, int(count)):
         if re.search(pattern, name):
             prepare(preparation)
             # A large operation replies before its slots serve again. A count waits for that.
             encoded = encode([*commands, ("DBSIZE",)])
-            pipe.send(True)
+            for pipe in pipes:
+                pipe.send(True)
             start = time.monotonic()
             error = send(connection, encoded)
             seconds = time.monotonic() - start
-            pipe.send(False)
-            latencies = pipe.recv()
-            p99 = latencies[len(latencies) * 99 // 100]
-            print(f"| {name} | {seconds:.1f} s | {p99 * 1000:.0f} ms | {latencies[-1] * 1000:.0f} ms |", error or "", flush=True)
+            for pipe in pipes:
+                pipe.send(False)
+            p99s = (f"{times[len(times) * 99 // 100] * 1000:.0f} ms |" for times in (pipe.recv() for pipe in pipes))
+            print(f"| {name} | {seconds:.1f} s |", *p99s, error or "", flush=True)
 
 
 if __name__ == "__main__":
