@@ -154,6 +154,17 @@ public record Limits(
         return Math.min(transactionBytesMax, VALUE_BYTES_CEILING);
     }
 
+    /** Returns the limit for a reply that cannot be sent in chunks, such as that of {@code MGET}. */
+    public long commandReplyBytesMax() {
+        return Math.max(operationBytesMax(), transactionReplyBytesMax());
+    }
+
+    /** Returns the end of an error about a reply that is too long. */
+    public String adviceForLongReply() {
+        return "Read fewer at a time"
+                + (transactionReplyBytesMax() < VALUE_BYTES_CEILING ? ", or " + RAISE_HEAP : "");
+    }
+
     private static void require(int value, int max, String name) {
         if (value < 1 || value > max) {
             throw new IllegalArgumentException(name + " must be 1 to " + max + ", not " + value);

@@ -145,7 +145,7 @@ public enum Option {
     CROSS_SLOT(OptionKind.MARK),
     /** A cross-slot transaction stores its reply under the node's request id, even if it writes nothing. */
     STORE_ID(OptionKind.FLAG),
-    /** Between nodes: how long a transaction may wait behind others, beyond its timeout. */
+    /** Between nodes: how long a request may wait behind others, or a script may run, beyond its timeout. */
     QUEUE_TIMEOUT(OptionKind.DURATION),
     /** The reply to a read names the log position of its slot's last cross-slot transaction, in the field of this name. */
     LAST_COMMIT(OptionKind.FLAG),

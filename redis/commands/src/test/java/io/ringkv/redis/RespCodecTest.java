@@ -430,7 +430,7 @@ class RespCodecTest {
         send("MULTI", "COMMAND\r\n".repeat(4_000) + "EXEC");
         assertThat(replies(RespCodecTest::echoKey).substring(16_900_000))
                 .doesNotContain("getrange")
-                .endsWith("ask for less in one transaction\r\n");
+                .endsWith(Limits.RAISE_HEAP + "\r\n");
     }
 
     @Test

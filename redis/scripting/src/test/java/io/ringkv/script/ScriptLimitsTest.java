@@ -159,7 +159,9 @@ class ScriptLimitsTest {
     @Test
     void a_script_may_catch_an_out_of_memory_error() {
         String script = "local ok,e=pcall(string.rep,'x',1e9) return {tostring(ok),e}";
-        assertThat(run(script, () -> false)).endsWith("not enough memory\r\n");
+        assertThat(run(script, () -> false))
+                .contains("not enough memory")
+                .endsWith("KV_JAVA_OPTS\r\n");
     }
 
     @Test

@@ -228,7 +228,7 @@ class InputBudgetTest {
 
     @Test
     void largeCommandsCountUntilTheirReply() throws IOException {
-        String command = mget("never", 5_000);
+        String command = mget("never", 5_500);
         send(connect(), command);
         awaitHeld(1_200_000);
         send(connect(), command);

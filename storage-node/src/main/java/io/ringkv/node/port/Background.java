@@ -45,6 +45,9 @@ public interface Background {
             return Reply.error(ErrorCode.UNAVAILABLE, "this node runs without a server");
         }
 
+        /** Reports progress, after which the work has its whole time limit again. */
+        default void restartTimeLimit() {}
+
         /** Whether the work has to stop, because it was cancelled or has timed out. */
         boolean isCancelled();
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /**
- * Runs long work on separate threads. Scripts get five seconds, not counting suspensions. The work's calls into the core and its completion run
+ * Runs long work on separate threads. A script is stopped after five seconds without progress. The work's calls into the core and its completion run
  * on the node's event loop. An exception in the work stops the node, as it would on the loop.
  */
 final class BackgroundThreads implements Background, AutoCloseable {
@@ -97,6 +97,7 @@ final class BackgroundThreads implements Background, AutoCloseable {
         @Override
         public void read(Runnable action) {
             pauses.read(action, this::await);
+            restartTimeLimit();
         }
 
         @Override
@@ -113,9 +114,13 @@ final class BackgroundThreads implements Background, AutoCloseable {
 
         @Override
         public void suspend(Consumer<Runnable> takeContinuation) {
-            long suspendedAt = System.nanoTime();
             await(takeContinuation);
-            deadline += System.nanoTime() - suspendedAt;
+            restartTimeLimit();
+        }
+
+        @Override
+        public void restartTimeLimit() {
+            deadline = System.nanoTime() + TIMEOUT_NANOS;
         }
 
         private void await(Consumer<Runnable> takeContinuation) {

@@ -130,7 +130,7 @@ class BusyTransactionScenarioTest {
         String endless =
                 "for i = 1, 1e9 do redis.call('GET', KEYS[2] .. i) for j = 1, 20 do redis.call('KEYS', 'z*') end end";
         RedisClient client = script.redis(manager).send("EVAL", endless, "2", a, "{" + b + "}");
-        script.seconds(8);
+        script.seconds(63);
 
         assertThat(client.received()).singleElement().asString().contains("did not finish in time");
     }
@@ -158,5 +158,48 @@ class BusyTransactionScenarioTest {
                 .forEach(node -> script.cluster().disks().of(node).delaySyncs(700_000_000));
 
         assertThat(cluster.replyOf(cluster.transfer(script.redis(manager)))).isEqualTo("1");
+    }
+
+    /** Each script learns its key from the one before, so a batch completes a few, and passes the rest to the next. */
+    @Test
+    void a_pipeline_does_not_time_out_while_it_makes_progress() {
+        String prefix = "{" + b + "}";
+        script.redis(
+                manager,
+                "EVAL",
+                "for i = 0, 149 do redis.call('SET', KEYS[1] .. i, i + 1) end",
+                "1",
+                prefix);
+        script.cluster()
+                .nodes()
+                .forEach(node -> script.cluster().disks().of(node).delaySyncs(200_000_000));
+        String step = "local n = redis.call('GET', KEYS[2] .. (redis.call('GET', KEYS[1]) or 0))"
+                + " redis.call('SET', KEYS[1], n or 'none') return n";
+        RedisClient client = script.redis(manager);
+        for (int i = 0; i < 150; i++) {
+            client.send("EVAL", step, "2", "{" + a + "}position", prefix);
+        }
+
+        script.seconds(6);
+        script.waitFor("the replies", () -> client.received().size() == 150);
+
+        assertThat(client.received()).isEqualTo(numbers(150));
+    }
+
+    @Test
+    void requests_wait_for_a_transaction_that_runs_for_longer_than_their_timeout() {
+        String slow =
+                "redis.call('INCR', KEYS[2]) for i = 1, 2500 do redis.call('KEYS', 'z*') end return 0";
+        RedisClient client = script.redis(cluster.nodeOfA).send("EVAL", slow, "2", a, b);
+        script.seconds(0.5);
+        client.send("EVAL", "return redis.call('INCR', KEYS[1])", "2", a, b);
+        RedisClient reader = script.redis(cluster.nodeOfA).send("GET " + b);
+
+        script.seconds(6);
+        assertThat(client.received()).isEmpty();
+        script.waitFor("the replies", () -> client.received().size() == 2);
+
+        assertThat(client.received()).containsExactly("0", "1");
+        assertThat(reader.received()).containsExactly("1");
     }
 }

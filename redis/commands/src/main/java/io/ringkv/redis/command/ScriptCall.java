@@ -56,7 +56,7 @@ public record ScriptCall(
 
     @Override
     public long size() {
-        return script().length + sizeOf(keys) + sizeOf(arguments);
+        return (source.isRepetition() ? 0 : script().length) + sizeOf(keys) + sizeOf(arguments);
     }
 
     private static long sizeOf(List<byte[]> words) {

@@ -12,11 +12,29 @@ import java.util.zip.CRC32C;
  */
 public final class ScriptSource implements Comparable<ScriptSource> {
     private final byte[] bytes;
+    private final boolean isRepetition;
     private int hash;
     private @Nullable String digest;
 
     public ScriptSource(byte[] bytes) {
+        this(bytes, false);
+    }
+
+    private ScriptSource(byte[] bytes, boolean isRepetition) {
         this.bytes = bytes;
+        this.isRepetition = isRepetition;
+    }
+
+    /** Returns this source for the later calls of the same batch, which neither count nor send it again. */
+    public ScriptSource asRepetition() {
+        ScriptSource repetition = new ScriptSource(bytes, true);
+        repetition.hash = hash;
+        repetition.digest = digest;
+        return repetition;
+    }
+
+    public boolean isRepetition() {
+        return isRepetition;
     }
 
     public byte[] bytes() {

@@ -193,7 +193,10 @@ public final class DumpCommands {
             String unsupported = ValueReader.read(in, encoding, limits, sink);
             if (!unsupported.isEmpty()) {
                 throw new RespException(
-                        "ERR RingKV cannot store this: " + unsupported + "; nothing was applied");
+                        "ERR RingKV cannot store this: " + unsupported + "; nothing was applied"
+                                + (unsupported.startsWith(ValueReader.TOO_LONG)
+                                        ? ". Raise --max-value-bytes"
+                                        : ""));
             }
             RdbException.require(in.position() == end, "the payload");
         } catch (IOException e) {

@@ -13,6 +13,8 @@ import java.util.function.Consumer;
 
 /** Reads one value in any encoding. It reads to the end even of a value that RingKV cannot store. */
 final class ValueReader {
+    static final String TOO_LONG = "value longer than ";
+
     private static final byte[] EMPTY = {};
     private static final int PLAIN_NODE = 1;
     private static final int PACKED_NODE = 2;
@@ -134,7 +136,7 @@ final class ValueReader {
     }
 
     private byte[] tooLong() {
-        refuse("value longer than " + elementBytesMax + " bytes");
+        refuse(TOO_LONG + elementBytesMax + " bytes");
         return EMPTY;
     }
 
@@ -147,7 +149,7 @@ final class ValueReader {
 
     private @Nullable Consumer<Extent> longString(long length) {
         if (length > stringBytesMax) {
-            refuse("value longer than " + stringBytesMax + " bytes");
+            refuse(TOO_LONG + stringBytesMax + " bytes");
             return null;
         }
         sink.longString((int) length);

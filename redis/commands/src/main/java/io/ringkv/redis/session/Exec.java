@@ -184,7 +184,7 @@ final class Exec implements ReplyHandler {
                 .anyMatch(request -> request.verb() == Verb.DELETE_ALL)) {
             throw new RespException(
                     "EXECABORT Transaction discarded: FLUSHDB and FLUSHALL beside commands on keys need"
-                            + " a Redis client on the main port, and a cluster whose members are all upgraded");
+                            + " the main port, and a cluster whose members are all upgraded");
         }
         Request atomic = in(
                 database,
@@ -317,8 +317,8 @@ final class Exec implements ReplyHandler {
     private Reply tooLong() {
         return Reply.error(
                 ErrorCode.TOO_LARGE,
-                "the replies are longer than " + (replyBytesMax >> 20)
-                        + " MiB in total; ask for less in one transaction");
+                "the replies are longer than " + (replyBytesMax >> 20) + " MiB in total. "
+                        + session.limits().adviceForLongReply());
     }
 
     private void writeReplies(RespWriter out) {

@@ -81,7 +81,7 @@ final class GatheredReplies implements ReplyHandler {
     /** Returns an error if the command may not keep this many more bytes, else null. */
     private @Nullable String reserve(long more) {
         bytes += more;
-        if (bytes > session.limits().operationBytesMax()) {
+        if (bytes > session.limits().commandReplyBytesMax()) {
             return CommandExecutor.replyTooLarge(session.limits());
         }
         return more == 0 || session.reserveForReply(more) ? null : Session.NO_MEMORY;

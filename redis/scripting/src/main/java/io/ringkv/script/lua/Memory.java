@@ -137,7 +137,8 @@ public final class Memory {
     private void count(long added) {
         long liveBytes = libraryBytes + (inLibrary ? 0 : added) + reachable();
         if (totalBytes > bytesMax && liveBytes > bytesMax - bytesMax / 4) {
-            throw new LuaError("not enough memory");
+            throw new LuaError(
+                    "not enough memory; hold fewer values, or raise -Xmx in KV_JAVA_OPTS");
         }
         if (!tryReserve(2 * liveBytes) && !tryReserve(liveBytes + liveBytes / 3)) {
             throw new Stop();

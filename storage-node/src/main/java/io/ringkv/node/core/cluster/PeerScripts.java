@@ -76,6 +76,9 @@ public final class PeerScripts {
             return eval.toBuilder().without(Option.READ_KEYS).build();
         }
         ScriptCall call = ScriptCall.of(eval);
+        if (call.source().isRepetition()) {
+            return withoutSource(eval, call);
+        }
         if (call.digest()
                 || call.script().length < SOURCE_BYTES_MIN
                 || byDigest.size() == SCRIPTS_MAX) {
@@ -92,12 +95,14 @@ public final class PeerScripts {
                             .build(),
                     pin);
         }
-        return pin.isGranted
-                ? eval.toBuilder()
-                        .option(Option.PINNED, digest)
-                        .parsedValue(call.with(OMITTED))
-                        .build()
-                : eval;
+        return pin.isGranted ? withoutSource(eval, call) : eval;
+    }
+
+    private static Request withoutSource(Request eval, ScriptCall call) {
+        return eval.toBuilder()
+                .option(Option.PINNED, call.source().digest(Script::digest))
+                .parsedValue(call.with(OMITTED))
+                .build();
     }
 
     void forget() {

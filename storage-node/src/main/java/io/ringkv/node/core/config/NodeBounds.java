@@ -108,7 +108,8 @@ public record NodeBounds(
         long inOneMessage = Math.min(limits.transactionReplyBytesMax(), limits.operationBytesMax());
         long bytes =
                 Math.min(inOneMessage, Math.max(commandBytes() / 2, 3L * limits.valueBytesMax()));
-        return canStage && storeReserveBytes == 0 ? Math.max(bytes, commandBytes() / 3) : bytes;
+        long inStore = storeReserveBytes == 0 ? Long.MAX_VALUE : storeReserveBytes / 4 * 3;
+        return canStage ? Math.max(bytes, Math.min(inStore, commandBytes() / 3)) : bytes;
     }
 
     /** Returns how many rows a large operation writes in one turn. With the tiny pages of tests, small ones take several too. */
@@ -134,6 +135,11 @@ public record NodeBounds(
     /** Returns the limit for the keys that one scan collects. */
     public long scanBytes() {
         return memoryBytes / 4;
+    }
+
+    /** Returns the size at which a list of keys ends. With its last key, it still fits into a reply. */
+    public long keyListBytes() {
+        return Math.max(Limits.OPERATION_BYTES_MAX, limits.transactionReplyBytesMax() - (1 << 20));
     }
 
     /** @param format that of the cluster */

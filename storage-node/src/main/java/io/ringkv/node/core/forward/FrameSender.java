@@ -5,7 +5,9 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.retry.BinaryReplies;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
@@ -21,6 +23,8 @@ import java.util.Map;
 public final class FrameSender implements Peers.Listener {
     /** The primary executes a frame without yielding to its other connections. */
     private static final int REQUESTS_MAX = 256;
+
+    private static final String LONGEST_TIMEOUT = NodeTiming.REQUEST_NANOS_MAX / 1_000_000 + "ms";
 
     private final Peers peers;
     private final Map<String, Channel> channels = new LinkedHashMap<>();
@@ -42,7 +46,10 @@ public final class FrameSender implements Peers.Listener {
             channels.put(primary.id(), channel);
         }
         boolean hasCalls = format >= Format2Bridge.FORMAT_OF_CALLS;
-        if (hasCalls && Frames.fits(request)) {
+        // The primary may extend the timeouts of a frame, so one that the client has set needs the
+        // text form.
+        boolean hasOwnTimeout = request.has(Option.TIMEOUT);
+        if (hasCalls && !hasOwnTimeout && Frames.fits(request)) {
             channel.add(request, forwarded, handler);
             return;
         }
@@ -52,6 +59,13 @@ public final class FrameSender implements Peers.Listener {
                 ? request
                 : Format2Bridge.wrap(
                         request.toBuilder().without(Option.LAST_COMMIT).build());
+        if (format >= Formats.LARGE_OPERATIONS
+                && !hasOwnTimeout
+                && sent.verb().supports(Option.QUEUE_TIMEOUT)) {
+            sent = sent.toBuilder()
+                    .option(Option.QUEUE_TIMEOUT, LONGEST_TIMEOUT)
+                    .build();
+        }
         primary.sendRequest(forwarded.addTo(primary.scripts().prepare(sent, format)), handler);
     }
 

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.request;
 
 import io.ringkv.node.core.cluster.Peer;
+import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.forward.Forwarded;
 import io.ringkv.node.core.retry.Attempt;
 import io.ringkv.node.core.rows.Key;
@@ -69,6 +70,26 @@ public record Operation(
                 null,
                 null,
                 state);
+    }
+
+    /** Postpones the deadline as far as the sender allows; not at all if the client has set a timeout. */
+    public Operation extendedBy(long nanos) {
+        long allowed = request.nanosOption(
+                Option.QUEUE_TIMEOUT,
+                request.has(Option.TIMEOUT) ? 0 : NodeTiming.REQUEST_NANOS_MAX);
+        long later = Math.max(deadline, Math.min(deadline + nanos, arrivedAt + allowed));
+        return new Operation(
+                connection,
+                sequence,
+                request,
+                slot,
+                key,
+                level,
+                arrivedAt,
+                later,
+                forwarded,
+                localSender,
+                retry);
     }
 
     /** Returns the operation as this node executes it for itself. */

@@ -108,12 +108,7 @@ public final class Scans {
         return request.verb() == Verb.COUNT
                 ? new ScatterGatherCount(primaries, random, request, now + timeout)
                 : new ScatterGatherScan(
-                        primaries,
-                        cursorNumbers,
-                        request,
-                        now,
-                        now + timeout,
-                        config.bounds().scanBytes());
+                        primaries, cursorNumbers, request, now, now + timeout, config.bounds());
     }
 
     public void tick(long now) {

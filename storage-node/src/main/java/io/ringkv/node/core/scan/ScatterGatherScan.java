@@ -1,5 +1,6 @@
 package io.ringkv.node.core.scan;
 
+import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
@@ -24,7 +25,6 @@ final class ScatterGatherScan extends ScatterGatherRequest {
     private static final long PAGE_KEYS_MAX = 10_000;
 
     private static final int PAGE_BYTES_MAX = 1 << 20;
-    private static final int LIST_BYTES_MAX = 16 << 20;
 
     /** A Redis client expects a page soon, even an empty one. Only a failover makes it wait longer. */
     private static final long REDIS_PAGE_NANOS = 1_000_000_000L;
@@ -53,21 +53,21 @@ final class ScatterGatherScan extends ScatterGatherRequest {
      */
     private boolean mayHaveDeleted;
 
-    /** @param memoryMax the memory at which a page ends, whatever its limit */
     ScatterGatherScan(
             Primaries primaries,
             CursorNumbers cursorNumbers,
             Request request,
             long now,
             long deadline,
-            long memoryMax) {
+            NodeBounds bounds) {
         super(primaries, request, deadline);
-        this.memoryMax = memoryMax;
+        this.memoryMax = bounds.scanBytes();
         this.startedAt = now;
         this.cursorNumbers = cursorNumbers;
         query = KeyQuery.of(request);
         limit = Math.max(1, request.longOption(Option.LIMIT, DEFAULT_LIMIT));
-        bytesMax = limit > PAGE_KEYS_MAX ? LIST_BYTES_MAX : PAGE_BYTES_MAX;
+        long listBytes = query.values() ? Limits.OPERATION_BYTES_MAX : bounds.keyListBytes();
+        bytesMax = limit > PAGE_KEYS_MAX ? listBytes : PAGE_BYTES_MAX;
         long number = CursorNumbers.numberIn(request);
         byte[] key = number == 0 ? KeyQuery.cursorOf(request) : cursorNumbers.keyOf(number);
         if (key != null) {

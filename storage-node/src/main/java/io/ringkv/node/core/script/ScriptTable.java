@@ -5,6 +5,7 @@ import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -84,28 +86,49 @@ public final class ScriptTable implements Peers.Listener {
      *
      * @throws IllegalArgumentException if a block is not a valid script call
      */
-    public Request withSources(long connection, Request request) throws RespException {
+    public Request withSources(long connection, Request request, int format) throws RespException {
         if (!request.hasScript()) {
             return request;
         }
         if (request.verb() == Verb.EVAL) {
-            return withSource(connection, request);
+            return withSource(connection, request, Collections.emptyMap());
         }
         List<Request> parts = new ArrayList<>();
+        Map<String, ScriptSource> earlier = new LinkedHashMap<>();
         for (Request part : request.parts()) {
-            parts.add(withSources(connection, part));
+            if (part.verb() != Verb.EVAL) {
+                parts.add(part);
+            } else {
+                Request eval = withSource(connection, part, earlier);
+                parts.add(format >= Formats.PINNED_SCRIPTS ? markRepetition(eval, earlier) : eval);
+            }
         }
         return request.toBuilder().parts(parts).build();
     }
 
-    private Request withSource(long connection, Request eval) throws RespException {
+    private static Request markRepetition(Request eval, Map<String, ScriptSource> earlier) {
+        ScriptCall call = ScriptCall.of(eval);
+        ScriptSource source = call.source();
+        ScriptSource repetition = call.digest()
+                ? null
+                : earlier.putIfAbsent(source.digest(Script::digest), source.asRepetition());
+        return repetition == null
+                ? eval
+                : eval.toBuilder().parsedValue(call.with(repetition)).build();
+    }
+
+    /** @param earlier the sources of the earlier calls of the same batch, by digest */
+    private Request withSource(long connection, Request eval, Map<String, ScriptSource> earlier)
+            throws RespException {
         ScriptCall call = ScriptCall.of(eval);
         String function = call.function();
         String digest = eval.option(Option.PINNED);
         if (digest != null) {
+            ScriptSource repetition = earlier.get(digest);
             return eval.toBuilder()
                     .without(Option.PINNED)
-                    .parsedValue(call.with(pinned.get(connection, digest)))
+                    .parsedValue(call.with(
+                            repetition != null ? repetition : pinned.get(connection, digest)))
                     .build();
         }
         if (function != null && call.script().length == 0) {

@@ -26,6 +26,7 @@ import java.util.function.Consumer;
  * deadlines.
  */
 public final class DataRequests implements LongOperations.Listener {
+    private static final long SHORT_WAIT_NANOS = 100_000_000L;
 
     private final String self;
     private final RoleTable roles;
@@ -268,13 +269,23 @@ public final class DataRequests implements LongOperations.Listener {
     /** Retries all waiting requests. */
     public void retryWaiting(long now) {
         forwarder.takeRetries(retries -> held.addFirst(lastRetryAt, retries));
+        long elapsedNanos = now - lastRetryAt;
         lastRetryAt = now;
-        held.retry(now, operation -> {
+        held.retry(now, waiting -> {
+            Operation operation =
+                    waitsForLongWork(now, waiting) ? waiting.extendedBy(elapsedNanos) : waiting;
             if (operation.deadline() > now) {
                 route(now, operation);
             } else {
                 waitTimeouts.fail(now, operation);
             }
         });
+    }
+
+    /** Such a wait does not count toward the default timeout, which is meant for faults. */
+    private boolean waitsForLongWork(long now, Operation operation) {
+        return now - operation.arrivedAt() > SHORT_WAIT_NANOS
+                && (waitTimeouts.isEvaluating(operation.slot())
+                        || forwarder.awaitsTransaction(operation.slot()));
     }
 }

@@ -80,10 +80,14 @@ final class Forwarder {
     boolean mustWait(Operation operation, Assignment assignment) {
         SlotForwards forwards = inFlightOf(operation.slot());
         if (forwards == null) {
-            return !transactions.isEmpty() && transactions.containsKey(operation.slot());
+            return awaitsTransaction(operation.slot());
         }
         forwards.isClosed |= forwards.term != assignment.term() || hasLeftSlot(operation);
         return forwards.isClosed;
+    }
+
+    boolean awaitsTransaction(int slot) {
+        return !transactions.isEmpty() && transactions.containsKey(slot);
     }
 
     /** Whether the request has returned from its primary, to run as a cross-slot transaction. */

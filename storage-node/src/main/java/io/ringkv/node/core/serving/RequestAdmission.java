@@ -2,6 +2,7 @@ package io.ringkv.node.core.serving;
 
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.forward.Forwarded;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
@@ -27,11 +28,6 @@ import java.util.Locale;
  * this node is overloaded or stopping. A refused request has had no effect.
  */
 final class RequestAdmission {
-    /**
-     * The maximum request timeout. A handoff of a slot waits for its requests to finish, so their duration must be
-     * bounded.
-     */
-    private static final long TIMEOUT_NANOS_MAX = 60_000_000_000L;
 
     private static final int KEYS_PER_TIMEOUT = 25_000;
     private static final int BYTES_PER_TIMEOUT = 16 << 20;
@@ -73,7 +69,8 @@ final class RequestAdmission {
             request = Operation.isMultiKey(received)
                     ? scriptTable.withSources(
                             connection,
-                            CallRequests.resolve(received, config.bounds().limits()))
+                            CallRequests.resolve(received, config.bounds().limits()),
+                            views.view().format())
                     : received;
         } catch (IllegalArgumentException e) {
             replies.reject(
@@ -93,7 +90,7 @@ final class RequestAdmission {
                 forwarded == null
                         ? request.nanosOption(Option.TIMEOUT, defaultTimeoutNanos(request))
                         : forwarded.timeoutNanos(),
-                TIMEOUT_NANOS_MAX);
+                NodeTiming.REQUEST_NANOS_MAX);
         String level = request.option(Option.LEVEL);
         Operation operation = new Operation(
                 connection,

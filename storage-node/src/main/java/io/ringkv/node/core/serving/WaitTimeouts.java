@@ -33,6 +33,13 @@ final class WaitTimeouts {
         this.replies = replies;
     }
 
+    /** Whether a long operation or a transaction runs in the slot. Unlike an intent, its lock does not outlast a fault. */
+    boolean isEvaluating(int slot) {
+        PrimaryRole role = roles.of(slot);
+        return longOperations.isLocked(slot)
+                || role != null && role.isInTransaction() && intents.count() == 0;
+    }
+
     void fail(long now, Operation operation) {
         PrimaryRole role = roles.of(operation.slot());
         boolean isServedHere = role != null && role.serves();

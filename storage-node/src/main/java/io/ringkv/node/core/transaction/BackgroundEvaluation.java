@@ -95,8 +95,8 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
 
     @Override
     public boolean advance(long now) {
-        if (handle != null && (isFetching || !hasScript)) {
-            // The limits bound the work of commands and the number of fetches, but not their time.
+        if (handle != null) {
+            // The background thread stops a script that makes no progress.
             transaction.extendDeadline(now - advancedAt);
         }
         advancedAt = now;
@@ -250,6 +250,11 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
             return stores.values().stream().anyMatch(RowKeyStore::isOutOfMemory)
                     ? MultiKeyEvaluator.outOfMemory(limits)
                     : null;
+        }
+
+        @Override
+        public void onCommand(long bytes) {
+            core.restartTimeLimit();
         }
 
         @Override

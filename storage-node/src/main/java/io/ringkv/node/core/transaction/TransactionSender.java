@@ -6,6 +6,7 @@ import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ReplyOrLoss;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.forward.Forwarded;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -47,9 +49,6 @@ final class TransactionSender implements Peers.Listener {
     private static final Reply UNREACHABLE = Reply.error(
             ErrorCode.UNAVAILABLE,
             "the transaction manager cannot be reached; nothing was applied. See the nodes with: kv status");
-
-    /** How long a transaction may wait behind others, unless its client has set a timeout. */
-    private static final long QUEUE_NANOS_MAX = 60_000_000_000L;
 
     private static final class Pending {
         final Operation operation;
@@ -252,7 +251,7 @@ final class TransactionSender implements Peers.Listener {
             request.option(Option.STORE_ID);
         }
         if (mayQueue(transaction)) {
-            long leftNanos = transaction.operation.arrivedAt() + QUEUE_NANOS_MAX - now;
+            long leftNanos = transaction.operation.arrivedAt() + NodeTiming.REQUEST_NANOS_MAX - now;
             request.option(Option.QUEUE_TIMEOUT, Math.max(1, leftNanos / 1_000_000) + "ms");
         }
         int attempt = transaction.attempt;
@@ -288,7 +287,7 @@ final class TransactionSender implements Peers.Listener {
         Operation operation = transaction.operation;
         long extended = Math.min(
                 progressAt + config.timing().requestTimeoutNanos(),
-                operation.arrivedAt() + QUEUE_NANOS_MAX);
+                operation.arrivedAt() + NodeTiming.REQUEST_NANOS_MAX);
         return mayQueue(transaction)
                 ? Math.max(operation.deadline(), extended)
                 : operation.deadline();
@@ -330,11 +329,13 @@ final class TransactionSender implements Peers.Listener {
                         reply.isError() ? reply : reply.with(Option.CROSS_SLOT.wireName(), 1)));
     }
 
-    /** The manager times out those in flight. */
+    /** The manager times out those in flight, and the rest of their pipelines waits for that. */
     void tick(long now) {
         lastTickAt = now;
-        if (!pipelines.isEmpty()) {
-            failUnlessInFlight(pending().filter(each -> deadlineOf(each) <= now));
+        for (Pipeline pipeline : List.copyOf(pipelines.values())) {
+            boolean isRunning = pipeline.all.stream().anyMatch(each -> each.isInFlight);
+            failUnlessInFlight(pipeline.all.stream()
+                    .filter(each -> deadlineOf(each) <= now && !(isRunning && mayQueue(each))));
         }
     }
 

@@ -13,6 +13,7 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.script.BackgroundBudget;
 import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
@@ -105,9 +106,10 @@ public final class LongOperations {
 
     /** An operation that has locked its slot. Its attempt is delayed while too many others are running, or memory is short. */
     private static final class SlotLock {
-        final Operation operation;
         final PrimaryRole role;
         final long nowMs;
+        Operation operation;
+        long checkedAt;
         SlotLogPosition position;
 
         /** What the last attempt needed when it ran out of memory. */
@@ -126,10 +128,21 @@ public final class LongOperations {
 
         SlotLock(long now, Operation operation, PrimaryRole role, long nowMs) {
             this.waitedUntil = now;
+            this.checkedAt = now;
             this.operation = operation;
             this.role = role;
             this.position = SlotLogPosition.of(role);
             this.nowMs = nowMs;
+        }
+
+        /** The run time of a script does not count toward the default timeout. */
+        void advanceTo(long now) {
+            if (attempt == null) {
+                waitedUntil = now;
+            } else if (operation.request().hasScript()) {
+                operation = operation.extendedBy(now - checkedAt);
+            }
+            checkedAt = now;
         }
 
         boolean hasTimedOut(long now) {
@@ -193,7 +206,7 @@ public final class LongOperations {
                                 mayLeaveSlot,
                                 operationRows,
                                 scripts,
-                                core::isCancelled)
+                                new BackgroundBudget(core))
                         .staged(slotLock.operation.request());
             } catch (StoppedException | Background.WorkCancelledException e) {
                 // There is no result; the client gets an error that says why.
@@ -322,7 +335,7 @@ public final class LongOperations {
         for (SlotLock lock : locks.values()) {
             if (lock.staged != null
                     && lock.attempt != null
-                    && lock.role.followersKeepUp(bounds.peerBacklogBytes() / 4)) {
+                    && lock.role.followersKeepUp(bounds.peerBacklogBytes() / 32)) {
                 return lock;
             }
         }
@@ -355,8 +368,7 @@ public final class LongOperations {
     /** Fails the operations that have timed out, and restarts those whose slot has changed. */
     public void checkPending(long now) {
         idleEngines.forEach(Scripts::shrinkCache);
-        locks.values()
-                .forEach(each -> each.waitedUntil = each.attempt == null ? now : each.waitedUntil);
+        locks.values().forEach(each -> each.advanceTo(now));
         for (SlotLock lock : releaseIf(each -> each.hasTimedOut(now) || !isStillValid(each))) {
             if (lock.hasTimedOut(now)) {
                 replies.complete(lock.operation, timeoutError(lock));

@@ -285,7 +285,8 @@ public final class MultiKeyEvaluator {
                         ErrorCode.TOO_LARGE,
                         "the replies are longer than "
                                 + (store.limits().protocol().transactionReplyBytesMax() >> 20)
-                                + " MiB together; nothing was written. Read fewer at a time");
+                                + " MiB together; nothing was written. "
+                                + store.limits().protocol().adviceForLongReply());
             }
             store.limits().memory().require(PART_REPLY_BYTES + reply.blockBytes());
             String commandError = part.verb() == Verb.CALL ? RespValue.errorIn(block) : null;

@@ -68,6 +68,25 @@ class LongOperationsTest {
         assertThat(primary.records()).extracting(ReplicatedRecord::joined).containsOnly(false);
     }
 
+    @Test
+    void the_default_timeout_does_not_end_a_running_script() {
+        node.client(eval(SLOW_INCR));
+        primary.runFor(20);
+        node.runScript();
+        node.seconds(0.1);
+        primary.acknowledgeAndConfirm();
+
+        assertThat(replies()).containsExactly(":1");
+    }
+
+    @Test
+    void a_script_is_stopped_after_a_minute() {
+        node.client(eval(SLOW_INCR));
+        primary.runFor(61);
+
+        assertThat(replies()).containsExactly("TOO_LARGE");
+    }
+
     /** The primary is alive, so its clients need not look for another one. */
     @Test
     void a_request_that_timed_out_waiting_for_a_script_may_be_retried() {

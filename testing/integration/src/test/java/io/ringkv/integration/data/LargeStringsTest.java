@@ -2,6 +2,7 @@ package io.ringkv.integration.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.integration.harness.ProductionHeap;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.RespWire;
@@ -25,20 +26,13 @@ class LargeStringsTest {
     private static final String OK = "+OK\r\n";
     private static final String TEXT = "0123456789abcdef".repeat(100_000);
 
-    /** Other tests run with a fixed limit for values. */
-    private static final RealCluster.Machines DEFAULTS = new RealCluster.Machines() {
-        @Override
-        public List<String> launcher(String process) {
-            return List.of("env", "-u", "KV_MAX_VALUE_BYTES", "KV_JAVA_OPTS=-Xmx2g");
-        }
-    };
-
     @TempDir
     private Path dir;
 
     @Test
     void large_strings_are_served_and_survive_every_kind_of_copy() throws Exception {
-        try (RealCluster cluster = RealCluster.start(1, RealCluster.Options.NONE, DEFAULTS);
+        try (RealCluster cluster =
+                        RealCluster.start(1, RealCluster.Options.NONE, new ProductionHeap());
                 RespWire wire = new RespWire(cluster.nodes().get(0).port(), TIMEOUT)) {
             RealServer node = cluster.nodes().get(0);
             assertLargestValueIsServed(wire);

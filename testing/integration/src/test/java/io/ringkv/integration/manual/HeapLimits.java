@@ -29,9 +29,11 @@ public final class HeapLimits {
         print(
                 "A value that is read or written whole, or an element of a collection",
                 limits.valueBytesMax());
-        print("Arguments of one command; reply of `MGET`", limits.operationBytesMax());
+        print("Arguments of one command in one slot", limits.operationBytesMax());
+        print("Reply of `MGET`", limits.commandReplyBytesMax());
         print("Queued commands of a transaction", limits.transactionBytesMax());
         print("Reply of `EXEC`", limits.transactionReplyBytesMax());
+        print("Reply of `KEYS`", bounds.keyListBytes());
         print("Writes of one operation; reads of a cross-slot transaction", bounds.rowBytes(true));
         print("Working memory of one command", bounds.commandBytes());
         print("Memory of one script", bounds.scriptBytes());

@@ -92,22 +92,17 @@ final class LimitTables {
                 "Arguments of one command",
                 count(constant("redis.wire.CommandReader", "ARGUMENTS_MAX")));
         table.row(
-                "Run time of a script",
+                "Time that a script may run without calling a command",
                 seconds(constant("node.server.BackgroundThreads", "TIMEOUT_NANOS")));
         table.row(
-                "Time of a cross-slot transaction, with the waits for its turn and for the keys of other nodes",
-                seconds(constant("node.core.transaction.TransactionSender", "QUEUE_NANOS_MAX")));
-        table.row(
-                "Reply of `KEYS`",
-                size(constant("node.core.scan.ScatterGatherScan", "LIST_BYTES_MAX")));
+                "Total time of a script or a cross-slot transaction",
+                seconds(NodeTiming.REQUEST_NANOS_MAX));
         table.row("Reply that is kept for a retry", size(ReplyCache.MESSAGE_BYTES_MAX));
         table.row("The same for a cross-slot transaction", size(StoredReply.NODE_BYTES_MAX));
         table.row("The same for a client's own request id", size(StoredReply.BYTES_MAX));
         table.row("Line of the text protocol", size(Limits.DEFAULT.lineBytesMax()));
         table.row("Default request timeout", seconds(NodeTiming.DEFAULT.requestTimeoutNanos()));
-        table.row(
-                "Longest request timeout (`--timeout`)",
-                seconds(constant("node.core.serving.RequestAdmission", "TIMEOUT_NANOS_MAX")));
+        table.row("Longest request timeout (`--timeout`)", seconds(NodeTiming.REQUEST_NANOS_MAX));
         table.row(
                 "Lifetime of a request id",
                 seconds(NodeTiming.DEFAULT.housekeeping().sessionLifeNanos()));

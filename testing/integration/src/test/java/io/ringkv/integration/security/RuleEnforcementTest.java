@@ -227,4 +227,26 @@ class RuleEnforcementTest {
                     .startsWith("-ERR Error in ACL SETUSER");
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "db=0, SELECT 1",
+        "-select, SELECT 1",
+        "-flushdb, FLUSHDB",
+        "db=0, FLUSHALL",
+        "-info, INFO",
+        "-pubsub, PUBSUB NUMPAT"
+    })
+    void scriptsAndTransactionsNeedPermissionForCommandsWithoutKeys(String rules, String command)
+            throws IOException {
+        String script = "EVAL return(redis.call(unpack(ARGV))) 0 " + command;
+        restrict("");
+        assertThat(resp(script)).doesNotStartWith("-");
+        resp("SET kept 1");
+        restrict(rules);
+
+        assertThat(resp(script)).startsWith("-").contains("permission");
+        assertThat(resp("MULTI, DEL kept, " + command + ", EXEC")).startsWith("-EXECABORT");
+        assertThat(resp("EXISTS kept")).isEqualTo(":1\r\n");
+    }
 }

@@ -155,7 +155,11 @@ class KvLoadTest extends InProcessKv {
                 arguments("a.jsonl", part(2, false), "part 2 where part 1 belongs", 0),
                 arguments("a.jsonl", part(1, true), "ends before the last part of l", 1),
                 arguments("a.jsonl", part(1, false).replace("RPUSH", "DEL"), "commands RPUSH", 0),
-                arguments("a.jsonl", part(1, false).replace("list", "string"), "has a value", 0),
+                arguments(
+                        "a.jsonl",
+                        part(1, false).replace("list", "string"),
+                        "needs one or more commands SETRANGE",
+                        0),
                 arguments("a.jsonl", part(1, false).replace("[[", "["), "array of arrays", 0),
                 arguments("a.csv", "REDIS0010\u00fa\tredis-ver", "write --format=rdb", 0),
                 arguments("a.csv", "\u001f\u008b\b\0", "the file is compressed", 0),

@@ -1,0 +1,37 @@
+package io.ringkv.integration.clients;
+
+import io.ringkv.integration.harness.NodeScripts;
+import io.ringkv.integration.harness.ProductionHeap;
+import io.ringkv.integration.harness.RealCluster;
+import io.ringkv.integration.harness.Tool;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/** BullMQ, django-redis and RQ handle thousands of items in single calls. The property {@code ringkv.items} sets how many. */
+@Tag("process")
+@Tag("machine")
+@Tag("full")
+class ManyItemsTest {
+    private static final String ITEMS = System.getProperty("ringkv.items", "5000");
+
+    @Test
+    void bulk_calls_work_in_databases_0_and_1() throws IOException {
+        NodeScripts.install();
+        try (RealCluster cluster =
+                RealCluster.start(3, RealCluster.Options.NONE, new ProductionHeap())) {
+            String port = "" + cluster.nodes().get(0).port();
+            for (String database : List.of("0", "1")) {
+                for (List<String> program : List.of(
+                        ScriptRounds.python("many_items.py", port, database, ITEMS),
+                        NodeScripts.command("many-jobs.js", port, database, ITEMS))) {
+                    Tool.run(cluster.dir(), "", Duration.ofMinutes(10), program).assertSucceeded();
+                }
+            }
+        }
+    }
+}
