@@ -245,7 +245,7 @@ class RuleEnforcementTest {
         resp("SET kept 1");
         restrict(rules);
 
-        assertThat(resp(script)).startsWith("-").contains("permission");
+        assertThat(resp(script)).startsWith("-ERR The user executing the script can't");
         assertThat(resp("MULTI, DEL kept, " + command + ", EXEC")).startsWith("-EXECABORT");
         assertThat(resp("EXISTS kept")).isEqualTo(":1\r\n");
     }
