@@ -55,7 +55,13 @@ final class FakeRedisServer implements AutoCloseable {
     private void accept() {
         while (!server.isClosed()) {
             try (Socket socket = server.accept()) {
-                serve(socket);
+                try {
+                    serve(socket);
+                } finally {
+                    // Closing with unread requests would reset the connection, and drop replies.
+                    socket.shutdownOutput();
+                    socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+                }
             } catch (IOException e) {
                 // The client has closed its connection, or the test is over.
             }
