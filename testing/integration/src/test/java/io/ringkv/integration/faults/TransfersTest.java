@@ -47,6 +47,8 @@ class TransfersTest extends FaultTestBase {
                 extra.drainAndRemove();
                 bank.awaitMore();
                 backups.add(Bank.backUp(dir, node(0)));
+                // Replicas that are killed during a transfer would differ.
+                bank.stop();
             });
         }
 

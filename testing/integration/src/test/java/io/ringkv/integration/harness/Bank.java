@@ -90,9 +90,13 @@ public final class Bank implements AutoCloseable {
                 .sum();
     }
 
-    /** Stops the clients. */
     @Override
     public void close() throws InterruptedException {
+        stop();
+    }
+
+    /** Stops the clients, and reports their failures. */
+    public void stop() throws InterruptedException {
         for (RespRounds teller : tellers) {
             teller.close();
         }
