@@ -50,9 +50,10 @@ class DashboardTest {
                         ZADD scores 2.5 bob
                         XADD log 1-1 level info
                         CALL SET %s v
-                        SETRANGE big 500000 x
+                        SETRANGE big 500000 %s
                         SETRANGE big 65535 €
-                        """.formatted(MARKUP, MARKUP))).doesNotContain("ERR");
+                        """.formatted(MARKUP, MARKUP, "x".repeat(20_000))))
+                .doesNotContain("ERR");
     }
 
     @AfterAll
