@@ -22,6 +22,7 @@ import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.session.InfoCommand;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.session.SessionHandler;
 import io.ringkv.redis.wire.RespException;

@@ -7,7 +7,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.ScriptExecutor;
-import io.ringkv.redis.server.InfoCommand;
+import io.ringkv.redis.session.InfoCommand;
 import io.ringkv.redis.session.ReplyHandlers;
 
 import org.jspecify.annotations.Nullable;

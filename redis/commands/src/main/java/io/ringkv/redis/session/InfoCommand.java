@@ -1,4 +1,4 @@
-package io.ringkv.redis.server;
+package io.ringkv.redis.session;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Item;
@@ -7,8 +7,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Args;
-import io.ringkv.redis.session.Call;
-import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -30,7 +28,7 @@ public final class InfoCommand {
 
     private InfoCommand() {}
 
-    static void run(Call call) throws RespException {
+    public static void run(Call call) throws RespException {
         boolean clusterMode = call.client().clusterMode();
         List<Request> requests = requests(call.args());
         call.send(
@@ -188,7 +186,7 @@ public final class InfoCommand {
     }
 
     /** Returns the value of a {@code * name value} item of the reply to {@code INFO} or {@code STATS}. */
-    static String item(Reply reply, String name, String orElse) {
+    public static String item(Reply reply, String name, String orElse) {
         for (Item item : reply.items()) {
             List<String> words = item.line().words();
             if (words.size() == 2 && words.get(0).equals(name)) {
