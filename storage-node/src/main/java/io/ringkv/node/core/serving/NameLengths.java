@@ -21,22 +21,36 @@ final class NameLengths {
                         .anyMatch(name -> name.length > Formats.SHORT_KEY_BYTES_MAX)) {
             return false;
         }
+        // Every request comes here during a rolling upgrade, and streams would double what a read
+        // allocates.
+        for (Request part : request.parts()) {
+            if (!areAllowed(format, part)) {
+                return false;
+            }
+        }
         return lineBytes(request) <= Formats.SHORT_LINE_BYTES_MAX
                 && (!request.hasKey() || areAllowed(format, request.keys()))
                 && (request.verb() != Verb.EVAL
-                        || areAllowed(format, ScriptCall.of(request).keys()))
-                && request.parts().stream().allMatch(part -> areAllowed(format, part));
+                        || areAllowed(format, ScriptCall.of(request).keys()));
     }
 
     private static boolean areAllowed(int format, List<byte[]> keys) {
-        return keys.stream().allMatch(key -> Formats.allowsKey(format, key));
+        for (byte[] key : keys) {
+            if (!Formats.allowsKey(format, key)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** A forwarded line is longer than this sum, and members accept four times the limit from each other. */
     private static long lineBytes(Request request) {
-        long bytes = request.invocation() == null
-                ? request.arguments().stream().mapToLong(word -> word.length).sum()
-                : 0;
+        long bytes = 0;
+        if (request.invocation() == null) {
+            for (byte[] word : request.arguments()) {
+                bytes += word.length;
+            }
+        }
         for (int i = 0; i < request.optionCount(); i++) {
             String value = request.option(request.optionAt(i));
             bytes += value == null ? 0 : value.length();
