@@ -4,14 +4,16 @@
 Usage: large-operations.py PORT DATABASE KEYS [PATTERN]
 
 With 100000 KEYS, collections have a million elements, the string has 64 MiB, and the flush deletes ten million keys.
-PATTERN selects rows. One reader waits for each reply, as redis-benchmark does. The other sends at a fixed rate, so that
-a pause counts for all reads that it delays.
+PATTERN selects rows. One reader is "redis-benchmark -t get", of which the worst run counts. It sends nothing during a
+pause of the server. The other reader sends at a fixed rate, so that a pause counts for all reads that it delays.
 """
 import collections
+import csv
 import multiprocessing
 import re
 import select
 import socket
+import subprocess
 import sys
 import time
 
@@ -19,7 +21,17 @@ PROBE_DATABASE = 9
 PROBE_INTERVAL = 0.002
 
 
-def probe(port, pipe, waits):
+def read_with_benchmark(port, pipe):
+    command = ["redis-benchmark", "-p", str(port), "--dbnum", str(PROBE_DATABASE), "-t", "get", "--csv"]
+    while pipe.recv():
+        runs = []
+        while not runs or not pipe.poll():
+            runs += csv.DictReader(subprocess.check_output(command, text=True).splitlines())
+        pipe.recv()
+        pipe.send(max(float(run["p99_latency_ms"]) for run in runs))
+
+
+def read_at_fixed_rate(port, pipe):
     connection = socket.create_connection(("127.0.0.1", port))
     connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     send(connection, encode([("SELECT", PROBE_DATABASE)]))
@@ -27,14 +39,14 @@ def probe(port, pipe, waits):
         due, sent, latencies = time.monotonic(), collections.deque(), []
         while sent or not latencies or not pipe.poll():
             if due <= time.monotonic():
-                if not (waits and sent) and (not latencies or not pipe.poll()):
+                if not latencies or not pipe.poll():
                     sent.append(time.monotonic())
                     connection.sendall(encode([("EXISTS", "probe")]))
                 due += PROBE_INTERVAL
             elif select.select([connection], [], [], max(0, due - time.monotonic()))[0]:
                 latencies += [time.monotonic() - sent.popleft() for _ in range(connection.recv(1 << 16).count(b"\n"))]
         pipe.recv()
-        pipe.send(sorted(latencies))
+        pipe.send(sorted(latencies)[len(latencies) * 99 // 100] * 1000)
 
 
 def encode(commands):
@@ -87,9 +99,9 @@ def workloads(connection, count):
 
 def main(port, database, count, pattern="."):
     pipes = []
-    for waits in True, False:
+    for reader in read_with_benchmark, read_at_fixed_rate:
         pipe, other_end = multiprocessing.Pipe()
-        multiprocessing.Process(target=probe, args=(int(port), other_end, waits), daemon=True).start()
+        multiprocessing.Process(target=reader, args=(int(port), other_end), daemon=True).start()
         pipes.append(pipe)
     connection = socket.create_connection(("127.0.0.1", int(port)))
 
@@ -101,7 +113,7 @@ def main(port, database, count, pattern="."):
                 sys.exit(error)
 
     prepare([("SELECT", database), ("FLUSHALL",)])
-    print("| operation | time | other reads: p99 | p99 at a fixed rate |\n|---|---|---|---|")
+    print("| operation | time | p99 of redis-benchmark | p99 at a fixed rate |\n|---|---|---|---|")
     for name, preparation, commands in workloads(connection, int(count)):
         if re.search(pattern, name):
             prepare(preparation)
@@ -114,7 +126,7 @@ def main(port, database, count, pattern="."):
             seconds = time.monotonic() - start
             for pipe in pipes:
                 pipe.send(False)
-            p99s = (f"{times[len(times) * 99 // 100] * 1000:.0f} ms |" for times in (pipe.recv() for pipe in pipes))
+            p99s = (f"{pipe.recv():.0f} ms |" for pipe in pipes)
             print(f"| {name} | {seconds:.1f} s |", *p99s, error or "", flush=True)
 
 
