@@ -99,7 +99,7 @@ final class BatchReader {
         }
         if (!part.verb().isData() || part.verb() == Verb.BATCH) {
             refuse(notInBatch(part.verb().name()));
-        } else if (BATCH_OPTIONS.stream().anyMatch(part::has)) {
+        } else if (hasBatchOption(part)) {
             refuse(Reply.error(
                     ErrorCode.SYNTAX,
                     "a request of a BATCH has an option that applies to the whole batch, such as --level"
@@ -113,6 +113,15 @@ final class BatchReader {
         } else if (error == null) {
             parts.add(part.withTag(null));
         }
+    }
+
+    private static boolean hasBatchOption(Request part) {
+        for (int i = 0; i < part.optionCount(); i++) {
+            if (BATCH_OPTIONS.contains(part.optionAt(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Reply notInBatch(String what) {

@@ -154,6 +154,20 @@ class LargeOperationScenarioTest {
     }
 
     @Test
+    void a_connection_may_be_silent_while_a_large_request_is_on_its_way() {
+        cluster.hang(nodes.nodeOfB);
+        RedisClient client = script.redis(nodes.nodeOfA).send("EXISTS", words(20_000, i -> b + i));
+        script.seconds(2.3);
+        cluster.resume(nodes.nodeOfB);
+
+        assertThat(nodes.replyOf(client)).isEqualTo("0");
+        assertThat(script.logged())
+                .filteredOn(event -> event.contains("reconnecting to " + nodes.nodeOfB.name()))
+                .as("only the third node reconnects")
+                .hasSize(1);
+    }
+
+    @Test
     void a_transaction_has_more_commands_than_fit_into_a_turn() {
         RedisClient client = script.redis(nodes.nodeOfA).send("MULTI");
         IntStream.range(0, 5_000).forEach(i -> client.send("INCR " + (i % 2 == 0 ? a : b)));

@@ -27,6 +27,12 @@ public final class Peer {
     private static final int MESSAGE_BYTES_MAX = 16 << 20;
     private static final int RECORD_BUFFER_INITIAL_BYTES = 8 << 10;
     private static final int RECORD_BUFFER_RETAINED_BYTES_MAX = 1 << 20;
+    // What a large request may take to arrive: 10 MB/s, and a receiver whose code is not compiled
+    // yet.
+    private static final long TRANSIT_NANOS_PER_BYTE = 100;
+    private static final long TRANSIT_NANOS_PER_KEY = 100_000;
+    private static final long TRANSIT_NANOS_MIN = 100_000_000;
+
     /** Receives the result of one request to a peer. */
     public interface ReplyHandler {
         void reply(Reply reply);
@@ -75,6 +81,7 @@ public final class Peer {
     private long lastReceivedAt;
     private long nextTag;
     private final Map<String, ReplyHandler> pendingHandlers = new LinkedHashMap<>();
+    private final Map<String, Long> transitNanosByTag = new LinkedHashMap<>(0);
     private final Deque<Sent> inFlight = new ArrayDeque<>();
     private long firstInFlight;
     private long inFlightBytes;
@@ -145,6 +152,7 @@ public final class Peer {
         recordsCount = 0;
         List<ReplyHandler> lost = new ArrayList<>(pendingHandlers.values());
         pendingHandlers.clear();
+        transitNanosByTag.clear();
         lost.forEach(ReplyHandler::lost);
     }
 
@@ -226,7 +234,19 @@ public final class Peer {
     public void sendRequest(Request request, ReplyHandler handler) {
         String tag = "q" + nextTag++;
         pendingHandlers.put(tag, handler);
+        long transitNanos = TRANSIT_NANOS_PER_BYTE * request.valueBytes()
+                + TRANSIT_NANOS_PER_KEY * request.keyCount();
+        if (transitNanos >= TRANSIT_NANOS_MIN) {
+            transitNanosByTag.put(tag, transitNanos);
+        }
         network.request(connection, request.withTag(tag));
+    }
+
+    /** Returns for how long the large requests in flight, and their replies, may delay the heartbeats behind them. */
+    long transitNanos() {
+        return transitNanosByTag.isEmpty()
+                ? 0
+                : transitNanosByTag.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** Sends a request without registering a reply handler. */
@@ -240,6 +260,7 @@ public final class Peer {
         if (handler == null) {
             return false;
         }
+        transitNanosByTag.remove(reply.tag());
         handler.reply(reply);
         return true;
     }

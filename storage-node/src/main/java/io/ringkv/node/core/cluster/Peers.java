@@ -208,6 +208,14 @@ public final class Peers implements DurableView.Listener, StatsSource {
         listeners.forEach(listener -> listener.opened(now, peer));
     }
 
+    private void drop(long now, Peer peer, String reason) {
+        String event = "reconnecting to " + peer.id() + ", because " + reason;
+        if (peer.ready() && logFilter.shouldLog(now, event)) {
+            journal.event(event);
+        }
+        drop(now, peer);
+    }
+
     /** Closes a connection. It is opened again after a pause. */
     public void drop(long now, Peer peer) {
         if (peer.connection() >= 0) {
@@ -232,13 +240,21 @@ public final class Peers implements DurableView.Listener, StatsSource {
     public void tick(long now) {
         silence.tick(now);
         for (Peer peer : List.copyOf(peers.values())) {
-            boolean silent = peer.connection() >= 0 && silence.hasExpired(peer.lastReceivedAt());
             boolean late = peer.measureLag(now) > LATE_NANOS && peer.inFlightBytes() > LATE_BYTES;
-            if (silent || late && backlogMemory.mustShrink()) {
-                drop(now, peer);
+            if (peer.connection() >= 0 && isSilent(peer)) {
+                drop(now, peer, "it does not respond");
+            } else if (late && backlogMemory.mustShrink()) {
+                drop(now, peer, "it lags, and memory is low");
             }
         }
         connectMissing(now);
+    }
+
+    /** On a new connection, a large request would take as long again. A node that is down gets no extra time. */
+    private boolean isSilent(Peer peer) {
+        Member member = views.view().member(peer.id());
+        long transitNanos = member != null && member.isUp() ? peer.transitNanos() : 0;
+        return silence.hasExpired(peer.lastReceivedAt() + transitNanos);
     }
 
     /** Sends the turn's records, except to a peer whose backlog is above its limit. That one catches up later. */
@@ -251,6 +267,6 @@ public final class Peers implements DurableView.Listener, StatsSource {
                 peer.flush();
             }
         }
-        tooFarBehind.forEach(peer -> drop(now, peer));
+        tooFarBehind.forEach(peer -> drop(now, peer, "its replication backlog is full"));
     }
 }
