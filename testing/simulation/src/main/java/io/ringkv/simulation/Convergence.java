@@ -2,6 +2,7 @@ package io.ringkv.simulation;
 
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.port.RowSpace;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
@@ -59,6 +60,7 @@ final class Convergence {
     boolean everySlotServed() {
         View view = cluster.view();
         return view.formed()
+                && view.format() == Formats.NEWEST
                 && cluster.members().stream()
                         .allMatch(node -> node.running()
                                 && cluster.core(node).recovering() == 0

@@ -60,9 +60,9 @@ public final class FormatUpgrade implements ConnectionOwner {
                 || queryConnection >= 0) {
             return;
         }
-        nextQueryAt = now + QUERY_INTERVAL_NANOS;
         for (Coordinator other : metadata.view().coordinators()) {
             if (!other.id().equals(self.get()) && !coordinators.containsKey(other.id())) {
+                nextQueryAt = now + QUERY_INTERVAL_NANOS;
                 queriedId = other.id();
                 queryConnection = network.connect(other.host(), other.port());
                 return;

@@ -89,7 +89,7 @@ class FormatUpgradeTest {
         upgradeNode(1);
         upgradeNode(2);
         upgradeNode(3);
-        coordinator.seconds(2);
+        coordinator.seconds(0.1);
 
         assertThat(coordinator.view().format()).isEqualTo(Formats.NEWEST);
     }
