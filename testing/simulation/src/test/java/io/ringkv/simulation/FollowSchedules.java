@@ -25,6 +25,9 @@ final class FollowSchedules {
         fixture.cutOff(fixture.primary);
         script.putAndForget(fixture.primary, RuleFixture.KEY, "second");
         script.seconds(0.1);
+        fixture.waitForPrimaryOtherThan(fixture.primary);
+        // Otherwise the old primary would retry the write at the new one.
+        fixture.cluster().kill(fixture.primary);
         fixture.readAfterFailover(fixture.primary);
         if (values(subscriber).contains("second")) {
             script.violated("a subscriber received an uncommitted value that was later lost");
