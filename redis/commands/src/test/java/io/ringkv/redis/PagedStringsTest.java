@@ -47,6 +47,15 @@ class PagedStringsTest {
         return Objects.requireNonNull(store.find(new byte[] {'k'})).holdsPagedString();
     }
 
+    @Test
+    void memory_usage_counts_extents_of_unequal_sizes_and_no_zeros() throws RespException {
+        store.setLimits(new StringLimits(Limits.DEFAULT, 1_024, true));
+        run("SETRANGE k 500000", "x".repeat(20_000));
+        run("SETRANGE k 65535 abc");
+
+        assertThat(number("MEMORY USAGE k")).isBetween(15_000L, 25_000L);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {40, 700, 5_000, 100_000})
     void random_commands_agree_with_a_byte_array(int size) throws RespException {

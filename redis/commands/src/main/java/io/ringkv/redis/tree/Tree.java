@@ -13,6 +13,7 @@ import java.util.NoSuchElementException;
 public final class Tree {
     private static final int BYTES_PER_STEP = 512;
     private static final int STEPS_PER_LEVEL = 2;
+    private static final int SAMPLES_MAX = 5;
 
     private final PageBuffer pages;
     private Page root;
@@ -53,10 +54,16 @@ public final class Tree {
         return root.length() / pages.pageBytes();
     }
 
-    /** Estimates the stored bytes from the leaf in the middle. */
+    /** Estimates the stored bytes from a few evenly spaced leaves. */
     public long estimateBytes() {
-        Page leaf = TreePath.toRank(pages, root, size / 2, 0).leaf();
-        return size == 0 ? 0 : size * leaf.length() / leaf.size();
+        long samples = Math.min(size, SAMPLES_MAX);
+        long bytes = 0;
+        for (int i = 0; i < samples; i++) {
+            Page leaf = TreePath.toRank(pages, root, (2L * i + 1) * size / (2 * samples), 0)
+                    .leaf();
+            bytes += size * leaf.length() / leaf.size();
+        }
+        return samples == 0 ? 0 : bytes / samples;
     }
 
     public byte @Nullable [] get(byte[] key) {
