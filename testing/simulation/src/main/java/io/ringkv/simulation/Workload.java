@@ -137,7 +137,7 @@ final class Workload {
                 : new TransactionClients(world, settings, network, cluster);
         pipelines = evicts || !settings.usesPipelines()
                 ? null
-                : new SimPipelineClient(world, network, cluster, tags);
+                : new SimPipelineClient(world, settings.cluster(), network, cluster, tags);
         flusher = evicts || settings.hunted() != null || world.stream("flushes").nextBoolean()
                 ? null
                 : new SimFlusher(world, network, cluster);

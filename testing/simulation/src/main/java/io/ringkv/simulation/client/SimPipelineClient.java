@@ -4,6 +4,7 @@ import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.simulation.check.SafetyViolation;
 import io.ringkv.simulation.cluster.SimCluster;
+import io.ringkv.simulation.settings.ClusterSettings;
 import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimNetwork;
 import io.ringkv.simulation.world.World;
@@ -45,6 +46,10 @@ public final class SimPipelineClient {
     private final SimRedisConnection connection;
     private final Deque<Expected> expected = new ArrayDeque<>();
     private final Map<String, Long> values = new TreeMap<>();
+
+    /** A node uses a session for a quarter of its lifetime. Only in the simulator can the rest be shorter than a timeout. */
+    private final long requestIdLifeNanos;
+
     private int generation;
     private long sentAt;
     private long processesSeen;
@@ -52,10 +57,15 @@ public final class SimPipelineClient {
 
     /** @param tags hash tags of slots that the cluster has */
     public SimPipelineClient(
-            World world, SimNetwork network, SimCluster cluster, List<String> tags) {
+            World world,
+            ClusterSettings settings,
+            SimNetwork network,
+            SimCluster cluster,
+            List<String> tags) {
         this.world = world;
         this.cluster = cluster;
         this.tags = tags;
+        this.requestIdLifeNanos = settings.sessionLifeNanos() / 4 * 3;
         this.random = world.stream("pipelines");
         this.connection = new SimRedisConnection(
                 world, network, "pipelines", this::received, expected::clear);
@@ -152,7 +162,7 @@ public final class SimPipelineClient {
 
     private boolean isExcused(String error) {
         noticeRestarts();
-        boolean hasTimedOut = world.now() - sentAt >= TIMEOUT_NANOS;
+        boolean hasTimedOut = world.now() - sentAt >= Math.min(TIMEOUT_NANOS, requestIdLifeNanos);
         boolean hasNoMajority = error.contains("of the key's replicas can be reached");
         boolean hasLostCache = lastRestartAt >= sentAt - TIMEOUT_NANOS
                 && (error.startsWith("UNKNOWN") || error.contains("primary is changing"));
