@@ -3,6 +3,7 @@ package io.ringkv.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.port.StoreHealth;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
@@ -45,6 +46,28 @@ class HandoffScenarioTest extends Scenario {
                 stopping::running, OVERLAPPING_INTERVAL, replicas.get(1), replicas.get(2));
         assertThat(puts).hasSizeGreaterThan(20).allMatch(Reply::isOk);
         assertThat(script.primaryOf(KEY)).isNotEqualTo(stopping);
+    }
+
+    @Test
+    void a_write_at_level_all_waits_for_the_last_replica_of_a_new_term() {
+        SimHost preferred = replicas.get(0);
+        script.cluster().kill(preferred);
+        script.waitFor("a failover", () -> script.primaryOf(KEY) != preferred);
+        script.cluster().startNode(preferred, StoreHealth.INTACT);
+        for (double end = script.now() + 30;
+                script.primaryOf(KEY) != preferred && script.now() < end; ) {
+            script.seconds(OVERLAPPING_INTERVAL);
+        }
+        assertThat(script.primaryOf(KEY)).isEqualTo(preferred);
+        script.cut(preferred, replicas.get(2));
+
+        Supplier<Reply> write =
+                script.begin(preferred, put("first").option(Option.LEVEL, "all").build());
+        script.seconds(0.2);
+        script.heal();
+        script.waitFor("the reply", () -> write.get() != null);
+
+        assertThat(write.get().field("acks")).as("%s", write.get()).isEqualTo("3/3");
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.forward.Forwarded;
+import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.request.Operation;
@@ -207,12 +208,24 @@ public final class DataRequests implements LongOperations.Listener {
         } else if (needsView
                 || role == null
                 || held.isBlocked(operation.slot())
-                || executor.mustWait(now, operation, role)) {
+                || executor.mustWait(now, operation, role)
+                || awaitsLastReplicas(now, operation, role)) {
             held.addBlocking(now, operation);
         } else {
             load.countRequests(operation.slot(), 1);
             executor.execute(now, operation, role);
         }
+    }
+
+    /** A term starts as soon as a majority is in sync. A write at level {@code all} gives the others a moment too. */
+    private boolean awaitsLastReplicas(long now, Operation operation, PrimaryRole role) {
+        return operation.level() == Operation.Level.ALL
+                && operation.isWrite()
+                && !propagatedTerms.hasPropagated(now, role.term())
+                && role.followers().stream()
+                        .anyMatch(follower -> follower.isVoter()
+                                && follower.reachable()
+                                && follower.state() != Follower.State.IN_SYNC);
     }
 
     /**
