@@ -18,8 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -165,6 +167,51 @@ class LargeOperationScenarioTest {
                 .filteredOn(event -> event.contains("reconnecting to " + nodes.nodeOfB.name()))
                 .as("only the third node reconnects")
                 .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, KEYS})
+    void a_full_store_runs_scripts_that_need_no_space(int count) {
+        String loop = "for i = 1, " + count
+                + " do redis.call(ARGV[1], KEYS[1] .. i, unpack(ARGV, 2)) end return 1";
+        script.redis(nodes.nodeOfA, "EVAL", loop, "1", b, "RPUSH", "x", "y");
+        cluster.nodes().forEach(node -> cluster.diskFull(node, true));
+
+        assertThat(script.redis(nodes.nodeOfA, "EVAL", loop, "1", b, "RPUSH", "z"))
+                .startsWith("OOM");
+        assertThat(script.redis(nodes.nodeOfA, "EVAL", loop, "1", b, "SET", "z"))
+                .startsWith("OOM");
+        assertThat(script.redis(nodes.nodeOfA, "EVAL", loop, "1", b, "LPOP")).isEqualTo("1");
+        assertThat(script.redis(nodes.nodeOfA, "LRANGE " + b + count + " 0 -1")).isEqualTo("[y]");
+        assertThat(script.redis(nodes.nodeOfA, "EVAL", loop, "1", b, "DEL")).isEqualTo("1");
+        assertThat(script.redis(nodes.nodeOfA, "DBSIZE")).isEqualTo("0");
+    }
+
+    @Test
+    void a_read_deletes_its_expired_keys_over_many_turns() {
+        int count = 5_000;
+        int slot = Slots.of(nodes.b.getBytes(StandardCharsets.UTF_8));
+        List<Long> positions = new ArrayList<>();
+        nodes.nodeOfB.onTurnEnd(
+                actor -> positions.add(cluster.core(nodes.nodeOfB).position(slot)));
+
+        RedisClient client = script.redis(nodes.nodeOfB)
+                .send(
+                        "EVAL",
+                        "for i = 1, ARGV[1] do redis.call('PSETEX', KEYS[1] .. i, 1, i) end return 1",
+                        "1",
+                        b,
+                        "" + count)
+                .send("EXISTS", words(count, i -> b + i));
+        script.waitFor("the replies", () -> client.received().size() == 2);
+
+        assertThat(client.received()).containsExactly("1", "0");
+        assertThat(IntStream.range(1, positions.size())
+                        .mapToLong(i -> positions.get(i) - positions.get(i - 1))
+                        .max()
+                        .orElseThrow())
+                .as("records in one turn")
+                .isLessThan(count / 10);
     }
 
     @Test

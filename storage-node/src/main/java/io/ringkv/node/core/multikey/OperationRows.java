@@ -136,6 +136,14 @@ public final class OperationRows {
         return growth;
     }
 
+    /** A full store still takes deletes, and commands that shrink a collection. Staging the pages makes this wrong. */
+    public boolean needsSpace() {
+        boolean grows = growth() > 0;
+        return written().stream()
+                .map(Written::row)
+                .anyMatch(row -> row.holdsKey() && (grows || !row.holdsCollection()));
+    }
+
     /** Whether the operation has too many pages for one entry of the log, so that they are appended before it. */
     public boolean needsStaging() {
         return limits.inBackground()
@@ -178,6 +186,11 @@ public final class OperationRows {
             }
         }
         return expired;
+    }
+
+    /** Removes a key from {@link #expired}, because its value has been deleted. */
+    public void forget(Key key) {
+        entries.remove(key);
     }
 
     private Entry entry(byte[] bytes) {

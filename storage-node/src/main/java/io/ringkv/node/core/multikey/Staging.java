@@ -33,12 +33,14 @@ public final class Staging {
     private final OperationRows rows;
     private final List<PageWrite> lastPages;
     private final boolean defersRows;
+    private final boolean needsSpace;
     private @Nullable PageWrite garbage;
 
     private Staging(OperationRows rows, boolean defersRows) {
         int slot = rows.position().slot();
         this.rows = rows;
         this.defersRows = defersRows;
+        this.needsSpace = rows.needsSpace();
         this.lastPages = rows.pages().takeGarbageLists();
         if (defersRows) {
             List<OperationRows.Written> all = rows.written();
@@ -81,6 +83,10 @@ public final class Staging {
             garbage = null;
         }
         return writes;
+    }
+
+    public boolean needsSpace() {
+        return needsSpace;
     }
 
     public boolean defersRows() {

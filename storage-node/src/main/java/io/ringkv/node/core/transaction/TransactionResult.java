@@ -97,7 +97,7 @@ final class TransactionResult {
             OperationRows rows = entry.getValue().rows();
             size += rows.bytes() + rows.pages().bytes();
             LockReply state = entry.getKey().state;
-            if (state != null && !state.hasSpace() && needsSpace(rows)) {
+            if (state != null && !state.hasSpace() && rows.needsSpace()) {
                 return WriteAdmission.FULL;
             }
             if (size > slots.bytesMax()) {
@@ -111,13 +111,6 @@ final class TransactionResult {
         return slots.canStage || run.size().fitsIntoEntry(run.limits.protocol())
                 ? null
                 : OperationReplies.UNSUPPORTED_FORMAT;
-    }
-
-    /** A full store still takes deletes, and commands that shrink a collection. */
-    private static boolean needsSpace(OperationRows rows) {
-        return rows.written().stream()
-                .map(OperationRows.Written::row)
-                .anyMatch(row -> row.holdsKey() && (!row.holdsCollection() || rows.growth() > 0));
     }
 
     private void keepRows() {

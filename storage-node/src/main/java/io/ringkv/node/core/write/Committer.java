@@ -297,6 +297,9 @@ public final class Committer {
         boolean publishes = !decision.isRefused() && rows.messages().hasPublished();
         if (id != null && !admission.admitRequestId(write, role)
                 || admission.refuseIfCannotStore(write, role, written, rows)
+                || !isDiscarded
+                        && decision.staging() == null
+                        && admission.refuseIfScriptNeedsSpace(write, role, rows::needsSpace)
                 || refuseIfFormatTooOld(write, written, publishes)
                 || publishes && messages.refuseIfCannotHold(write, rows.messages())) {
             return;
@@ -394,10 +397,17 @@ public final class Committer {
         return expired.isEmpty() ? rows.highestSequenceRead() : role.lastSequence();
     }
 
+    /** Deletes one of the expired values that an operation has read, ahead of its commit. */
+    void expireEarly(PrimaryRole role, OperationRows rows, Map.Entry<Key, Row> expired) {
+        internal.expire(role, expired.getKey(), expired.getValue());
+        rows.forget(expired.getKey());
+    }
+
     /** Appends the next pages of a large operation. Returns false if the operation was refused instead. */
     boolean stage(Operation write, PrimaryRole role, Staging staging) {
         if (refuseIfFormatTooOld(write, List.of(), true)
                 || admission.refuseIfNoSpace(write, role)
+                || admission.refuseIfScriptNeedsSpace(write, role, staging::needsSpace)
                 || admission.refuseIfReserveIsLow(write)) {
             return false;
         }

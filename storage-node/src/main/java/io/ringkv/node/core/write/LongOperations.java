@@ -12,6 +12,7 @@ import io.ringkv.node.core.multikey.WorkingMemory;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.script.BackgroundBudget;
 import io.ringkv.node.core.script.Scripts;
@@ -21,6 +22,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.message.KeyEvents;
+import io.ringkv.protocol.record.Row;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
@@ -166,6 +168,10 @@ public final class LongOperations {
         private final WorkingMemory memory = WorkingMemory.reservedFrom(account);
         private final KeyEvents keyEvents =
                 Objects.requireNonNull(writes).audience().keyEvents();
+
+        /** The expired values that must be deleted although the operation writes nothing (rule G6). */
+        private final Deque<Map.Entry<Key, Row>> expired = new ArrayDeque<>(0);
+
         private Background.@Nullable WorkHandle handle;
         private MultiKeyEvaluator.@Nullable Decision decision;
         private boolean isFinished;
@@ -208,6 +214,11 @@ public final class LongOperations {
                                 scripts,
                                 new BackgroundBudget(core))
                         .staged(slotLock.operation.request());
+                if (!decision.hasLeftSlot()
+                        && (decision.isRefused() || !slotLock.operation.isWrite())) {
+                    expired.addAll(operationRows.expired().entrySet());
+                    expired.removeIf(each -> each.getValue().isFlushed());
+                }
             } catch (StoppedException | Background.WorkCancelledException e) {
                 // There is no result; the client gets an error that says why.
                 decision = null;
@@ -229,12 +240,17 @@ public final class LongOperations {
                 memory.release();
             } else if (decision == null && memory.wantedBytes() > 0) {
                 waitForMemory(now);
-            } else if (decision != null && decision.staging() != null) {
+            } else if (decision != null && (decision.staging() != null || hasManyExpired())) {
                 slotLock.staged = decision;
             } else {
                 finish(now, slotLock, decision);
             }
             startNext();
+        }
+
+        /** The last ones are left to the commit, so that the reply waits for all deletes. */
+        boolean hasManyExpired() {
+            return expired.size() > bounds.rowsPerTurn();
         }
 
         /** An operation that waits holds nothing, so two cannot wait for each other. */
@@ -342,16 +358,22 @@ public final class LongOperations {
         return null;
     }
 
-    /** Appends some pages of one evaluated operation, or writes its heads once all pages are appended. */
+    /** Appends some pages or expiries of one evaluated operation, or commits it once they are all appended. */
     public void stagePages(long now) {
         SlotLock lock = nextToStage();
         if (lock == null) {
             return;
         }
-        Staging staging =
-                Objects.requireNonNull(Objects.requireNonNull(lock.staged).staging());
-        if (staging.isDone() || !isStillValid(lock)) {
-            finish(now, lock, lock.staged);
+        MultiKeyEvaluator.Decision decision = Objects.requireNonNull(lock.staged);
+        Attempt attempt = Objects.requireNonNull(lock.attempt);
+        Staging staging = decision.staging();
+        if (attempt.hasManyExpired() && isStillValid(lock)) {
+            for (int i = 0; i < bounds.rowsPerTurn(); i++) {
+                committer.expireEarly(lock.role, decision.rows(), attempt.expired.remove());
+            }
+            lock.position = SlotLogPosition.of(lock.role);
+        } else if (staging == null || staging.isDone() || !isStillValid(lock)) {
+            finish(now, lock, decision);
         } else if (committer.stage(lock.operation, lock.role, staging)) {
             lock.position = SlotLogPosition.of(lock.role);
         } else {

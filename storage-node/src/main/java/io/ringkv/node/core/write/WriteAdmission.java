@@ -13,7 +13,6 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.StoredRequestId;
@@ -24,6 +23,7 @@ import io.ringkv.redis.command.Flag;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Admission control for writes: rejects them when space or replicas are lacking. A rejection always comes before a
@@ -124,6 +124,15 @@ public final class WriteAdmission {
         return mayNeedSpace(operation.request()) && refuseIfFull(operation, role);
     }
 
+    /** A full store still runs the scripts that release a lock or remove jobs. */
+    boolean refuseIfScriptNeedsSpace(
+            Operation operation, PrimaryRole role, BooleanSupplier needsSpace) {
+        return !hasSpace(role)
+                && operation.request().hasScript()
+                && needsSpace.getAsBoolean()
+                && refuseAsFull(operation);
+    }
+
     /** Refuses the operation if a replica of its slot has no space for more values. */
     private boolean refuseIfFull(Operation operation, PrimaryRole role) {
         return diskFull || isOverLimit(role)
@@ -131,12 +140,13 @@ public final class WriteAdmission {
                 : refuseIfBelowReserve(operation, bounds.storeReserveBytes());
     }
 
-    /** Whether the request may need more space. All requests may, except reads and deletes. */
+    /** Whether the request may need more space. Reads and deletes do not, and a script is judged by its result. */
     private static boolean mayNeedSpace(Request request) {
         return switch (request.verb()) {
             case BATCH -> request.parts().stream().anyMatch(WriteAdmission::mayNeedSpace);
             case CALL -> Args.of(request).command().has(Flag.DENYOOM);
-            default -> request.writes() && request.verb() != Verb.DELETE;
+            case DELETE, EVAL -> false;
+            default -> request.writes();
         };
     }
 
