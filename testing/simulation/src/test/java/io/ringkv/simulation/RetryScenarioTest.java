@@ -8,6 +8,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.simulation.cluster.SimCluster;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +77,23 @@ class RetryScenarioTest {
         MessagingSchedules.failOver(fixture);
         awaitReplies(client, 1);
         assertThat(client.received()).containsExactly("2");
+    }
+
+    @Test
+    void a_write_is_not_sent_to_a_primary_that_has_restarted_since_its_term_began() {
+        SimCluster cluster = fixture.cluster();
+        cluster.nodes().forEach(node -> script.cut(node, cluster.coordinators().first()));
+        cluster.nodes().forEach(cluster::kill);
+        cluster.nodes().forEach(node -> cluster.startNode(node, StoreHealth.INTACT));
+        script.heal(fixture.third, cluster.coordinators().first());
+        script.seconds(1);
+        RedisClient client = script.redis(fixture.third).send("INCR " + KEY);
+        script.seconds(0.1);
+        cluster.kill(fixture.primary);
+        script.heal();
+
+        awaitReplies(client, 1);
+        assertThat(client.received()).containsExactly("1");
     }
 
     @Test

@@ -4,7 +4,6 @@ import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.forward.Forwarded;
-import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.request.Operation;
@@ -42,7 +41,7 @@ public final class DataRequests implements LongOperations.Listener {
     private final Redirects redirects;
     private final WaitTimeouts waitTimeouts;
     private final LoadMeter load;
-    private final PropagatedTerms propagatedTerms = new PropagatedTerms();
+    private final PropagatedTerms propagatedTerms;
     private Consumer<Operation> crossSlot = operation -> {};
 
     /** The time of the last retry. Operations that are queued again between two retries count as waiting since then. */
@@ -73,6 +72,7 @@ public final class DataRequests implements LongOperations.Listener {
         this.redirects = redirects;
         this.waitTimeouts = waitTimeouts;
         this.load = load;
+        this.propagatedTerms = executor.propagatedTerms();
     }
 
     void onCrossSlot(Consumer<Operation> receiver) {
@@ -181,7 +181,11 @@ public final class DataRequests implements LongOperations.Listener {
             serve(now, forwarder.sendLocally(now, operation, assignment), assignment);
         } else {
             Peer primary = peers.get(assignment.primary());
-            if (primary == null || !primary.ready()) {
+            // A process that has restarted serves none of its old terms, and could only lose the
+            // reply.
+            if (primary == null
+                    || !primary.ready()
+                    || primary.incarnation() != assignment.primaryIncarnation()) {
                 held.addBlocking(now, operation);
             } else if (redirects.canRedirect(operation, assignment)
                     && propagatedTerms.hasPropagated(now, assignment.term())) {
@@ -208,24 +212,12 @@ public final class DataRequests implements LongOperations.Listener {
         } else if (needsView
                 || role == null
                 || held.isBlocked(operation.slot())
-                || executor.mustWait(now, operation, role)
-                || awaitsLastReplicas(now, operation, role)) {
+                || executor.mustWait(now, operation, role)) {
             held.addBlocking(now, operation);
         } else {
             load.countRequests(operation.slot(), 1);
             executor.execute(now, operation, role);
         }
-    }
-
-    /** A term starts as soon as a majority is in sync. A write at level {@code all} gives the others a moment too. */
-    private boolean awaitsLastReplicas(long now, Operation operation, PrimaryRole role) {
-        return operation.level() == Operation.Level.ALL
-                && operation.isWrite()
-                && !propagatedTerms.hasPropagated(now, role.term())
-                && role.followers().stream()
-                        .anyMatch(follower -> follower.isVoter()
-                                && follower.reachable()
-                                && follower.state() != Follower.State.IN_SYNC);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.serving;
 
 import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.request.Operation;
@@ -21,6 +22,7 @@ final class PrimaryExecutor {
     private final LocalReads localReads;
     private final ReadConfirmation reads;
     private final AttemptGate gate;
+    private final PropagatedTerms propagatedTerms = new PropagatedTerms();
     private boolean writesHeld;
 
     PrimaryExecutor(
@@ -38,6 +40,10 @@ final class PrimaryExecutor {
         this.localReads = localReads;
         this.reads = reads;
         this.gate = gate;
+    }
+
+    PropagatedTerms propagatedTerms() {
+        return propagatedTerms;
     }
 
     void holdWrites(boolean isHeld) {
@@ -58,7 +64,20 @@ final class PrimaryExecutor {
                 || AttemptGate.mustAwaitActiveTerm(operation, role)
                 || writes.isLocked(role)
                 || role.awaitsTransaction()
-                || operation.isWrite() && (writesHeld || awaitsReplicas(now, operation, role));
+                || operation.isWrite()
+                        && (writesHeld
+                                || awaitsReplicas(now, operation, role)
+                                || awaitsLastReplicas(now, operation, role));
+    }
+
+    /** A term starts as soon as a majority is in sync. A write at level {@code all} gives the others a moment too. */
+    private boolean awaitsLastReplicas(long now, Operation write, PrimaryRole role) {
+        return write.level() == Operation.Level.ALL
+                && !propagatedTerms.hasPropagated(now, role.term())
+                && role.followers().stream()
+                        .anyMatch(follower -> follower.isVoter()
+                                && follower.reachable()
+                                && follower.state() != Follower.State.IN_SYNC);
     }
 
     /**

@@ -150,7 +150,7 @@ public final class SimPipelineClient {
     private void received(RespValue value) {
         Expected next = expected.remove();
         String reply = value.type() == RespValue.Type.NIL ? "null" : value.text();
-        if (value.type() == RespValue.Type.ERROR && isExcused(reply)) {
+        if (value.type() == RespValue.Type.ERROR && isExcused(next, reply)) {
             connection.close();
             expected.clear();
         } else if (!reply.equals(next.reply)) {
@@ -160,12 +160,14 @@ public final class SimPipelineClient {
         }
     }
 
-    private boolean isExcused(String error) {
+    private boolean isExcused(Expected request, String error) {
         noticeRestarts();
-        boolean hasTimedOut = world.now() - sentAt >= Math.min(TIMEOUT_NANOS, requestIdLifeNanos);
+        boolean hasTimedOut = world.now() - sentAt >= TIMEOUT_NANOS;
+        boolean hasLostId =
+                request.command.startsWith("EVAL") && world.now() - sentAt >= requestIdLifeNanos;
         boolean hasNoMajority = error.contains("of the key's replicas can be reached");
         boolean hasLostCache = lastRestartAt >= sentAt - TIMEOUT_NANOS
                 && (error.startsWith("UNKNOWN") || error.contains("primary is changing"));
-        return hasTimedOut || hasNoMajority || hasLostCache || error.startsWith("OOM");
+        return hasTimedOut || hasLostId || hasNoMajority || hasLostCache || error.startsWith("OOM");
     }
 }

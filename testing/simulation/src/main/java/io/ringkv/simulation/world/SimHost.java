@@ -180,9 +180,9 @@ public final class SimHost {
         }
     }
 
-    /** Sets an observer for the end of each turn. */
+    /** Adds an observer for the end of each turn. */
     public void onTurnEnd(Consumer<Actor> observer) {
-        turnObserver = observer;
+        turnObserver = turnObserver.andThen(observer);
     }
 
     /** Sets an observer for a process that the cluster rejects. Such a process exits. */
