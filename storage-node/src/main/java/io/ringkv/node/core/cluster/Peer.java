@@ -32,6 +32,7 @@ public final class Peer {
     private static final long TRANSIT_NANOS_PER_BYTE = 100;
     private static final long TRANSIT_NANOS_PER_KEY = 100_000;
     private static final long TRANSIT_NANOS_MIN = 100_000_000;
+    private static final long TRANSIT_NANOS_MAX = 15_000_000_000L;
 
     /** Receives the result of one request to a peer. */
     public interface ReplyHandler {
@@ -246,7 +247,11 @@ public final class Peer {
     long transitNanos() {
         return transitNanosByTag.isEmpty()
                 ? 0
-                : transitNanosByTag.values().stream().mapToLong(Long::longValue).sum();
+                : Math.min(
+                        TRANSIT_NANOS_MAX,
+                        transitNanosByTag.values().stream()
+                                .mapToLong(Long::longValue)
+                                .sum());
     }
 
     /** Sends a request without registering a reply handler. */
