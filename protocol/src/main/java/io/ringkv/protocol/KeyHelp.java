@@ -182,7 +182,7 @@ final class KeyHelp {
             "OK keys=3");
 
     static final VerbHelp DELETE_ALL = new VerbHelp(
-            "DELETE_ALL [--timeout=1m] [--own] [prefix]",
+            "DELETE_ALL [--timeout=1m] [--own] [--all-databases] [prefix]",
             "Deletes all keys, or those with a prefix. Keys that are written concurrently"
                     + " may stay.",
             "DELETE_ALL session:",

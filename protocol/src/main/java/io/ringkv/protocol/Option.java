@@ -150,7 +150,11 @@ public enum Option {
     /** The reply to a read names the log position of its slot's last cross-slot transaction, in the field of this name. */
     LAST_COMMIT(OptionKind.FLAG),
     /** Identifies a forwarded request that its node may retry. */
-    ATTEMPT(OptionKind.TEXT);
+    ATTEMPT(OptionKind.TEXT),
+    /** The request concerns the keys of all databases. */
+    ALL_DATABASES(OptionKind.FLAG),
+    /** Between nodes: the cross-slot transaction stands for a {@code DELETE_ALL} without a prefix. */
+    FLUSH(OptionKind.FLAG);
 
     private static final NameTable<Option> NAMES = new NameTable<>();
 

@@ -93,6 +93,8 @@ final class OptionSet {
             Option.QUEUE_TIMEOUT,
             COUNT,
             Option.EACH,
+            Option.FLUSH,
+            Option.ALL_DATABASES,
             REQUEST_ID,
             SETTLED);
     static final OptionSet EVAL = READ.and(
@@ -123,8 +125,8 @@ final class OptionSet {
 
     static final OptionSet WATCH =
             of(DB, Option.SINCE, Option.ATTEMPT, TIMEOUT, EPOCH, FORWARDED, TRACE);
-    static final OptionSet KEY_COUNT =
-            of(DB, TIMEOUT, EPOCH, FORWARDED, TRACE, Option.OWN, Option.SAMPLE, SLOT);
+    static final OptionSet KEY_COUNT = of(
+            DB, TIMEOUT, EPOCH, FORWARDED, TRACE, Option.OWN, Option.SAMPLE, Option.PACKED, SLOT);
     static final OptionSet SCAN = KEY_COUNT.and(
             Option.LIMIT,
             Option.CURSOR,
@@ -132,9 +134,8 @@ final class OptionSet {
             Option.REVERSE,
             Option.RANGE,
             Option.MATCH,
-            Option.TYPE,
-            Option.PACKED);
-    static final OptionSet DELETE_ALL = KEY_COUNT.and(Option.CURSOR, Option.PACKED);
+            Option.TYPE);
+    static final OptionSet DELETE_ALL = KEY_COUNT.and(Option.CURSOR, Option.ALL_DATABASES);
     static final OptionSet BACKUP = of(TIMEOUT, EPOCH, FORWARDED, POS, FORMAT);
     static final OptionSet FOLLOW = of(DB, EPOCH, FORWARDED, Option.TYPE);
     static final OptionSet REGISTER =

@@ -114,7 +114,7 @@ public final class VerbPermissions {
         if (!user.may(acl(name))) {
             return Denial.ofCommand(name);
         }
-        Denial ofDatabase = user.denialOf(databases(request.verb(), database));
+        Denial ofDatabase = user.denialOf(databases(request, database));
         return ofDatabase == null
                 ? accessDenial(user, request, RedisCommands.TABLE.named(name))
                 : ofDatabase;
@@ -125,8 +125,9 @@ public final class VerbPermissions {
         return command == null ? AdminPermissions.named(name) : command.acl();
     }
 
-    private static Databases databases(Verb verb, int selected) {
-        if (verb == Verb.BACKUP) {
+    private static Databases databases(Request request, int selected) {
+        Verb verb = request.verb();
+        if (verb == Verb.BACKUP || request.has(Option.ALL_DATABASES)) {
             return Databases.ALL;
         }
         return verb.supports(Option.DB) ? Databases.of(selected) : Databases.NONE;

@@ -4,6 +4,7 @@ import io.ringkv.node.core.clients.ClientServices;
 import io.ringkv.node.core.cluster.PeerScripts;
 import io.ringkv.node.core.forward.Forwarded;
 import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.scan.Flushes;
 import io.ringkv.node.core.write.ScriptKill;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
@@ -27,7 +28,8 @@ final class RequestRouter {
             Option.ATTEMPT,
             Option.ID_OF_NODE,
             Option.STORE_ID,
-            Option.QUEUE_TIMEOUT);
+            Option.QUEUE_TIMEOUT,
+            Option.FLUSH);
 
     private final NodeParts parts;
 
@@ -69,7 +71,14 @@ final class RequestRouter {
                         .request(
                                 request,
                                 reply -> parts.network.sendReply(connection, sequence, reply));
-            case SCAN, COUNT, DELETE_ALL -> parts.scans.request(now, connection, sequence, request);
+            case SCAN, COUNT, DELETE_ALL -> {
+                if (Flushes.needsTransaction(request, parts.views.view().format())) {
+                    parts.data.admit(
+                            now, connection, sequence, Flushes.transactionOf(request), null);
+                } else {
+                    parts.scans.request(now, connection, sequence, request);
+                }
+            }
             case TRANSACTION -> parts.transactions.request(now, connection, sequence, request);
             case BACKUP -> parts.backups.request(now, connection, sequence, request);
             case FOLLOW -> parts.subscriptions.request(now, connection, sequence, request);

@@ -7,12 +7,14 @@ import io.ringkv.node.core.StoredStates;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.StoreHealth;
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.simulation.cluster.PageAudit;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
@@ -186,5 +188,89 @@ class FlushScenarioTest {
         cluster.nodes().forEach(node -> cluster.diskFull(node, true));
         assertThat(run(other, "FLUSHDB")).containsExactly("OK");
         awaitOnlyStored(0);
+    }
+
+    /** Writes one key for each primary of database 0, and one in database 1. */
+    private void fillEveryPrimary() {
+        cluster.nodes().forEach(node -> run(other, "SET " + script.keyOf(node) + " v"));
+        assertThat(run(other, "DBSIZE", "SELECT 1", "SET a v")).containsExactly("3", "OK", "OK");
+        script.seconds(1);
+        cluster.nodes().forEach(node -> cluster.disks().of(node).syncAll());
+    }
+
+    private String sizesOfBothDatabases() {
+        return String.join(" ", run(other, "DBSIZE", "SELECT 1", "DBSIZE"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, 0",
+        "1, 0",
+        "2, 0",
+        "0, 0.008",
+        "1, 0.008",
+        "2, 0.008",
+        "0, 0.03",
+        "1, 0.03",
+        "2, 0.03"
+    })
+    void flushall_is_atomic_if_the_nodes_lose_power_one_after_another(int first, double seconds) {
+        fillEveryPrimary();
+        connect(other).send("FLUSHALL");
+        script.waitFor(
+                "the first intent",
+                () -> cluster.disks().of(other).findRow(0, PageKeys.intent(0)) != null);
+        script.seconds(seconds);
+        cluster.powerCut(cluster.nodes().get(first));
+        script.seconds(0.05);
+        cluster.nodes().stream().filter(SimHost::running).forEach(cluster::powerCut);
+        cluster.nodes().forEach(node -> cluster.startNode(node, StoreHealth.SUSPECT));
+        script.seconds(10);
+
+        assertThat(sizesOfBothDatabases()).isIn("3 OK 1", "0 OK 0");
+        assertThat(script.violations()).isEmpty();
+    }
+
+    @Test
+    void flushall_is_atomic_if_its_node_reaches_only_some_primaries_and_dies() {
+        fillEveryPrimary();
+        script.cut(other, primary);
+        connect(other).send("FLUSHALL");
+        script.seconds(0.1);
+        cluster.kill(other);
+        script.seconds(5);
+        script.heal();
+        cluster.startNode(other, StoreHealth.INTACT);
+        script.seconds(10);
+
+        assertThat(sizesOfBothDatabases()).isIn("3 OK 1", "0 OK 0");
+    }
+
+    @Test
+    void flushdb_leaves_the_other_databases() {
+        fillEveryPrimary();
+        assertThat(run(other, "FLUSHDB")).containsExactly("OK");
+        assertThat(sizesOfBothDatabases()).isEqualTo("0 OK 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 15})
+    void a_transaction_flushes_without_reading_the_keys_and_keeps_its_later_writes(int number) {
+        fill(number);
+        assertThat(run(
+                        other,
+                        "MULTI",
+                        "RPUSH " + tag + " early",
+                        "SET " + tag + "new early",
+                        "FLUSHDB",
+                        "INCR " + last,
+                        "RPUSH " + tag + " late",
+                        "DBSIZE",
+                        "KEYS *",
+                        "EXEC",
+                        "GET " + last))
+                .endsWith("[101, OK, OK, 1, 1, 2, " + List.of(tag, last) + "]", "1");
+        assertThat(storedKeys(primary)).isGreaterThan(2);
+        awaitOnlyStored(2);
     }
 }

@@ -73,6 +73,11 @@ public interface KeyStore extends PageStore {
     /** Returns the number of keys in the database, after the operation's own writes. An expired key counts until it is deleted. */
     long keyCount() throws RespException;
 
+    /** Deletes all keys of the database, or of all databases, at once. Returns false if the caller must delete each key instead. */
+    default boolean tryFlush(boolean allDatabases) {
+        return false;
+    }
+
     /** Returns the cursor with which {@code SCAN} continues after this key: a positive, odd hash. */
     long cursorOf(byte[] key);
 

@@ -88,12 +88,20 @@ final class KeylessCommands {
                 || args.count() == 2 && !args.is(1, "async", 0) && !args.is(1, "sync", 0)) {
             throw RespException.syntax();
         }
+        boolean allDatabases = args.name().equals("flushall");
         List<Keyspace> flushed = new ArrayList<>();
         for (int database = 0; database < Slots.DATABASES; database++) {
-            if (database == keys.database() || args.name().equals("flushall")) {
+            if (database == keys.database() || allDatabases) {
                 flushed.add(keys.inDatabase(database));
             }
         }
+        if (!keys.store().tryFlush(allDatabases)) {
+            deleteEachKey(flushed);
+        }
+        out.ok();
+    }
+
+    private static void deleteEachKey(List<Keyspace> flushed) throws RespException {
         for (Keyspace database : flushed) {
             for (byte[] key : list(KeyFilter.ALL, FIRST, Integer.MAX_VALUE, database)) {
                 database.spend(1);
@@ -102,7 +110,6 @@ final class KeylessCommands {
                 }
             }
         }
-        out.ok();
     }
 
     private static void scan(

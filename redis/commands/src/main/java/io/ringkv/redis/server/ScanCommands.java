@@ -142,6 +142,11 @@ public final class ScanCommands {
             call.send(flush, ReplyHandlers.OK);
             return;
         }
+        if (call.client().isInServer()) {
+            call.send(flush.option(Option.ALL_DATABASES), ReplyHandlers.OK);
+            return;
+        }
+        // The server of a client's own session may be too old for that option.
         List<Request> all = new ArrayList<>();
         for (int database = 0; database < Slots.DATABASES; database++) {
             all.add(flush.option(Option.DB, database).build());

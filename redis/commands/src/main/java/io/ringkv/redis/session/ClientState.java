@@ -110,7 +110,7 @@ public final class ClientState {
     }
 
     /** Whether the requests go to a node in this process, which is of the same release. */
-    boolean isInServer() {
+    public boolean isInServer() {
         return lastCommits != null;
     }
 

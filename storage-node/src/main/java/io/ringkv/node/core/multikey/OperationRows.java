@@ -395,6 +395,16 @@ public final class OperationRows {
         return position(entry);
     }
 
+    /** Deletes the keys that the operation has in memory. A flush mark must delete the others. */
+    public void deleteKnownKeys() {
+        for (Entry entry : entries.values()) {
+            if (live(entry) != null) {
+                freePages(entry.current);
+                delete(entry);
+            }
+        }
+    }
+
     /** Returns the version of a key that this operation has read or written. */
     Version version(byte[] key) {
         return Objects.requireNonNull(entry(key).current).version();

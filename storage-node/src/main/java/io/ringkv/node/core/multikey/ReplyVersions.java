@@ -2,6 +2,7 @@ package io.ringkv.node.core.multikey;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -30,7 +31,7 @@ public final class ReplyVersions {
     public static Reply correct(
             Request request, Reply reply, BiFunction<Integer, Version, Version> correction) {
         int database = request.database();
-        if (request.parts().isEmpty()) {
+        if (request.parts().isEmpty() || request.has(Option.FLUSH)) {
             return correctPart(request, database, reply, correction);
         }
         long failedAt = reply.longField("at", 0);

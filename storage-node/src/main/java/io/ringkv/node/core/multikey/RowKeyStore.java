@@ -1,6 +1,7 @@
 package io.ringkv.node.core.multikey;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
@@ -70,6 +71,16 @@ public final class RowKeyStore implements OperationStore {
     public @Nullable OperationStore inDatabase(int database) {
         leaveSlot();
         return null;
+    }
+
+    /** Only a cross-slot transaction writes a flush mark together with other changes. That is slower for a few keys. */
+    @Override
+    public boolean tryFlush(boolean allDatabases) {
+        if (limits.format() >= Formats.FLUSH_MARKS
+                && rows.position().keys() > limits.bounds().rowsPerTurn()) {
+            leaveSlot();
+        }
+        return false;
     }
 
     private void leaveSlot() {

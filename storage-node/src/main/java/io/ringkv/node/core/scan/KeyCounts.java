@@ -3,8 +3,12 @@ package io.ringkv.node.core.scan;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Reply;
 
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Objects;
+
 /** The key counts in a reply: of the keys that the request selects, and of each other non-empty database. */
-final class KeyCounts {
+public final class KeyCounts {
     private static final String EXPIRES = "expires";
     private static final String AVERAGE_TTL = "avg-ttl-ms";
 
@@ -14,6 +18,18 @@ final class KeyCounts {
 
     /** The sums of the times to live, in milliseconds. */
     private final double[] ttls = new double[Slots.DATABASES];
+
+    /** Returns the slots that have keys, from the reply to {@code COUNT --packed}. */
+    public static BitSet slotsOf(Reply reply) {
+        return BitSet.valueOf(Objects.requireNonNullElse(reply.block(), new byte[0]));
+    }
+
+    /** Returns the number of keys in all databases of a reply. */
+    public static long totalOf(Reply reply) {
+        KeyCounts counts = new KeyCounts();
+        counts.add(reply);
+        return Arrays.stream(counts.keys).sum();
+    }
 
     void addExpiring(int database, long more, double averageTtlMs) {
         expires[database] += more;

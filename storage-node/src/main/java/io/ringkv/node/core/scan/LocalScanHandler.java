@@ -13,6 +13,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -121,6 +122,12 @@ final class LocalScanHandler {
         KeyCounts counts = new KeyCounts();
         selected.forEach(role ->
                 counts.add(database.applyAsInt(role), role.slot().counts().keys()));
+        if (request.has(Option.PACKED)) {
+            BitSet withKeys = new BitSet();
+            selected.forEach(
+                    role -> withKeys.set(role.slotNumber(), role.slot().counts().keys() > 0));
+            return counts.toReply().withBlock(withKeys.toByteArray());
+        }
         if (!request.has(Option.SAMPLE)) {
             return counts.toReply();
         }

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.scan;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peers;
@@ -85,6 +86,8 @@ public final class Scans {
         try {
             if (request.has(Option.FORWARDED)) {
                 local.request(now, request, respond);
+            } else if (request.has(Option.ALL_DATABASES)) {
+                deleteInEachDatabase(now, connection, request, respond);
             } else if (pending.size() >= PENDING_MAX) {
                 respond.accept(Reply.error(
                                 ErrorCode.OVERLOADED,
@@ -95,6 +98,23 @@ public final class Scans {
             }
         } catch (IllegalArgumentException e) {
             respond.accept(Reply.error(ErrorCode.BAD_ARGUMENT, String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void deleteInEachDatabase(
+            long now, long connection, Request request, Consumer<Reply> respond) {
+        List<Reply> replies = new ArrayList<>();
+        for (int database = 0; database < Slots.DATABASES; database++) {
+            Request part = request.toBuilder()
+                    .without(Option.ALL_DATABASES)
+                    .option(Option.DB, database)
+                    .build();
+            start(now, connection, part, reply -> {
+                replies.add(reply);
+                if (replies.size() == Slots.DATABASES) {
+                    respond.accept(ScatterGatherScan.sumOfDeletes(replies));
+                }
+            });
         }
     }
 

@@ -6,6 +6,7 @@ import io.ringkv.protocol.Request;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -42,10 +43,15 @@ final class ScatterGatherCount extends ScatterGatherRequest {
     @Override
     Reply merge(List<Reply> parts) {
         KeyCounts counts = new KeyCounts();
+        parts.forEach(counts::add);
+        if (request.has(Option.PACKED)) {
+            BitSet withKeys = new BitSet();
+            parts.forEach(part -> withKeys.or(KeyCounts.slotsOf(part)));
+            return counts.toReply().withBlock(withKeys.toByteArray());
+        }
         long keys = 0;
         byte[] sample = null;
         for (Reply part : parts) {
-            counts.add(part);
             long nodeKeys = part.longField("keys", 0);
             keys += nodeKeys;
             byte[] key = part.block();

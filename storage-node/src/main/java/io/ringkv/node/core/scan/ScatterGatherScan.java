@@ -1,6 +1,7 @@
 package io.ringkv.node.core.scan;
 
 import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
@@ -257,16 +258,31 @@ final class ScatterGatherScan extends ScatterGatherRequest {
     @Nullable
     Reply resultOnTimeout() {
         if (query.deletes()) {
-            return !mayHaveDeleted
-                    ? null
-                    : Reply.error(
-                                    ErrorCode.TIMEOUT,
-                                    "timed out before all keys were deleted; some "
-                                            + (deleted == 0 ? "may be" : "are")
-                                            + " deleted. See the nodes with kv status, and repeat the request"
-                                            + " with a longer --timeout")
-                            .with("deleted", deleted);
+            return mayHaveDeleted ? partlyDeleted(deleted) : null;
         }
         return progressed && limit <= PAGE_KEYS_MAX ? page(resumeKey) : null;
+    }
+
+    /** Returns the reply for several deletes. A refusal promises that nothing was deleted, so it must hold for all. */
+    static Reply sumOfDeletes(List<Reply> replies) {
+        long deleted = replies.stream()
+                .mapToLong(reply -> reply.longField("deleted", 0))
+                .sum();
+        List<Reply> errors = replies.stream().filter(Reply::isError).toList();
+        if (errors.isEmpty()) {
+            return Reply.ok().with("deleted", deleted);
+        }
+        boolean isPartial = deleted > 0
+                || errors.stream().anyMatch(error -> error.errorClass() == ErrorClass.UNKNOWN);
+        return isPartial ? partlyDeleted(deleted) : errors.get(0);
+    }
+
+    private static Reply partlyDeleted(long deleted) {
+        return Reply.error(
+                        ErrorCode.TIMEOUT,
+                        "timed out before all keys were deleted; some "
+                                + (deleted == 0 ? "may be" : "are")
+                                + " deleted. See the nodes with kv status, and repeat the request with a longer --timeout")
+                .with("deleted", deleted);
     }
 }

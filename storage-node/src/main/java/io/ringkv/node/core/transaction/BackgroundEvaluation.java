@@ -209,14 +209,22 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
                 return;
             }
             do {
-                if (slots.exceedsLimits() || transaction.wantedBytes > 0) {
-                    throw new StoppedException();
-                }
-                core.suspend(continuation -> resume = continuation);
-            } while (!slot.isUnavailable
-                    && (isPage
-                            ? !slot.has(key)
-                            : slots.wanting.stream().anyMatch(LockedSlot::wantsRows)));
+                awaitFetch();
+            } while (!slot.isUnavailable && (isPage ? !slot.has(key) : slots.needsFetch()));
+        }
+
+        @Override
+        void fetchAll() {
+            while (slots.needsFetch()) {
+                awaitFetch();
+            }
+        }
+
+        private void awaitFetch() {
+            if (slots.exceedsLimits() || transaction.wantedBytes > 0) {
+                throw new StoppedException();
+            }
+            core.suspend(continuation -> resume = continuation);
         }
 
         @Override

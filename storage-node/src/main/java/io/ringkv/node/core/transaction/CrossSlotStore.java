@@ -6,6 +6,7 @@ import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.multikey.OperationStore;
 import io.ringkv.node.core.multikey.RowKeyStore;
 import io.ringkv.node.core.multikey.WriteSize;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
@@ -109,6 +110,20 @@ final class CrossSlotStore implements OperationStore {
     @Override
     public long keyCount() {
         return listing.count();
+    }
+
+    @Override
+    public boolean tryFlush(boolean allDatabases) {
+        boolean hasMarks = run.limits.format() >= Formats.FLUSH_MARKS;
+        if (hasMarks) {
+            flush(allDatabases);
+        }
+        return hasMarks;
+    }
+
+    /** Returns the number of stored keys that are deleted. */
+    long flush(boolean allDatabases) {
+        return new KeyListing(run, allDatabases ? 0 : database).flush(allDatabases);
     }
 
     @Override

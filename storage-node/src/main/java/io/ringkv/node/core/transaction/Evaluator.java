@@ -7,6 +7,7 @@ import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.write.MultiKeyEvaluator;
 import io.ringkv.node.core.write.SlotChanges;
 import io.ringkv.node.port.Background;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
@@ -79,7 +80,7 @@ final class Evaluator {
         if (reply == null) {
             return Outcome.STOPPED;
         }
-        transaction.slots = List.copyOf(run.stores.keySet());
+        transaction.slots = List.copyOf(run.usedSlots());
         TransactionResult result = new TransactionResult(run);
         transaction.reply = earlier != null ? earlier : result.keep(reply);
         bytes += result.bytes() + reply.blockBytes();
@@ -89,9 +90,9 @@ final class Evaluator {
     }
 
     private static boolean isBlocked(Run run) {
-        for (LockedSlot slot : run.stores.keySet()) {
+        for (LockedSlot slot : run.usedSlots()) {
             if (slot.isUnavailable) {
-                run.transaction.waitFor(run.stores.keySet());
+                run.transaction.waitFor(run.usedSlots());
                 return true;
             }
         }
@@ -120,6 +121,12 @@ final class Evaluator {
             CrossSlotStore store = new CrossSlotStore(run, transaction.request.database());
             if (earlier != null || run.slots.get(transaction.firstSlot).isUnavailable) {
                 return earlier;
+            }
+            if (transaction.request.has(Option.FLUSH)) {
+                return Reply.ok()
+                        .with(
+                                "deleted",
+                                store.flush(transaction.request.has(Option.ALL_DATABASES)));
             }
             if (transaction.request.hasScript()) {
                 // A script with random keys would otherwise miss new ones in every pass.

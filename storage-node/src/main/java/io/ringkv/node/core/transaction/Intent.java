@@ -8,23 +8,24 @@ import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The changes that a batch will make in a slot if it commits. The slot stores them in one internal row, so replication,
  * transfers and failovers carry them like any data.
  *
  * <pre>
- *   batch 16 | rows: key, row | results: key, request id 24, reply | messages: kind 1, channel, payload | [flag 1]
+ *   batch 16 | rows: key, row | results: key, request id 24, reply | messages: kind 1, channel, payload | [flags 1]
  * </pre>
  *
  * Each list starts with its size, and each field without a width with its length, in four bytes.
  *
- * @param isPublishedByManager the flag; the slot then needs the messages only to report a gap if the manager fails
+ * @param isPublishedByManager if so, the slot needs the messages only to report a gap if the manager fails
  */
 record Intent(Version batch, SlotChanges changes, boolean isPublishedByManager) {
+    private static final int PUBLISHED = 1;
+    private static final int FLUSHES = 2;
+
     /**
      * One slot of a {@link Step#PREPARE} or {@link Step#VALIDATE}.
      *
@@ -68,8 +69,9 @@ record Intent(Version batch, SlotChanges changes, boolean isPublishedByManager) 
                 Wire.writeBytes(out, message.channel());
                 Wire.writeBytes(out, message.payload());
             });
-            if (isPublishedByManager) {
-                out.writeBoolean(true);
+            int flags = (isPublishedByManager ? PUBLISHED : 0) | (changes.flushes() ? FLUSHES : 0);
+            if (flags != 0) {
+                out.writeByte(flags);
             }
         });
     }
@@ -77,9 +79,9 @@ record Intent(Version batch, SlotChanges changes, boolean isPublishedByManager) 
     static Intent decode(int slot, byte[] content) {
         ByteBuf in = Unpooled.wrappedBuffer(content);
         Version batch = Wire.readVersion(in);
-        Map<Key, Row> rows = new LinkedHashMap<>();
+        SlotChanges changes = new SlotChanges();
         for (int left = in.readInt(); left > 0; left--) {
-            rows.put(new Key(slot, Wire.readBytes(in)), Row.of(Wire.readBytes(in)));
+            changes.rows().put(new Key(slot, Wire.readBytes(in)), Row.of(Wire.readBytes(in)));
         }
         List<SlotChanges.StoredResult> results = Wire.readList(
                 in,
@@ -91,9 +93,12 @@ record Intent(Version batch, SlotChanges changes, boolean isPublishedByManager) 
                         Message.Kind.values()[in.readByte()],
                         Wire.readBytes(in),
                         Wire.readBytes(in)));
-        return new Intent(
-                batch,
-                new SlotChanges(rows, results, messages),
-                in.isReadable() && in.readBoolean());
+        changes.results().addAll(results);
+        changes.messages().addAll(messages);
+        int flags = in.isReadable() ? in.readByte() : 0;
+        if ((flags & FLUSHES) != 0) {
+            changes.addFlush();
+        }
+        return new Intent(batch, changes, (flags & PUBLISHED) != 0);
     }
 }

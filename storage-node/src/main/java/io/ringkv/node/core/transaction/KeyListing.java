@@ -3,6 +3,7 @@ package io.ringkv.node.core.transaction;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.multikey.KeyMerge;
 import io.ringkv.node.core.multikey.OperationRows;
+import io.ringkv.node.core.scan.KeyCounts;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -18,11 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Lists and counts the keys of a database for a transaction, with its own writes so far. That locks no slot, so the plain
+ * Lists, counts and flushes the keys of a database for a transaction, with its own writes so far. Only a flush locks slots; otherwise the plain
  * writes of other clients go on meanwhile.
  */
 final class KeyListing {
@@ -49,7 +51,38 @@ final class KeyListing {
         return run.scan(request.option(Option.TIMEOUT, TIMEOUT).build().in(database));
     }
 
+    /**
+     * Locks the slots that have keys until no other slot has one, and flushes them. Returns the number of their stored keys.
+     *
+     * @param allDatabases only for database 0, whose count includes the others
+     */
+    long flush(boolean allDatabases) {
+        IntPredicate isFlushed = number -> allDatabases || number == database;
+        List<LockedSlot> unlocked = List.of();
+        List<LockedSlot> withKeys;
+        Reply count;
+        do {
+            run.lock(unlocked);
+            count = ask(Request.builder(Verb.COUNT).option(Option.PACKED));
+            withKeys = KeyCounts.slotsOf(count).stream()
+                    .filter(slot -> isFlushed.test(Slots.databaseOf(slot)))
+                    .mapToObj(run.slots::get)
+                    .toList();
+            unlocked = withKeys.stream()
+                    .filter(slot -> slot.state == null || slot.isUnavailable)
+                    .toList();
+        } while (!unlocked.isEmpty());
+        run.flush(isFlushed, withKeys);
+        return allDatabases ? KeyCounts.totalOf(count) : count.longField("keys", 0);
+    }
+
     long count() {
+        if (run.hasFlushed(database)) {
+            return ownRows()
+                    .flatMap(rows -> rows.written().stream())
+                    .filter(write -> write.row().holdsKey())
+                    .count();
+        }
         if (storedCount < 0) {
             storedCount = ask(Request.builder(Verb.COUNT)).longField("keys", 0);
         }
@@ -89,7 +122,7 @@ final class KeyListing {
         KeyMerge.forEach(
                 range,
                 exists.keySet(),
-                from -> page(filter, range, from),
+                from -> run.hasFlushed(database) ? List.of() : page(filter, range, from),
                 key -> !exists.getOrDefault(key, true) || action.test(key));
     }
 

@@ -38,6 +38,9 @@ final class LockedSlot {
     @Nullable
     LockReply state;
 
+    /** Whether it is to be locked even if no row is wanted. */
+    boolean wantsLock;
+
     boolean isUnavailable;
 
     /** Whether it is unavailable only because a long operation runs in it. */
@@ -67,7 +70,7 @@ final class LockedSlot {
     }
 
     boolean wantsRows() {
-        return !isUnavailable && !wanted.isEmpty();
+        return !isUnavailable && (!wanted.isEmpty() || wantsLock && state == null);
     }
 
     List<Key> firstWanted(int countMax) {

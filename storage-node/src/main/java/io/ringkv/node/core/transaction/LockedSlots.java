@@ -76,6 +76,15 @@ final class LockedSlots {
         }
     }
 
+    void wantLock(LockedSlot slot) {
+        slot.wantsLock = true;
+        wanting.add(slot);
+    }
+
+    boolean needsFetch() {
+        return wanting.stream().anyMatch(LockedSlot::wantsRows);
+    }
+
     /** Also wants the pages that are likely to be read after the wanted ones. They count toward the limit once they are. */
     void readAhead(LockedSlot slot) {
         readAhead.extend(slot, bytesMax / 2);

@@ -176,6 +176,11 @@ final class LoopEvaluation implements Evaluation {
         }
 
         @Override
+        void fetchAll() {
+            throw new StoppedException();
+        }
+
+        @Override
         Reply scan(Request request) {
             throw new StoppedException();
         }

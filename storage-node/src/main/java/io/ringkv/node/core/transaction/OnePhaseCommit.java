@@ -48,6 +48,7 @@ record OnePhaseCommit(
                 }
             }
         });
+        writes.reportFlushes();
         effects.afterTurn(onStored);
     }
 }

@@ -66,7 +66,7 @@ final class RowFetcher {
             if (slot.node != null) {
                 byNode.computeIfAbsent(slot.node, any -> new ArrayList<>())
                         .add(request(slot, idsBySlot.getOrDefault(slot.number, List.of())));
-                keysLeft -= slot.wanted.size();
+                keysLeft -= Math.max(1, slot.wanted.size());
             }
         }
         byNode.forEach((node, requests) -> participants.lock(

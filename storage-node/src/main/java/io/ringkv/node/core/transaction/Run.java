@@ -1,5 +1,6 @@
 package io.ringkv.node.core.transaction;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.multikey.Audience;
 import io.ringkv.node.core.multikey.NewestRows;
@@ -18,10 +19,17 @@ import io.ringkv.script.StoppedException;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** One run of a transaction: what it has read and written in each slot. Its subclasses get the missing rows. */
 abstract class Run implements ScriptBudget {
@@ -30,6 +38,9 @@ abstract class Run implements ScriptBudget {
     final OperationLimits limits;
     final Map<LockedSlot, RowKeyStore> stores = new LinkedHashMap<>();
     final List<OperationRows> allRows = new ArrayList<>();
+
+    /** The slots whose stored keys the run deletes, or has tried to lock for that. */
+    final Set<LockedSlot> flushed = new LinkedHashSet<>(0);
 
     /** Whether the run has taken a row that it lacks as absent. Its result is then worthless (rule X7). */
     boolean hasGuessed;
@@ -40,6 +51,7 @@ abstract class Run implements ScriptBudget {
     /** The stores that the current command has used, with their sizes before it. */
     private final Map<RowKeyStore, WriteSize> touched = new LinkedHashMap<>();
 
+    private final BitSet flushedDatabases = new BitSet(0);
     private WriteSize size = WriteSize.NONE;
     private final Rules rules;
     private final Audience audience;
@@ -63,6 +75,9 @@ abstract class Run implements ScriptBudget {
 
     /** Locks the slot and fetches a wanted row, if this run can. It may throw {@link StoppedException}. */
     abstract void fetch(LockedSlot slot, Key key);
+
+    /** Fetches all wanted rows and locks, or throws {@link StoppedException}. */
+    abstract void fetchAll();
 
     /** Returns the reply of all primaries to {@code SCAN} or {@code COUNT}, or throws {@link StoppedException}. */
     abstract Reply scan(Request request);
@@ -93,6 +108,41 @@ abstract class Run implements ScriptBudget {
         return store;
     }
 
+    /** Locks slots for a flush, and those of the declared keys, or throws {@link StoppedException}. */
+    void lock(List<LockedSlot> more) {
+        flushed.addAll(more);
+        more.forEach(slots::wantLock);
+        fetchAll();
+        if (more.stream().anyMatch(slot -> slot.isUnavailable)) {
+            throw new StoppedException();
+        }
+    }
+
+    /** @param withKeys the locked slots of these databases that have stored keys */
+    void flush(IntPredicate databases, List<LockedSlot> withKeys) {
+        IntStream.range(0, Slots.DATABASES).filter(databases).forEach(flushedDatabases::set);
+        flushed.addAll(withKeys);
+        stores.forEach((slot, store) -> {
+            if (databases.test(Slots.databaseOf(slot.number))) {
+                touched.computeIfAbsent(store, RowKeyStore::size);
+                store.rows().deleteKnownKeys();
+            }
+        });
+    }
+
+    boolean hasFlushed(int database) {
+        return flushedDatabases.get(database);
+    }
+
+    /** Returns the slots that the run's result depends on. */
+    Collection<LockedSlot> usedSlots() {
+        return flushed.isEmpty()
+                ? stores.keySet()
+                : Stream.concat(stores.keySet().stream(), flushed.stream())
+                        .distinct()
+                        .toList();
+    }
+
     /** A script may use thousands of slots, so each of its commands only updates the sum. */
     WriteSize size() {
         for (Iterator<Map.Entry<RowKeyStore, WriteSize>> all =
@@ -120,7 +170,9 @@ abstract class Run implements ScriptBudget {
         if (slots.exceedsLimits()) {
             throw new StoppedException();
         }
-        return row;
+        return row != null && row.holdsKey() && flushed.contains(slot)
+                ? row.asFlushed(slot.number, key.bytes())
+                : row;
     }
 
     private void fetchOrGuess(LockedSlot slot, Key key) {
@@ -133,6 +185,7 @@ abstract class Run implements ScriptBudget {
 
     /** A refused transaction still deletes the expired values that it has seen (rule G6). Reading them does that. */
     void discardAllButExpiries() {
+        flushed.clear();
         stores.replaceAll((slot, store) -> {
             RowKeyStore fresh = newStore(slot, slot::find);
             store.rows().expired().keySet().forEach(key -> fresh.find(key.bytes()));

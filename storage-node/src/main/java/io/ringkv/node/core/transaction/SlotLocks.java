@@ -165,6 +165,7 @@ final class SlotLocks {
                     : 0;
             release(lock);
         }
+        requests.writes.internal.reportFlushes();
         requests.data.retryWaiting(now);
         requests.intents.retry(now);
     }

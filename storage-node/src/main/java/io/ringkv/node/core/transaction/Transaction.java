@@ -88,6 +88,7 @@ final class Transaction {
         this.seed = operation.seed();
         this.respond = respond;
         this.isLong = request.isLarge()
+                || request.has(Option.FLUSH)
                 || request.verb() == Verb.EVAL
                         && ScriptCall.of(request).keys().size() > Limits.OPERATION_KEYS_MAX;
     }

@@ -67,7 +67,8 @@ final class TransactionResult {
         }
         Reply reply = ReplyVersions.correct(transaction.request, evaluated, this::unlessInFuture);
         boolean writes = evaluated.isOk()
-                && run.stores.values().stream().anyMatch(store -> writes(store.rows()));
+                && (!run.flushed.isEmpty()
+                        || run.stores.values().stream().anyMatch(store -> writes(store.rows())));
         RequestId id = writes || transaction.mustStoreId() ? transaction.id : null;
         byte[] stored = id == null ? null : StoredReply.encodeIfShort(transaction.request, reply);
         if (id != null && stored == null) {
@@ -114,6 +115,7 @@ final class TransactionResult {
     }
 
     private void keepRows() {
+        run.flushed.forEach(slot -> slot.changes.addFlush());
         run.stores.forEach((slot, store) -> {
             OperationRows rows = store.rows();
             List<Message> messages =

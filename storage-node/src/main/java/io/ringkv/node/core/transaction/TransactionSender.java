@@ -326,7 +326,14 @@ final class TransactionSender implements Peers.Listener {
         replies.complete(
                 transaction.operation,
                 transaction.retry.finishWith(
-                        reply.isError() ? reply : reply.with(Option.CROSS_SLOT.wireName(), 1)));
+                        reply.isError() ? reply : forClient(transaction.request, reply)));
+    }
+
+    /** A client that has sent {@code DELETE_ALL} gets none of the fields of a transaction. */
+    private static Reply forClient(Request request, Reply reply) {
+        return request.has(Option.FLUSH)
+                ? Reply.ok().with("deleted", reply.longField("deleted", 0))
+                : reply.with(Option.CROSS_SLOT.wireName(), 1);
     }
 
     /** The manager times out those in flight, and the rest of their pipelines waits for that. */

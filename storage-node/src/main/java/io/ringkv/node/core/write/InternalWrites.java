@@ -14,6 +14,7 @@ import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ public final class InternalWrites {
     private final SlotLog log;
     private final UncommittedMessages messages;
     private final ClusterClock clock;
+    private final List<PrimaryRole> flushed = new ArrayList<>();
     private Consumer<List<PrimaryRole>> onFlush = roles -> {};
     private long expirations;
     private long commits;
@@ -87,17 +89,18 @@ public final class InternalWrites {
         long deleted = 0;
         for (PrimaryRole role : roles) {
             deleted += role.slot().counts().keys();
-            LogEntry entry = log.newEntry(role);
-            entry.addRow(
-                    NO_KEY,
-                    null,
-                    Row.flushMark(role.slotNumber(), NO_KEY.bytes(), entry.nextVersion()));
-            log.append(entry);
+            write(role, new SlotChanges().addFlush());
         }
-        if (deleted > 0) {
-            onFlush.accept(roles);
-        }
+        reportFlushes();
         return deleted;
+    }
+
+    /** Runs the actions for the slots that have been flushed since the last call, once for all of them. */
+    public void reportFlushes() {
+        if (!flushed.isEmpty()) {
+            onFlush.accept(List.copyOf(flushed));
+            flushed.clear();
+        }
     }
 
     /** Adds an action for each flush, whose keys are not reported to {@link SlotLog#onKeyChanged}. It must not write. */
@@ -122,7 +125,7 @@ public final class InternalWrites {
         log.append(entry);
     }
 
-    /** Appends the changes of a batch of transactions that has committed. */
+    /** Appends the changes of a batch of transactions that has committed. Call {@link #reportFlushes} in the same turn. */
     public void commit(PrimaryRole role, SlotChanges changes) {
         write(role, changes);
         commits++;
@@ -138,6 +141,13 @@ public final class InternalWrites {
     /** Appends changes that were decided earlier. */
     public void write(PrimaryRole role, SlotChanges changes) {
         LogEntry entry = log.newEntry(role);
+        if (changes.flushes()) {
+            entry.addRow(
+                    NO_KEY,
+                    null,
+                    Row.flushMark(role.slotNumber(), NO_KEY.bytes(), entry.nextVersion()));
+            flushed.add(role);
+        }
         addRows(entry, changes.rows());
         for (SlotChanges.StoredResult result : changes.results()) {
             entry.addResult(result.key(), result.id(), RequestResult.REPLIED, result.reply());

@@ -10,20 +10,40 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Everything that a batch of cross-slot transactions changes in one slot.
- *
- * @param rows the new rows of keys and pages; they get their versions when they are written
- */
-public record SlotChanges(Map<Key, Row> rows, List<StoredResult> results, List<Message> messages) {
+/** Everything that a batch of cross-slot transactions changes in one slot. */
+public final class SlotChanges {
     /** The reply that a retry of a request gets. */
     public record StoredResult(Key key, RequestId id, byte[] reply) {}
 
-    public SlotChanges() {
-        this(new LinkedHashMap<>(), new ArrayList<>(0), new ArrayList<>(0));
+    private final Map<Key, Row> rows = new LinkedHashMap<>();
+    private final List<StoredResult> results = new ArrayList<>(0);
+    private final List<Message> messages = new ArrayList<>(0);
+    private boolean flushes;
+
+    /** Returns the new rows of keys and pages. They get their versions when they are written. */
+    public Map<Key, Row> rows() {
+        return rows;
+    }
+
+    public List<StoredResult> results() {
+        return results;
+    }
+
+    public List<Message> messages() {
+        return messages;
+    }
+
+    /** Whether all keys of the slot are deleted before the rows are written. */
+    public boolean flushes() {
+        return flushes;
+    }
+
+    public SlotChanges addFlush() {
+        flushes = true;
+        return this;
     }
 
     public boolean isEmpty() {
-        return rows.isEmpty() && results.isEmpty() && messages.isEmpty();
+        return rows.isEmpty() && results.isEmpty() && messages.isEmpty() && !flushes;
     }
 }

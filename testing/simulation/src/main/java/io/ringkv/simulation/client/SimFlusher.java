@@ -27,6 +27,14 @@ public final class SimFlusher {
         return agree and tonumber(redis.call('lindex', KEYS[1], 0)) or -1
         """;
 
+    /** The other database makes it a cross-slot transaction. */
+    private static final String FLUSH_IN_TRANSACTION = """
+            redis.call('rpush', KEYS[1], string.rep(' ', 100))
+            redis.call('flushdb')
+            assert(redis.call('dbsize') + redis.call('exists', KEYS[1], 'flushed1') == 0)
+            redis.call('select', 8)
+            """;
+
     private final World world;
     private final SimCluster cluster;
     private final SplittableRandom random;
@@ -74,7 +82,11 @@ public final class SimFlusher {
         isFlushing = random.nextInt(3) == 0;
         if (isFlushing) {
             unknownFlushes++;
-            connection.send("FLUSHDB");
+            if (random.nextBoolean()) {
+                connection.send("FLUSHDB");
+            } else {
+                connection.send("EVAL", FLUSH_IN_TRANSACTION, "1", "rounds");
+            }
         } else {
             unknownRounds.add(++round);
             connection.send("EVAL", WRITE, "1", "rounds", Long.toString(round));

@@ -33,6 +33,7 @@ public final class Vocabulary {
             Option.CROSS_SLOT,
             Option.STORE_ID,
             Option.QUEUE_TIMEOUT,
+            Option.FLUSH,
             Option.PINNED,
             Option.READ_KEYS,
             Option.LAST_COMMIT);

@@ -1,0 +1,39 @@
+package io.ringkv.node.core.scan;
+
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+
+import java.util.List;
+
+/** Turns a {@code DELETE_ALL} of several whole slots into a cross-slot transaction, which makes it atomic. */
+public final class Flushes {
+    private static final List<Option> NARROWING =
+            List.of(Option.FORWARDED, Option.OWN, Option.SLOT, Option.CURSOR);
+    private static final List<Option> KEPT =
+            List.of(Option.ALL_DATABASES, Option.TIMEOUT, Option.TRACE);
+
+    /** A transaction needs a key, in whose slot it stores its request id. */
+    private static final Request FIRST_KEY =
+            Request.builder(Verb.EXISTS).argument("").build();
+
+    private Flushes() {}
+
+    public static boolean needsTransaction(Request request, int format) {
+        return request.verb() == Verb.DELETE_ALL
+                && format >= Formats.FLUSH_MARKS
+                && (request.database() == 0 || request.has(Option.ALL_DATABASES))
+                && request.arguments().stream().allMatch(prefix -> prefix.length == 0)
+                && NARROWING.stream().noneMatch(request::has);
+    }
+
+    public static Request transactionOf(Request request) {
+        Request.Builder batch =
+                Request.builder(Verb.BATCH).option(Option.CROSS_SLOT).option(Option.FLUSH);
+        KEPT.stream()
+                .filter(request::has)
+                .forEach(option -> batch.option(option, request.option(option)));
+        return batch.parts(List.of(FIRST_KEY)).build();
+    }
+}
