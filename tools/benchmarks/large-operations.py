@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
 """Times large operations, and the latency of reads in another database meanwhile. It deletes all keys of the server.
 
-Usage: large-operations.py PORT DATABASE KEYS [PATTERN]
+Usage: large-operations.py [--memory] PORT DATABASE KEYS [PATTERN]
 
 With 100000 KEYS, collections have a million elements, the string has 64 MiB, and the flush deletes ten million keys.
 PATTERN selects rows. One reader is "redis-benchmark -t get", of which the worst run counts. It sends nothing during a
 pause of the server. The other reader sends at a fixed rate, so that a pause counts for all reads that it delays.
+With --memory, it reports the peak of the node's memory budget instead, without caches. PORT must then be the main port.
 """
 import collections
 import csv
@@ -28,7 +29,7 @@ def read_with_benchmark(port, pipe):
         while not runs or not pipe.poll():
             runs += csv.DictReader(subprocess.check_output(command, text=True).splitlines())
         pipe.recv()
-        pipe.send(max(float(run["p99_latency_ms"]) for run in runs))
+        pipe.send(f"{max(float(run['p99_latency_ms']) for run in runs):.0f} ms")
 
 
 def read_at_fixed_rate(port, pipe):
@@ -46,7 +47,19 @@ def read_at_fixed_rate(port, pipe):
             elif select.select([connection], [], [], max(0, due - time.monotonic()))[0]:
                 latencies += [time.monotonic() - sent.popleft() for _ in range(connection.recv(1 << 16).count(b"\n"))]
         pipe.recv()
-        pipe.send(sorted(latencies)[len(latencies) * 99 // 100] * 1000)
+        pipe.send(f"{sorted(latencies)[len(latencies) * 99 // 100] * 1000:.0f} ms")
+
+
+def sample_memory(port, pipe):
+    while pipe.recv():
+        peak = 0
+        while not pipe.poll(0.005):
+            with socket.create_connection(("127.0.0.1", port)) as connection:
+                connection.sendall(b"STATS\r\nQUIT\r\n")
+                used = {name: int(size) for name, size in re.findall(r"memory-(\S+) (\d+)", connection.makefile().read())}
+            peak = max(peak, used["used"] - used["row-cache"] - used["log-tail"])
+        pipe.recv()
+        pipe.send(f"{peak >> 20} MiB")
 
 
 def encode(commands):
@@ -97,11 +110,11 @@ def workloads(connection, count):
     yield "`FLUSHDB`", [("EVAL", fill, 1, f"{{{tag}}}") for tag in range(count // 5)], [("FLUSHDB",)]
 
 
-def main(port, database, count, pattern="."):
+def main(probes, port, database, count, pattern="."):
     pipes = []
-    for reader in read_with_benchmark, read_at_fixed_rate:
+    for probe in probes.values():
         pipe, other_end = multiprocessing.Pipe()
-        multiprocessing.Process(target=reader, args=(int(port), other_end), daemon=True).start()
+        multiprocessing.Process(target=probe, args=(int(port), other_end), daemon=True).start()
         pipes.append(pipe)
     connection = socket.create_connection(("127.0.0.1", int(port)))
 
@@ -113,22 +126,28 @@ def main(port, database, count, pattern="."):
                 sys.exit(error)
 
     prepare([("SELECT", database), ("FLUSHALL",)])
-    print("| operation | time | p99 of redis-benchmark | p99 at a fixed rate |\n|---|---|---|---|")
+    print("| operation | reply | time |", " | ".join(probes), "|\n|" + "---|" * (3 + len(probes)))
     for name, preparation, commands in workloads(connection, int(count)):
         if re.search(pattern, name):
             prepare(preparation)
-            # A large operation replies before its slots serve again. A count waits for that.
-            encoded = encode([*commands, ("DBSIZE",)])
+            encoded = encode(commands)
             for pipe in pipes:
                 pipe.send(True)
             start = time.monotonic()
             error = send(connection, encoded)
+            replied = time.monotonic() - start
+            # A large operation replies before its slots serve again. A count waits for that.
+            error = error or send(connection, encode([("DBSIZE",)]))
             seconds = time.monotonic() - start
             for pipe in pipes:
                 pipe.send(False)
-            p99s = (f"{pipe.recv():.0f} ms |" for pipe in pipes)
-            print(f"| {name} | {seconds:.1f} s |", *p99s, error or "", flush=True)
+            results = (f"{pipe.recv()} |" for pipe in pipes)
+            print(f"| {name} | {replied:.1f} s | {seconds:.1f} s |", *results, error or "", flush=True)
 
 
 if __name__ == "__main__":
-    main(*sys.argv[1:]) if len(sys.argv) in (4, 5) else sys.exit(__doc__)
+    arguments = [word for word in sys.argv[1:] if word != "--memory"]
+    if len(arguments) not in (3, 4):
+        sys.exit(__doc__)
+    latency = {"p99 of redis-benchmark": read_with_benchmark, "p99 at a fixed rate": read_at_fixed_rate}
+    main({"memory": sample_memory} if "--memory" in sys.argv else latency, *arguments)
