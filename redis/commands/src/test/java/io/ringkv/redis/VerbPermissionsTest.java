@@ -57,6 +57,14 @@ class VerbPermissionsTest {
         assertThat(refusal(login, range.argument("b"))).isNotNull();
     }
 
+    @Test
+    void a_delete_in_all_databases_needs_access_to_all() throws BadRuleException {
+        Login login = new Login(with(Users.NONE, User.DEFAULT, "db=0"));
+        Request.Builder delete = Request.builder(Verb.DELETE_ALL);
+        assertThat(refusal(login, delete)).isNull();
+        assertThat(refusal(login, delete.option(Option.ALL_DATABASES))).isNotNull();
+    }
+
     private static Request.Builder valuesOf(Verb verb) {
         Request.Builder request = Request.builder(verb);
         return verb == Verb.SCAN ? request.option(Option.VALUES) : request;

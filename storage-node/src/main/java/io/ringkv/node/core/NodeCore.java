@@ -323,8 +323,8 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.requests.continueLargeWrites(now);
         parts.evictions.endTurn(now);
         parts.expiries.endTurn(now);
-        parts.flushedKeys.endTurn();
-        parts.pageCollector.endTurn();
+        parts.flushedKeys.endTurn(now);
+        parts.pageCollector.endTurn(now);
         parts.requests.writes.log.endTurn(parts.durableEffects);
         parts.peers.endTurn(now);
         parts.replyCacheSync.endTurn();

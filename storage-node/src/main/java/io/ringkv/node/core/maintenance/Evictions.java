@@ -203,9 +203,7 @@ public final class Evictions implements StatsSource {
         if (slots.bytes().sum() > targetBytes) {
             pagesLeft = collector.collect(pagesLeft);
         }
-        return slots.bytes().sum() > targetBytes
-                && !collector.hasPendingWork()
-                && !flushedKeys.hasPendingWork();
+        return slots.bytes().sum() > targetBytes && !collector.hurry() && !flushedKeys.hurry();
     }
 
     /** Whether a follower of the slot is over its limit. */

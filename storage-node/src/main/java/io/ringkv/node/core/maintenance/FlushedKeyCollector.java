@@ -27,7 +27,6 @@ import java.util.Set;
 public final class FlushedKeyCollector {
     private static final int BYTES_PER_TURN = 1 << 20;
 
-    /** At full speed, the deletes would take all CPU of the primary and its replicas. That is right only if space is short. */
     private static final int TURNS_PER_TICK = 10;
 
     /** Older tombstones are purged at once, or those of a large flush would double the store's index. */
@@ -43,7 +42,7 @@ public final class FlushedKeyCollector {
     private final Purges purges;
     private final RolePasses passes;
     private final long backlogBytesMax;
-    private final boolean hasSizeLimit;
+    private final CollectorPace pace = new CollectorPace(TURNS_PER_TICK);
 
     /** Fewer than one purge removes, and only a few with the tiny pages of tests. */
     private final int rowsPerTurn;
@@ -56,7 +55,7 @@ public final class FlushedKeyCollector {
 
     private final Deque<Deleted> unpurged = new ArrayDeque<>();
     private int unpurgedKeys;
-    private int turnsLeft = TURNS_PER_TICK;
+
     private int rowsLeft;
     private long bytesLeft;
 
@@ -65,10 +64,10 @@ public final class FlushedKeyCollector {
         this.rows = rows;
         this.writes = writes;
         this.purges = purges;
-        this.hasSizeLimit = config.storeLimit().bytesMax() != Long.MAX_VALUE;
+
         this.passes = RolePasses.quick(roles);
         this.backlogBytesMax = config.bounds().peerBacklogBytes() / 256;
-        this.rowsPerTurn = config.bounds().pageBytes() / 5;
+        this.rowsPerTurn = config.bounds().pageBytes() / 8;
         writes.internal.onFlush(this::enqueue);
     }
 
@@ -81,7 +80,7 @@ public final class FlushedKeyCollector {
     }
 
     public void tick(long now) {
-        turnsLeft = hasSizeLimit || writes.admission.full() ? Integer.MAX_VALUE : TURNS_PER_TICK;
+        pace.tick(writes.admission.full());
         tasks.addAll(postponed);
         postponed.clear();
         enqueue(passes.due(now));
@@ -93,14 +92,19 @@ public final class FlushedKeyCollector {
 
     /** Whether there is more to delete in the next turn. */
     public boolean hasPendingWork() {
-        return !tasks.isEmpty() && turnsLeft > 0;
+        return !tasks.isEmpty() && pace.mayContinue();
     }
 
-    public void endTurn() {
-        if (!hasPendingWork()) {
+    /** Deletes at full speed until the next tick. Returns whether there is anything to delete. */
+    boolean hurry() {
+        pace.hurry();
+        return hasPendingWork();
+    }
+
+    public void endTurn(long now) {
+        if (tasks.isEmpty() || !pace.tryStartTurn(now)) {
             return;
         }
-        turnsLeft--;
         bytesLeft = BYTES_PER_TURN;
         for (rowsLeft = rowsPerTurn; hasBudget() && !tasks.isEmpty(); rowsLeft--) {
             Task task = tasks.remove();
@@ -142,6 +146,7 @@ public final class FlushedKeyCollector {
         }
         int deleted = (int) (before - role.slot().counts().flushedKeys());
         if (deleted > 0) {
+            pace.awaitReplicas(role);
             unpurged.add(new Deleted(role, deleted));
             unpurgedKeys += deleted;
         }

@@ -52,6 +52,7 @@ public final class PageCollector implements StatsSource {
     private final WritePath writes;
     private final RolePasses passes;
     private final long backlogBytesMax;
+    private final CollectorPace pace = new CollectorPace(Integer.MAX_VALUE);
     private final Deque<Task> tasks = new ArrayDeque<>();
 
     /** Tasks whose slot cannot be written at the moment. They are tried again at the next tick. */
@@ -84,6 +85,7 @@ public final class PageCollector implements StatsSource {
     }
 
     public void tick(long now) {
+        pace.tick(writes.admission.full());
         tasks.addAll(postponed);
         postponed.clear();
         for (PrimaryRole role : passes.due(now)) {
@@ -95,12 +97,20 @@ public final class PageCollector implements StatsSource {
 
     /** Whether there is more to delete in the next turn. */
     public boolean hasPendingWork() {
-        return !tasks.isEmpty();
+        return !tasks.isEmpty() && pace.mayContinue();
     }
 
-    public void endTurn() {
+    /** Deletes at full speed until the next tick. Returns whether there is anything to delete. */
+    boolean hurry() {
+        pace.hurry();
+        return hasPendingWork();
+    }
+
+    public void endTurn(long now) {
+        boolean hasTime = !tasks.isEmpty() && pace.tryStartTurn(now);
         collect(Math.min(
-                ROWS_PER_TURN_MAX, ROWS_PER_TURN + writes.log.pagesWritten() - pagesWrittenBefore));
+                ROWS_PER_TURN_MAX,
+                (hasTime ? ROWS_PER_TURN : 0) + writes.log.pagesWritten() - pagesWrittenBefore));
         pagesWrittenBefore = writes.log.pagesWritten();
     }
 
@@ -172,6 +182,7 @@ public final class PageCollector implements StatsSource {
         deletes.add(
                 new PageWrite(listKey, list, items.isEmpty() ? null : GarbageList.encode(items)));
         writes.log.appendPages(task.role, deletes);
+        pace.awaitReplicas(task.role);
         if (!items.isEmpty()) {
             enqueue(task);
         }
