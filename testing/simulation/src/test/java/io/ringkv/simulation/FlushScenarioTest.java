@@ -273,4 +273,19 @@ class FlushScenarioTest {
         assertThat(storedKeys(primary)).isGreaterThan(2);
         awaitOnlyStored(2);
     }
+
+    @Test
+    void a_script_sees_no_key_that_another_client_writes_after_its_flush() {
+        String key = script.keyOf(primary);
+        // Each listing of another database takes a round trip.
+        String slowScript =
+                "redis.call('flushdb') for i = 1, 50 do redis.call('select', 1 + i % 2) redis.call('keys', '*') end"
+                        + " redis.call('select', 0) return redis.call('exists', ARGV[1])";
+        RedisClient client = connect(other).send("EVAL", slowScript, "1", script.keyOf(other), key);
+        script.seconds(0.07);
+        assertThat(run(primary, "SET " + key + " v")).containsExactly("OK");
+        assertThat(client.received()).hasSize(1);
+
+        assertThat(replies(client, 1)).containsExactly("0");
+    }
 }

@@ -11,8 +11,6 @@ import java.util.List;
 public final class Flushes {
     private static final List<Option> NARROWING =
             List.of(Option.FORWARDED, Option.OWN, Option.SLOT, Option.CURSOR);
-    private static final List<Option> KEPT =
-            List.of(Option.ALL_DATABASES, Option.TIMEOUT, Option.TRACE);
 
     /** A transaction needs a key, in whose slot it stores its request id. */
     private static final Request FIRST_KEY =
@@ -31,9 +29,13 @@ public final class Flushes {
     public static Request transactionOf(Request request) {
         Request.Builder batch =
                 Request.builder(Verb.BATCH).option(Option.CROSS_SLOT).option(Option.FLUSH);
-        KEPT.stream()
-                .filter(request::has)
-                .forEach(option -> batch.option(option, request.option(option)));
+        if (request.has(Option.ALL_DATABASES)) {
+            batch.option(Option.ALL_DATABASES);
+        }
+        String timeout = request.option(Option.TIMEOUT);
+        if (timeout != null) {
+            batch.option(Option.TIMEOUT, timeout);
+        }
         return batch.parts(List.of(FIRST_KEY)).build();
     }
 }

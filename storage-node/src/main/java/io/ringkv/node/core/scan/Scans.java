@@ -103,6 +103,9 @@ public final class Scans {
 
     private void deleteInEachDatabase(
             long now, long connection, Request request, Consumer<Reply> respond) {
+        if (request.has(Option.SLOT)) {
+            throw new IllegalArgumentException("only database 0 has several slots");
+        }
         List<Reply> replies = new ArrayList<>();
         for (int database = 0; database < Slots.DATABASES; database++) {
             Request part = request.toBuilder()

@@ -10,6 +10,7 @@ import io.ringkv.node.core.write.MultiKeyEvaluator;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.message.KeyEvents;
@@ -30,6 +31,9 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
     private static final Reply TOO_LONG = Reply.error(
             ErrorCode.TOO_LARGE,
             "the transaction did not finish in time; nothing was written. Do less work in each transaction");
+    private static final Reply FLUSH_TIMED_OUT = Reply.error(
+            ErrorCode.OVERLOADED,
+            "the slots could not be locked in time; nothing was deleted. Repeat the request with a longer --timeout");
     private static final Reply KILLED = Reply.error(
             ErrorCode.TOO_LARGE, "Script killed by user with SCRIPT KILL; nothing was written");
 
@@ -150,7 +154,7 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
             services.memory().budget().countWait();
             transaction.retryLater(now);
         } else {
-            transaction.reply = TOO_LONG;
+            transaction.reply = transaction.request.has(Option.FLUSH) ? FLUSH_TIMED_OUT : TOO_LONG;
         }
     }
 

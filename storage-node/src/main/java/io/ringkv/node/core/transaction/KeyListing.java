@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +33,9 @@ final class KeyListing {
 
     /** All other transactions wait meanwhile, so this one rather starts again after a failover. */
     private static final String TIMEOUT = "1s";
+
+    /** If writers still reach new slots after this many counts, a flush locks the empty slots too. */
+    private static final int ROUNDS_MAX = 2;
 
     private final Run run;
     private final int database;
@@ -58,20 +62,25 @@ final class KeyListing {
      */
     long flush(boolean allDatabases) {
         IntPredicate isFlushed = number -> allDatabases || number == database;
-        List<LockedSlot> unlocked = List.of();
+        IntPredicate isInDatabases = slot -> isFlushed.test(Slots.databaseOf(slot));
         List<LockedSlot> withKeys;
         Reply count;
+        int rounds = 0;
         do {
-            run.lock(unlocked);
+            if (run.transaction.locksAllSlots || ++rounds > ROUNDS_MAX) {
+                IntStream.range(0, Slots.ALL)
+                        .filter(isInDatabases)
+                        .mapToObj(run.slots::get)
+                        .forEach(run.slots::wantLock);
+            }
+            run.fetchAll();
             count = ask(Request.builder(Verb.COUNT).option(Option.PACKED));
             withKeys = KeyCounts.slotsOf(count).stream()
-                    .filter(slot -> isFlushed.test(Slots.databaseOf(slot)))
+                    .filter(isInDatabases)
                     .mapToObj(run.slots::get)
                     .toList();
-            unlocked = withKeys.stream()
-                    .filter(slot -> slot.state == null || slot.isUnavailable)
-                    .toList();
-        } while (!unlocked.isEmpty());
+            withKeys.forEach(run.slots::wantLock);
+        } while (run.slots.needsFetch());
         run.flush(isFlushed, withKeys);
         return allDatabases ? KeyCounts.totalOf(count) : count.longField("keys", 0);
     }

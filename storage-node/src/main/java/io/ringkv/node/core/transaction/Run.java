@@ -39,7 +39,7 @@ abstract class Run implements ScriptBudget {
     final Map<LockedSlot, RowKeyStore> stores = new LinkedHashMap<>();
     final List<OperationRows> allRows = new ArrayList<>();
 
-    /** The slots whose stored keys the run deletes, or has tried to lock for that. */
+    /** The slots whose stored keys the run deletes. */
     final Set<LockedSlot> flushed = new LinkedHashSet<>(0);
 
     /** Whether the run has taken a row that it lacks as absent. Its result is then worthless (rule X7). */
@@ -98,6 +98,7 @@ abstract class Run implements ScriptBudget {
         RowKeyStore store = stores.get(slot);
         if (store == null) {
             if (slot.state == null) {
+                restartIfFlushed(number);
                 fetchOrGuess(slot, new Key(number, key));
             }
             store = newStore(slot, each -> find(slot, each));
@@ -108,26 +109,32 @@ abstract class Run implements ScriptBudget {
         return store;
     }
 
-    /** Locks slots for a flush, and those of the declared keys, or throws {@link StoppedException}. */
-    void lock(List<LockedSlot> more) {
-        flushed.addAll(more);
-        more.forEach(slots::wantLock);
-        fetchAll();
-        if (more.stream().anyMatch(slot -> slot.isUnavailable)) {
-            throw new StoppedException();
-        }
-    }
-
-    /** @param withKeys the locked slots of these databases that have stored keys */
+    /**
+     * Throws {@link StoppedException} if a slot could not be locked.
+     *
+     * @param withKeys the slots of these databases that have stored keys
+     */
     void flush(IntPredicate databases, List<LockedSlot> withKeys) {
         IntStream.range(0, Slots.DATABASES).filter(databases).forEach(flushedDatabases::set);
         flushed.addAll(withKeys);
+        if (withKeys.stream().anyMatch(slot -> slot.isUnavailable)) {
+            throw new StoppedException();
+        }
         stores.forEach((slot, store) -> {
             if (databases.test(Slots.databaseOf(slot.number))) {
                 touched.computeIfAbsent(store, RowKeyStore::size);
                 store.rows().deleteKnownKeys();
             }
         });
+    }
+
+    /** A slot that was empty at the flush, and so was not locked, may have keys by now. */
+    private void restartIfFlushed(int slot) {
+        if (hasFlushed(Slots.databaseOf(slot)) && !transaction.locksAllSlots) {
+            transaction.locksAllSlots = true;
+            hasGuessed = true;
+            throw new StoppedException();
+        }
     }
 
     boolean hasFlushed(int database) {

@@ -46,6 +46,9 @@ final class Transaction {
     /** Whether it gets a batch to itself, in the background, because it needs too much time or too many rows. */
     boolean isLong;
 
+    /** Whether its flushes lock the empty slots too, because it uses undeclared keys after them. */
+    boolean locksAllSlots;
+
     /** Whether its last attempt has met a fault, so that its timeout runs. */
     boolean isStalled;
 

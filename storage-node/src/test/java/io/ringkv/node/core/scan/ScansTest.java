@@ -30,7 +30,7 @@ class ScansTest {
     /** The next round does not find the keys that the first one has deleted. */
     @Test
     void deletes_of_a_round_that_had_to_be_repeated_are_counted() {
-        node.client(Request.builder(Verb.DELETE_ALL));
+        node.client(Request.builder(Verb.DELETE_ALL).argument("user:"));
         replyFrom("n2", deleted(3));
         replyFrom("n3", Reply.error(ErrorCode.UNAVAILABLE, "not yet"));
         node.seconds(0.01);
