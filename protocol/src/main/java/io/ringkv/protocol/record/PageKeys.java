@@ -47,9 +47,12 @@ public final class PageKeys {
         return isReserved(key) && key.length > PREFIX.length && key[PREFIX.length] == kind;
     }
 
-    /** Returns the key of the slot's only intent. */
-    public static byte[] intent(int slot) {
-        return key(INTENT, slot, new byte[0]);
+    /** Returns the key of an intent. Only a commit group has more than one in a slot; they are counted from 0. */
+    public static byte[] intent(int slot, int index) {
+        return key(
+                INTENT,
+                slot,
+                index == 0 ? new byte[0] : new byte[] {(byte) (index >>> 8), (byte) index});
     }
 
     /** Returns the key of the row that names the slot's deferred rows, which are committed but not applied yet. */
@@ -58,7 +61,7 @@ public final class PageKeys {
     }
 
     public static boolean isDeferredRows(byte[] key) {
-        return isIntent(key) && key.length > PREFIX.length + 3;
+        return isIntent(key) && key.length == PREFIX.length + 4;
     }
 
     /** Returns the key under which the transaction log has the last committed batch of a slot. */

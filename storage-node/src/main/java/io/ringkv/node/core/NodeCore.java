@@ -28,6 +28,9 @@ public final class NodeCore implements Actor, DiskEvents {
     private final RequestRouter router;
     private final GracefulShutdown shutdown;
 
+    /** Maintenance skips locked slots, and those of a busy queue are unlocked only between two commit groups. */
+    private boolean isMaintenanceDelayed;
+
     private NodeCore(NodeParts parts) {
         this.parts = parts;
         this.router = new RequestRouter(parts);
@@ -262,12 +265,12 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.primaryRoles.expire(now);
         parts.requests.tick(now);
         parts.transactions.tick(now);
-        parts.sessionFloors.tick(now);
-        parts.purges.tick(now);
-        parts.expiries.tick(now);
+        boolean mustWait = parts.transactions.hasOpenGroup();
+        if (isMaintenanceDelayed || !mustWait) {
+            tickMaintenance(now);
+        }
+        isMaintenanceDelayed = mustWait;
         parts.clients.tick(now);
-        parts.flushedKeys.tick(now);
-        parts.pageCollector.tick(now);
         parts.scans.tick(now);
         parts.backups.tick(now);
         parts.subscriptions.tick(now);
@@ -278,6 +281,14 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.rows.runMaintenance(parts.requests.writes.admission.diskIsFull());
         parts.reports.tick();
         parts.repair.tick(now);
+    }
+
+    private void tickMaintenance(long now) {
+        parts.sessionFloors.tick(now);
+        parts.purges.tick(now);
+        parts.expiries.tick(now);
+        parts.flushedKeys.tick(now);
+        parts.pageCollector.tick(now);
     }
 
     @Override
@@ -320,6 +331,10 @@ public final class NodeCore implements Actor, DiskEvents {
             parts.data.startServing(now, serving);
         }
         parts.transactions.beginTurnEnd(now);
+        if (isMaintenanceDelayed && !parts.transactions.hasOpenGroup()) {
+            isMaintenanceDelayed = false;
+            tickMaintenance(now);
+        }
         parts.requests.continueLargeWrites(now);
         parts.evictions.endTurn(now);
         parts.expiries.endTurn(now);

@@ -77,6 +77,11 @@ final class NodeMetrics implements MetricSource {
                     "cross_slot_batches",
                     "Batches of cross-slot transactions, including aborted ones."),
             new StatMetric(
+                    "transaction-groups",
+                    true,
+                    "cross_slot_commit_groups",
+                    "Groups of colocated batches that have shared their syncs."),
+            new StatMetric(
                     "transactions-queued",
                     false,
                     "cross_slot_transactions_queued",

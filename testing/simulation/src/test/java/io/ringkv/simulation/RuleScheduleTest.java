@@ -110,6 +110,7 @@ class RuleScheduleTest {
             case X4 -> new TransactionSchedules(fixture.script).allNodesLosePower();
             case X7 -> new TransactionSchedules(fixture.script).aScriptReadsAnUndeclaredKey();
             case X11 -> new TransactionSchedules(fixture.script).aBackupStartsDuringTransactions();
+            case X14 -> new TransactionSchedules(fixture.script).aGroupLosesAnIntent();
         }
         int differing = fixture.cluster().replicas().differingSlot();
         if (differing >= 0) {

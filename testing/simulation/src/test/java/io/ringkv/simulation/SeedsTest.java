@@ -47,7 +47,7 @@ class SeedsTest {
      */
     @ParameterizedTest
     @EnumSource(
-            names = {"G3", "R2", "R5", "X1", "X2", "X4"},
+            names = {"G3", "R2", "R5", "X1", "X2", "X4", "X14"},
             mode = EnumSource.Mode.EXCLUDE)
     @Tag("long")
     void random_seeds_find_a_violation_for_each_disabled_rule(Rule rule) {

@@ -241,4 +241,22 @@ final class TransactionSchedules {
             script.violated("a backup has " + values);
         }
     }
+
+    /** The full replicas refuse the large intent of b, but take that of a and the row of the log. Then the manager dies. */
+    void aGroupLosesAnIntent() {
+        script.colocate();
+        script.seconds(1);
+        List.of(nodeOfA, nodeOfB).forEach(node -> script.cluster().diskExhausted(node, true));
+        script.redis(manager)
+                .send("MULTI")
+                .send("DECR " + a)
+                .send("INCR " + b)
+                .send("SET {" + b + "}:note " + "x".repeat(4_000))
+                .send("EXEC");
+        script.seconds(0.05);
+        script.cluster().kill(manager);
+        List.of(nodeOfA, nodeOfB).forEach(node -> script.cluster().diskExhausted(node, false));
+        script.cluster().startNode(manager, StoreHealth.SUSPECT);
+        checkTotal();
+    }
 }

@@ -236,6 +236,10 @@ public final class WaitQueues implements WaiterGate {
         return ticket;
     }
 
+    public boolean hasWaiters(Key key) {
+        return byKey.containsKey(key);
+    }
+
     public void cancel(long connection, long id) {
         Entry entry = entries.remove(new WaiterId(connection, id));
         if (entry == null) {

@@ -99,7 +99,8 @@ public final class ClientServices implements StatsSource {
         replies.sendLocalRepliesTo(blocked::onReply);
         replies.filterScriptReplies(caches::trackScripts);
         requests.writes.multiKey.admitWaitersWith(waitQueues);
-        requests.writes.log.onKeyChanged(this::keyChanged);
+        requests.writes.log.onKeyChanged(
+                this::keyChanged, key -> waitQueues.hasWaiters(key) || trackedKeys.isTracked(key));
         requests.writes.internal.onFlush(flushed -> allKeysChanged());
         broker.subscribers().invalidateWith(caches::send);
         peers.listen(broker);

@@ -121,6 +121,10 @@ public final class TrackedKeys {
         }
     }
 
+    boolean isTracked(Key key) {
+        return byKey.containsKey(key);
+    }
+
     public void keyChanged(Key key) {
         Readers readers = byKey.isEmpty() ? null : byKey.remove(key);
         if (readers != null) {

@@ -4,6 +4,7 @@ import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.port.NodeDisk;
+import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ public final class DurableView {
     private long neededEpoch;
     private long refusedEpoch;
     private boolean registered;
+    private boolean isColocated;
 
     /** Set while the store must be synced before a view is saved. */
     private @Nullable DurableEffects unsyncedStore;
@@ -53,6 +55,11 @@ public final class DurableView {
 
     public View view() {
         return view;
+    }
+
+    /** Whether all of database 0 has the replica set and the primary of the transaction log. */
+    public boolean isColocated() {
+        return isColocated;
     }
 
     public long epoch() {
@@ -152,6 +159,7 @@ public final class DurableView {
             View next = pendingSaves.remove(0);
             View before = view;
             view = next;
+            isColocated = ColocatedSlots.isComplete(next);
             for (Listener listener : listeners) {
                 listener.adopted(now, before, next);
             }

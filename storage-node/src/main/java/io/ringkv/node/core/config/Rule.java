@@ -59,6 +59,7 @@ public enum Rule {
     X10("a read of several slots is repeated if a transaction may have committed meanwhile"),
     X11(
             "a primary that has paused writes for a backup takes no intent, and waits for those that it has"),
+    X14("a commit group commits only the batches before the first that has lost an intent"),
     DOUBT("a store that may lack its newest writes is excluded from quorums until it is in sync");
 
     private final String meaning;

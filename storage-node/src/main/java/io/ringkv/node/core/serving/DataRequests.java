@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 /**
  * Routes data requests. Those of this node's clients go through the {@link Forwarder}, and those that have reached their
@@ -269,6 +270,11 @@ public final class DataRequests implements LongOperations.Listener {
     public void abandon(long connection) {
         forwarder.abandon(connection);
         held.remove(connection).forEach(operation -> waitTimeouts.fail(lastRetryAt, operation));
+    }
+
+    /** Whether a request waits for one of these slots. */
+    public boolean waitsForAny(IntPredicate slots) {
+        return held.holdsAny(slots);
     }
 
     /** Retries all waiting requests. */

@@ -23,10 +23,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The second half of a batch: commits its changes in one phase or in two, publishes its messages, and unlocks its slots.
+ * Commits a batch alone, in one phase or in two, publishes its messages, and unlocks its slots.
  * If it aborts, it takes the replies from the transactions.
  */
-final class BatchCommit {
+final class BatchCommit implements Commit {
     private enum Phase {
         NEW,
         /** The slots store their staged pages and their intents. */
@@ -114,20 +114,24 @@ final class BatchCommit {
         return services.config().bounds().rowsPerTurn();
     }
 
-    boolean isDecided() {
+    @Override
+    public boolean isDecided() {
         return phase.compareTo(Phase.PREPARING) > 0;
     }
 
-    boolean hasEnded() {
+    @Override
+    public boolean hasEnded() {
         return phase == Phase.ENDED && !isStoring;
     }
 
     /** A power cut before the decision is on disk loses a batch as a whole, so a local one replies as other writes do. */
-    boolean canReply() {
+    @Override
+    public boolean canReply() {
         return hasEnded() || isLocal && !publishes && decision != null && decision.isCommitted();
     }
 
-    boolean isReady() {
+    @Override
+    public boolean isReady() {
         return switch (phase) {
             case NEW -> true;
             case PREPARING -> services.participants().isIdle();
@@ -141,7 +145,8 @@ final class BatchCommit {
         };
     }
 
-    void advance(long now) {
+    @Override
+    public void advance(long now) {
         if (logRole.hasEnded() && !isDecided()) {
             abort(now);
         } else if (logRole.hasEnded() && phase == Phase.DECIDING) {
@@ -162,7 +167,7 @@ final class BatchCommit {
                     }
                 }
                 case DECIDING, STORING -> publish();
-                default -> unlock(now, Step.COMMIT);
+                default -> unlock(now, BatchOutcome.COMMITTED);
             }
         }
     }
@@ -182,7 +187,7 @@ final class BatchCommit {
         phase = Phase.STORING;
         services.onePhase().write(used, () -> isStoring = false);
         if (!publishes) {
-            unlock(now, Step.COMMIT);
+            unlock(now, BatchOutcome.COMMITTED);
         }
     }
 
@@ -285,7 +290,7 @@ final class BatchCommit {
                             withIntents,
                             isLarge && withIntents.size() > rowsPerTurn());
         } else {
-            unlock(now, Step.COMMIT);
+            unlock(now, BatchOutcome.COMMITTED);
         }
     }
 
@@ -300,14 +305,14 @@ final class BatchCommit {
 
     private void abort(long now) {
         transactions.forEach(each -> each.reply = null);
-        unlock(now, Step.ABORT);
+        unlock(now, BatchOutcome.ABORTED);
     }
 
-    private void unlock(long now, Step outcome) {
+    private void unlock(long now, BatchOutcome outcome) {
         phase = Phase.ENDED;
         if (!logRole.hasEnded()) {
             services.log().closeBatch();
         }
-        services.participants().sendOutcome(now, outcome, slots);
+        services.participants().sendOutcome(now, slots.batch, outcome, slots.nodes());
     }
 }

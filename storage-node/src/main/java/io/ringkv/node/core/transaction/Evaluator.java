@@ -5,15 +5,12 @@ import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.write.MultiKeyEvaluator;
-import io.ringkv.node.core.write.SlotChanges;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.StoredRequestId;
-import io.ringkv.protocol.record.Version;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
@@ -102,16 +99,15 @@ final class Evaluator {
     /** A client's retry may be in the same batch as its first attempt. */
     private static @Nullable Reply earlierReply(Run run) {
         Transaction transaction = run.transaction;
-        for (SlotChanges.StoredResult result :
-                run.slots.get(transaction.firstSlot).changes.results()) {
-            if (result.id().equals(transaction.id) && result.key().equals(transaction.firstKey)) {
-                return RequestIds.replayMultiKey(
-                        transaction.request,
-                        new StoredRequestId(
-                                result.id(), Version.NONE, RequestResult.REPLIED, result.reply()));
-            }
-        }
-        return transaction.earlierReply;
+        StoredRequestId stored = transaction.id == null
+                ? null
+                : run.slots
+                        .get(transaction.firstSlot)
+                        .changes
+                        .findResult(transaction.firstKey, transaction.id);
+        return stored == null
+                ? transaction.earlierReply
+                : RequestIds.replayMultiKey(transaction.request, stored);
     }
 
     /** Returns null if the transaction was stopped. */

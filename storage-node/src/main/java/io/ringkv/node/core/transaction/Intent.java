@@ -15,22 +15,23 @@ import java.util.List;
  * transfers and failovers carry them like any data.
  *
  * <pre>
- *   batch 16 | rows: key, row | results: key, request id 24, reply | messages: kind 1, channel, payload | [flags 1]
+ *   batch 16 | rows: key, row | results: key, request id 24, reply | messages: kind 1, channel, payload | [flags 1] | [number 2]
  * </pre>
  *
  * Each list starts with its size, and each field without a width with its length, in four bytes.
  *
  * @param isPublishedByManager if so, the slot needs the messages only to report a gap if the manager fails
+ * @param number the batch's place in its {@link CommitGroup}, counted from 1; 0 for a batch that commits alone
  */
-record Intent(Version batch, SlotChanges changes, boolean isPublishedByManager) {
+record Intent(Version batch, SlotChanges changes, boolean isPublishedByManager, int number) {
     private static final int PUBLISHED = 1;
     private static final int FLUSHES = 2;
 
     /**
-     * One slot of a {@link Step#PREPARE} or {@link Step#VALIDATE}.
+     * One slot of a {@link Step#PREPARE}, {@link Step#VALIDATE} or {@link Step#SYNC}.
      *
-     * @param position the end of the slot's log when the batch read it
-     * @param intent encoded; empty for a validation
+     * @param position the end of the slot's log when the batch read it; for a sync, the start of the slot's term
+     * @param intent encoded; empty for a validation or a sync
      */
     record Prepared(int slot, Version position, byte[] intent) {
         static final byte[] NO_INTENT = {};
@@ -52,6 +53,10 @@ record Intent(Version batch, SlotChanges changes, boolean isPublishedByManager) 
         }
     }
 
+    Intent(Version batch, SlotChanges changes, boolean isPublishedByManager) {
+        this(batch, changes, isPublishedByManager, 0);
+    }
+
     byte[] encode() {
         return Wire.encode(out -> {
             Wire.writeVersion(out, batch);
@@ -70,8 +75,11 @@ record Intent(Version batch, SlotChanges changes, boolean isPublishedByManager) 
                 Wire.writeBytes(out, message.payload());
             });
             int flags = (isPublishedByManager ? PUBLISHED : 0) | (changes.flushes() ? FLUSHES : 0);
-            if (flags != 0) {
+            if (flags != 0 || number != 0) {
                 out.writeByte(flags);
+            }
+            if (number != 0) {
+                out.writeShort(number);
             }
         });
     }
@@ -99,6 +107,7 @@ record Intent(Version batch, SlotChanges changes, boolean isPublishedByManager) 
         if ((flags & FLUSHES) != 0) {
             changes.addFlush();
         }
-        return new Intent(batch, changes, (flags & PUBLISHED) != 0);
+        return new Intent(
+                batch, changes, (flags & PUBLISHED) != 0, in.isReadable() ? in.readShort() : 0);
     }
 }

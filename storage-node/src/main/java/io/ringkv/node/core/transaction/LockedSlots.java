@@ -67,6 +67,17 @@ final class LockedSlots {
         return slots.values();
     }
 
+    /** Returns the primaries that have been asked for a lock. */
+    Set<String> nodes() {
+        Set<String> nodes = new LinkedHashSet<>(4);
+        for (LockedSlot slot : slots.values()) {
+            if (slot.node != null) {
+                nodes.add(slot.node);
+            }
+        }
+        return nodes;
+    }
+
     void want(LockedSlot slot, Key key) {
         if (!slot.has(key) && slot.wanted.add(key)) {
             keys++;

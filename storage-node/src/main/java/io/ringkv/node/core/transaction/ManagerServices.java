@@ -13,6 +13,8 @@ import io.ringkv.protocol.memory.MemoryAccount;
 record ManagerServices(
         NodeConfig config,
         TransactionLog log,
+        SlotLocks locks,
+        Participant local,
         Participants participants,
         RowFetcher fetcher,
         OnePhaseCommit onePhase,

@@ -118,10 +118,11 @@ final class OutcomeQueries {
                 locks.resolve(
                         now,
                         isQueried.and(lock -> committed.contains(lock.role.slotNumber())),
-                        outcome.reply.longField(TransactionLog.TERM, 0) == outcome.batch.term()
-                                ? SlotLocks.Outcome.COMMITTED
-                                : SlotLocks.Outcome.COMMITTED_IN_EARLIER_TERM);
-                locks.resolve(now, isQueried, SlotLocks.Outcome.ABORTED);
+                        new BatchOutcome(
+                                (int) outcome.reply.longField(TransactionLog.BATCHES, 0),
+                                outcome.reply.longField(TransactionLog.TERM, 0)
+                                        != outcome.batch.term()));
+                locks.resolve(now, isQueried, BatchOutcome.ABORTED);
             } else if (outcome.reply.isOk()) {
                 locks.all().stream().filter(isQueried).forEach(lock -> lock.confirmedAt = now);
             }

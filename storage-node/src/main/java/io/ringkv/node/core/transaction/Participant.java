@@ -9,6 +9,7 @@ import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.node.core.slot.Slot;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -29,15 +30,16 @@ import java.util.function.Predicate;
 
 /** This node's part in the batches of the transaction manager, for the slots of which it is the primary. */
 final class Participant {
-    /** A reply to {@link Step#STAGE}, {@link Step#PREPARE} or {@link Step#VALIDATE} that waits for the replicas. */
+    /** A reply to {@link Step#STAGE}, {@link Step#PREPARE}, {@link Step#VALIDATE} or {@link Step#SYNC} that waits for the replicas. */
     private static final class Vote {
         final Version batch;
-        final Consumer<Reply> respond;
+        final Consumer<List<Integer>> respond;
         final List<Integer> refused = new ArrayList<>();
         final Map<PrimaryRole, BooleanSupplier> waiting = new LinkedHashMap<>();
         final List<DurableWrites.Wait> writes = new ArrayList<>();
 
-        Vote(Version batch, Consumer<Reply> respond) {
+        /** @param respond takes the slots that have refused */
+        Vote(Version batch, Consumer<List<Integer>> respond) {
             this.batch = batch;
             this.respond = respond;
         }
@@ -45,9 +47,12 @@ final class Participant {
         void send() {
             waiting.keySet().forEach(role -> refused.add(role.slotNumber()));
             writes.forEach(DurableWrites.Wait::abandon);
-            respond.accept(Reply.ok().withBlock(Wire.encodeSlots(refused)));
+            respond.accept(refused);
         }
     }
+
+    private static final Reply NOT_SERVING =
+            Reply.error(ErrorCode.UNAVAILABLE, "this node does not serve all of these slots");
 
     private final RoleTable roles;
     private final Rows rows;
@@ -83,22 +88,26 @@ final class Participant {
                 respond.accept(Reply.ok().withBlock(result.encode()));
             }
             case STAGE, PREPARE, VALIDATE -> vote(now, batch, request, respond);
+            case SYNC -> sync(batch, request, respond);
             default -> {
-                end(now, batch, step, Wire.decodeSlots(request.requiredValue()));
+                BatchOutcome outcome = step == Step.COMMIT
+                        ? new BatchOutcome((int) request.longOption(Option.COUNT, 0), false)
+                        : BatchOutcome.ABORTED;
+                end(now, batch, outcome, Wire.decodeSlots(request.requiredValue()));
                 respond.accept(Reply.ok());
             }
         }
     }
 
     /** @param reserved the slots of all nodes for which transactions wait */
-    void end(long now, Version batch, Step outcome, Collection<Integer> reserved) {
+    void end(long now, Version batch, BatchOutcome outcome, Collection<Integer> reserved) {
         // The manager has given up on whatever it has not been told yet.
         sendVotesIf(vote -> vote.batch.compareTo(batch) <= 0);
         locks.reserve(now, reserved);
         locks.resolve(
                 now,
                 lock -> lock.batch.equals(batch) || !lock.role.rules().isEnabled(Rule.X6),
-                outcome == Step.COMMIT ? SlotLocks.Outcome.COMMITTED : SlotLocks.Outcome.ABORTED);
+                outcome);
     }
 
     private @Nullable SlotLock tryLock(long now, int slot, Version batch) {
@@ -128,14 +137,14 @@ final class Participant {
             List<byte[]> found = new ArrayList<>(request.keys().size());
             for (int i = 0; i < request.keys().size() && bytes <= replyBytesMax; i++) {
                 Key key = request.keys().get(i);
-                Row row = rows.find(request.slot(), key);
+                Row row = find(lock, key);
                 accessTimes.recordAccess(now, key);
                 found.add(row == null ? LockReply.ABSENT : row.bytes());
                 bytes += found.get(i).length;
             }
             Slot slot = lock.role.slot();
             List<byte[]> results = new ArrayList<>(request.ids().size());
-            request.ids().forEach(query -> results.add(resultOf(slot, query)));
+            request.ids().forEach(query -> results.add(resultOf(lock, query)));
             replies.add(new LockReply(
                     request.slot(),
                     lock.role.newest(),
@@ -148,17 +157,38 @@ final class Participant {
         return new LockResult(replies, busy);
     }
 
-    private byte[] resultOf(Slot slot, LockRequest.IdQuery query) {
+    /** A row of an intent has no version yet, so it gets one that is newer than any that a client has seen. */
+    private @Nullable Row find(SlotLock lock, Key key) {
+        int slot = lock.role.slotNumber();
+        Row changed =
+                lock.groupChanges == null ? null : lock.groupChanges.rows().get(key);
+        if (changed == null) {
+            return rows.find(slot, key);
+        }
+        return changed.isPage()
+                ? changed
+                : changed.withVersion(
+                        slot,
+                        key.bytes(),
+                        new Version(lock.role.term(), lock.role.lastSequence() + 1));
+    }
+
+    private byte[] resultOf(SlotLock lock, LockRequest.IdQuery query) {
+        Slot slot = lock.role.slot();
         RequestIds ids = requests.writes.requestIds;
         Key key = new Key(slot.number(), query.key());
         ids.acknowledge(query.id(), query.settled());
         StoredRequestId stored =
                 ids.find(slot, key, rows.findReplaced(slot.number(), key), query.id());
+        if (stored == null && lock.groupChanges != null) {
+            stored = lock.groupChanges.findResult(key, query.id());
+        }
         return stored == null ? LockReply.ABSENT : stored.encode();
     }
 
     private void vote(long now, Version batch, Request request, Consumer<Reply> respond) {
-        Vote vote = new Vote(batch, respond);
+        Vote vote = new Vote(
+                batch, refused -> respond.accept(Reply.ok().withBlock(Wire.encodeSlots(refused))));
         boolean stages = Step.of(request) == Step.STAGE;
         boolean publishes = Step.PUBLISHES.equals(request.option(Option.MODE));
         for (Intent.Prepared prepared : Intent.Prepared.decode(request.requiredValue())) {
@@ -197,9 +227,37 @@ final class Participant {
 
     private BooleanSupplier writeIntent(Vote vote, SlotLock lock, byte[] intent) {
         locks.writeIntent(lock, intent);
-        DurableWrites.Wait written = durableWrites.await(lock.role);
+        return awaitDisks(vote, lock.role);
+    }
+
+    private BooleanSupplier awaitDisks(Vote vote, PrimaryRole role) {
+        DurableWrites.Wait written = durableWrites.await(role);
         vote.writes.add(written);
         return written::isDurable;
+    }
+
+    /** A primary whose view is older than the manager's may have been replaced before the group began, and so must not reply. */
+    private void sync(Version group, Request request, Consumer<Reply> respond) {
+        List<Integer> numbers = new ArrayList<>();
+        Vote vote = new Vote(
+                group,
+                refused -> respond.accept(
+                        refused.isEmpty()
+                                ? Reply.ok().withBlock(Wire.encodeNumbers(numbers))
+                                : NOT_SERVING));
+        for (Intent.Prepared queried : Intent.Prepared.decode(request.requiredValue())) {
+            PrimaryRole role = roles.of(queried.slot());
+            int number = locks.lastNumber(queried.slot(), group);
+            numbers.add(number);
+            if (role == null
+                    || !role.serves()
+                    || role.term() < queried.position().term()) {
+                vote.refused.add(queried.slot());
+            } else if (number > 0) {
+                vote.waiting.put(role, awaitDisks(vote, role));
+            }
+        }
+        votes.add(vote);
     }
 
     /** The lock may have been lost meanwhile, so only the position proves that the batch has read this state (rule X1). */

@@ -149,23 +149,28 @@ final class Participants {
         }
     }
 
-    /** Ends a batch, and ignores the results of its calls. The loss of an outcome does no harm. */
-    void sendOutcome(long now, Step outcome, LockedSlots slots) {
+    /** Ignores the results of the calls in flight. */
+    void dropCalls() {
         awaited.clear();
+    }
+
+    /** Ends a batch, and ignores the results of its calls. The loss of an outcome does no harm. */
+    void sendOutcome(long now, Version batch, BatchOutcome outcome, Set<String> nodes) {
+        dropCalls();
         waitingForSlots.removeIf(each -> each.reply != null);
         Set<Integer> reserved = new LinkedHashSet<>();
         waitingForSlots.forEach(each -> reserved.addAll(each.busySlots));
-        Set<String> notified = new LinkedHashSet<>();
-        for (LockedSlot slot : slots.all()) {
-            if (slot.node != null && !slot.node.equals(self()) && notified.add(slot.node)) {
-                send(
-                        now,
-                        slot.node,
-                        outcome.request(slots.batch, Wire.encodeSlots(reserved)).build(),
-                        reply -> {});
+        for (String node : nodes) {
+            if (!node.equals(self())) {
+                Request.Builder request = (outcome.commits() ? Step.COMMIT : Step.ABORT)
+                        .request(batch, Wire.encodeSlots(reserved));
+                if (outcome.lastCommitted() > 0) {
+                    request.option(Option.COUNT, outcome.lastCommitted());
+                }
+                send(now, node, request.build(), reply -> {});
             }
         }
-        local.end(now, slots.batch, outcome, reserved);
+        local.end(now, batch, outcome, reserved);
     }
 
     private void send(long now, String node, Request request, Consumer<Reply> onReply) {

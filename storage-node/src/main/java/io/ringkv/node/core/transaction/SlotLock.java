@@ -1,6 +1,7 @@
 package io.ringkv.node.core.transaction;
 
 import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.write.SlotChanges;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
@@ -10,10 +11,18 @@ final class SlotLock {
     final PrimaryRole role;
     final Version batch;
     final long since;
-    boolean hasIntent;
+    int intents;
+
+    /** The {@link Intent#number} of the last intent. */
+    int lastNumber;
+
+    /** What the intents of this node's open commit group change. The group's later batches read it. */
+    @Nullable
+    SlotChanges groupChanges;
 
     /** Set while the intent waits for its turn to be replaced. */
-    SlotLocks.@Nullable Outcome outcome;
+    @Nullable
+    BatchOutcome outcome;
 
     /** When the manager last showed that it works on the batch. */
     long confirmedAt;
@@ -23,5 +32,16 @@ final class SlotLock {
         this.batch = batch;
         this.since = now;
         this.confirmedAt = now;
+    }
+
+    boolean hasIntent() {
+        return intents > 0;
+    }
+
+    /** Whether a batch may take the lock: a later one unless there is an intent, and otherwise only the next of the same group. */
+    boolean admits(Version other) {
+        return hasIntent()
+                ? groupChanges != null && outcome == null && batch.equals(other)
+                : batch.compareTo(other) <= 0;
     }
 }

@@ -2,6 +2,7 @@ package io.ringkv.node.core.transaction;
 
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.multikey.PageWrite;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Key;
@@ -27,13 +28,6 @@ import java.util.function.Predicate;
 
 /** The locks and intents of this node's slots. A locked slot serves no other request (rule X3). */
 final class SlotLocks {
-    enum Outcome {
-        ABORTED,
-        COMMITTED,
-        /** The batch has committed, and its manager may have failed before it published the messages. */
-        COMMITTED_IN_EARLIER_TERM
-    }
-
     /** A manager that has been silent for this long loses the locks that have no intent. */
     private static final long SILENCE_NANOS_MAX = 1_000_000_000L;
 
@@ -83,7 +77,7 @@ final class SlotLocks {
     @Nullable
     SlotLock tryLock(long now, PrimaryRole role, Version batch) {
         SlotLock old = locks.get(role.slotNumber());
-        if (old != null && (old.hasIntent || old.batch.compareTo(batch) > 0)) {
+        if (old != null && !old.admits(batch)) {
             return null;
         }
         SlotLock lock =
@@ -97,43 +91,73 @@ final class SlotLocks {
     void writeIntent(SlotLock lock, byte[] intent) {
         int slot = lock.role.slotNumber();
         SlotChanges changes = new SlotChanges();
-        changes.rows()
-                .put(intentKey(slot), Row.page(slot, PageKeys.intent(slot), Version.NONE, intent));
+        new PageWrite(intentKey(slot, lock.intents), null, intent).addTo(slot, changes.rows());
         requests.writes.internal.write(lock.role, changes);
-        markIntent(lock);
+        countIntent(lock);
     }
 
-    private void markIntent(SlotLock lock) {
-        lock.hasIntent = true;
-        requests.intents.add(1);
+    /** Appends the intent of one batch of a commit group. */
+    void writeIntent(SlotLock lock, int number, SlotChanges changes) {
+        writeIntent(lock, new Intent(lock.batch, changes, false, number).encode());
+        lock.lastNumber = number;
+        lock.groupChanges = Objects.requireNonNullElseGet(lock.groupChanges, SlotChanges::new);
+        lock.groupChanges.addAll(changes);
+    }
+
+    private void countIntent(SlotLock lock) {
+        requests.intents.add(lock.intents++ == 0 ? 1 : 0);
+    }
+
+    /** Returns the number of the last batch of this group that has an intent in the slot, or 0. */
+    int lastNumber(int slot, Version group) {
+        SlotLock lock = locks.get(slot);
+        return lock != null && lock.batch.equals(group) ? lock.lastNumber : 0;
+    }
+
+    /** Whether a request, a scan or a backup waits for a locked slot. */
+    boolean areAwaited() {
+        return requests.intents.hasWaiters() || requests.data.waitsForAny(locks::containsKey);
+    }
+
+    /** Whether a client is notified when these changes are applied. */
+    boolean notifiesClients(SlotChanges changes) {
+        for (Key key : changes.rows().keySet()) {
+            if (requests.writes.log.isWatched(key)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Locks the slots whose term starts with an intent, before they serve anything. */
     void recover(long now, List<PrimaryRole> starting) {
         for (PrimaryRole role : starting) {
-            Intent intent = role.slot().counts().pages() == 0 ? null : intentOf(role.slotNumber());
+            int slot = role.slotNumber();
+            Intent intent = role.slot().counts().pages() == 0 ? null : intentOf(slot, 0);
             SlotLock lock = intent == null ? null : tryLock(now, role, intent.batch());
-            if (lock != null) {
-                markIntent(lock);
+            while (lock != null && intent != null) {
+                countIntent(lock);
+                lock.lastNumber = intent.number();
+                intent = intentOf(slot, lock.intents);
             }
         }
     }
 
-    private @Nullable Intent intentOf(int slot) {
-        Row row = rows.peek(slot, intentKey(slot));
+    private @Nullable Intent intentOf(int slot, int index) {
+        Row row = rows.peek(slot, intentKey(slot, index));
         return row == null || !row.isPage() ? null : Intent.decode(slot, row.value());
     }
 
-    private static Key intentKey(int slot) {
-        return new Key(slot, PageKeys.intent(slot));
+    private static Key intentKey(int slot, int index) {
+        return new Key(slot, PageKeys.intent(slot, index));
     }
 
     /** Ends the matching locks, and lets the requests that wait for them run before the next batch (rule X8). */
-    void resolve(long now, Predicate<SlotLock> matches, Outcome outcome) {
+    void resolve(long now, Predicate<SlotLock> matches, BatchOutcome outcome) {
         for (SlotLock lock : locks.values()) {
             if (lock.outcome == null && matches.test(lock)) {
                 lock.outcome = outcome;
-                if (lock.hasIntent) {
+                if (lock.hasIntent()) {
                     decided.addLast(lock);
                 } else {
                     decided.addFirst(lock);
@@ -160,8 +184,8 @@ final class SlotLocks {
         }
         for (long work = 0; work < rowsPerTurn && !decided.isEmpty(); ) {
             SlotLock lock = decided.remove();
-            work += lock.hasIntent
-                    ? replaceIntent(lock.role, Objects.requireNonNull(lock.outcome))
+            work += lock.hasIntent()
+                    ? replaceIntents(lock, Objects.requireNonNull(lock.outcome))
                     : 0;
             release(lock);
         }
@@ -171,26 +195,21 @@ final class SlotLocks {
     }
 
     /** Returns the work done, in small rows. */
-    private long replaceIntent(PrimaryRole role, Outcome outcome) {
-        boolean commits = outcome != Outcome.ABORTED;
-        int slot = role.slotNumber();
-        Intent intent = commits ? intentOf(slot) : null;
-        SlotChanges changes = intent == null ? new SlotChanges() : intent.changes();
-        if (intent != null && intent.isPublishedByManager()) {
-            if (outcome == Outcome.COMMITTED_IN_EARLIER_TERM) {
-                requests.writes.messages.reportGap(changes.messages());
-            }
-            changes.messages().clear();
+    private long replaceIntents(SlotLock lock, BatchOutcome outcome) {
+        int slot = lock.role.slotNumber();
+        SlotChanges changes = committedChanges(lock, outcome);
+        for (int i = 0; i < lock.intents; i++) {
+            new PageWrite(intentKey(slot, i), null, null).addTo(slot, changes.rows());
         }
-        changes.rows()
-                .put(
-                        intentKey(slot),
-                        Row.tombstone(slot, PageKeys.intent(slot), Version.NONE, null));
-        if (commits) {
-            requests.writes.internal.commit(role, changes);
+        if (outcome.commits()) {
+            requests.writes.internal.commit(lock.role, changes);
         } else {
-            requests.writes.internal.write(role, changes);
+            requests.writes.internal.write(lock.role, changes);
         }
+        return workFor(changes);
+    }
+
+    static long workFor(SlotChanges changes) {
         long work = 0;
         for (Row row : changes.rows().values()) {
             work += 1 + row.length() / BYTES_PER_ROW;
@@ -198,10 +217,35 @@ final class SlotLocks {
         return work;
     }
 
+    int workPerTurn() {
+        return rowsPerTurn;
+    }
+
+    private SlotChanges committedChanges(SlotLock lock, BatchOutcome outcome) {
+        if (lock.groupChanges != null && lock.lastNumber <= outcome.lastCommitted()) {
+            return lock.groupChanges;
+        }
+        SlotChanges changes = new SlotChanges();
+        for (int i = 0; outcome.commits() && i < lock.intents; i++) {
+            Intent intent = intentOf(lock.role.slotNumber(), i);
+            if (intent == null || intent.number() > outcome.lastCommitted()) {
+                break;
+            }
+            if (intent.isPublishedByManager()) {
+                if (outcome.isFromEarlierTerm()) {
+                    requests.writes.messages.reportGap(intent.changes().messages());
+                }
+                intent.changes().messages().clear();
+            }
+            changes.addAll(intent.changes());
+        }
+        return changes;
+    }
+
     private void release(SlotLock lock) {
         locks.remove(lock.role.slotNumber());
         lock.role.inTransaction(!reserved.isEmpty() && reserved.contains(lock.role));
-        requests.intents.add(lock.hasIntent ? -1 : 0);
+        requests.intents.add(lock.hasIntent() ? -1 : 0);
     }
 
     /** The next primary of a slot finds its intent in the rows. */
@@ -219,8 +263,8 @@ final class SlotLocks {
         }
         resolve(
                 now,
-                lock -> (!lock.hasIntent || !lock.role.rules().isEnabled(Rule.X5))
+                lock -> (!lock.hasIntent() || !lock.role.rules().isEnabled(Rule.X5))
                         && now - lock.confirmedAt > SILENCE_NANOS_MAX,
-                Outcome.ABORTED);
+                BatchOutcome.ABORTED);
     }
 }

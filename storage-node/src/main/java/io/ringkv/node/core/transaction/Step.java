@@ -15,7 +15,12 @@ enum Step {
     PREPARE,
     /** Takes the place of {@link #PREPARE} for a batch that writes nothing (rule X10). */
     VALIDATE,
-    /** Replaces the batch's intents by their rows, and releases its locks. It lists the busy slots for which transactions wait. */
+    /** Asks some slots for the number of their last intent of a commit group. The reply waits until that is on disk. */
+    SYNC,
+    /**
+     * Replaces the intents by their rows, those of a group up to number {@code --count}, and releases the locks. It lists the
+     * busy slots for which transactions wait.
+     */
     COMMIT,
     /** Like {@link #COMMIT}, but deletes the intents. */
     ABORT,

@@ -12,24 +12,25 @@ import java.util.List;
  */
 final class TransactionBatch {
     private final ManagerServices services;
-    private final PrimaryRole logRole;
+    private final CommitGroup group;
     private final List<Transaction> transactions;
     private final LockedSlots slots;
     private final Evaluator evaluator;
     private final Evaluation evaluation;
-    private @Nullable BatchCommit commit;
+    private @Nullable Commit commit;
 
     /** @param transactions short ones, or a single long one */
     TransactionBatch(
             long now,
             ManagerServices services,
             PrimaryRole logRole,
+            CommitGroup group,
             List<Transaction> transactions) {
         this.services = services;
-        this.logRole = logRole;
+        this.group = group;
         this.transactions = transactions;
         this.slots = new LockedSlots(
-                services.log().openBatch(),
+                group.id(),
                 services.config().bounds(),
                 services.views().view().format(),
                 services.memory());
@@ -56,12 +57,10 @@ final class TransactionBatch {
         return transactions;
     }
 
-    /** Whether the transactions that have a reply may take effect, whatever the manager does from now on. */
     boolean isDecided() {
         return commit != null && commit.isDecided();
     }
 
-    /** Whether the replies are final. The transactions without one wait for another batch. */
     boolean canReply() {
         return commit != null && commit.canReply();
     }
@@ -87,7 +86,7 @@ final class TransactionBatch {
     void advance(long now) {
         if (commit == null && evaluation.advance(now)) {
             services.participants().queueForBusySlots(transactions);
-            commit = new BatchCommit(services, logRole, slots, evaluation.evaluated());
+            commit = group.commit(now, slots, evaluation.evaluated());
         }
         if (commit != null) {
             commit.advance(now);

@@ -28,14 +28,32 @@ import java.util.Set;
  * rows of {@link Slots#TRANSACTION_LOG}. A row may be overwritten, because the slot's next intent is on disk behind the
  * previous batch's rows; so the log needs no cleanup. The batches with very many slots share one row, which lists each with
  * the slots in which it is the last of them.
+ *
+ * <p>An undecided {@link CommitGroup} has a row for each batch, which lists the slots of its intents.
  */
 final class TransactionLog {
     /** The field of an outcome with the term of the manager. */
     static final String TERM = "term";
 
+    /** The field of an outcome with the number of a group's batches that have committed. */
+    static final String BATCHES = "batches";
+
+    private static final int FIRST_GROUP_ROW = 0x8000;
     private static final Key SHARED_KEY = keyOf(0xffff);
 
-    private record Decision(Version batch, List<Integer> slots) {}
+    private record BatchSlots(Version batch, List<Integer> slots) {
+        void write(ByteBuf out) {
+            Wire.writeVersion(out, batch);
+            Wire.writeList(out, slots, out::writeShort);
+        }
+
+        static BatchSlots read(ByteBuf in) {
+            return new BatchSlots(Wire.readVersion(in), Wire.readSlots(in));
+        }
+    }
+
+    /** @param batches for each batch, the slots in which it has an intent */
+    record Group(Version id, List<List<Integer>> batches) {}
 
     private final RoleTable roles;
     private final Rows rows;
@@ -49,6 +67,7 @@ final class TransactionLog {
     private DurableWrites.@Nullable Wait recovered;
 
     private boolean isRecoveredOnDisk;
+    private boolean hasLookedForGroup;
 
     TransactionLog(RoleTable roles, Rows rows, WritePath writes, DurableWrites durableWrites) {
         this.roles = roles;
@@ -67,6 +86,7 @@ final class TransactionLog {
             open = null;
             recovered = null;
             isRecoveredOnDisk = false;
+            hasLookedForGroup = false;
         }
         return role;
     }
@@ -92,36 +112,83 @@ final class TransactionLog {
             PrimaryRole role, Version batch, List<Integer> slots, boolean inSharedRow) {
         SlotChanges changes = new SlotChanges();
         if (inSharedRow) {
-            new PageWrite(SHARED_KEY, null, sharedRowWith(new Decision(batch, slots)))
-                    .addTo(Slots.TRANSACTION_LOG, changes.rows());
+            put(changes, SHARED_KEY, sharedRowWith(new BatchSlots(batch, slots)));
         } else {
             byte[] name = Wire.encode(out -> Wire.writeVersion(out, batch));
-            slots.forEach(slot -> new PageWrite(keyOf(slot), null, name)
-                    .addTo(Slots.TRANSACTION_LOG, changes.rows()));
+            slots.forEach(slot -> put(changes, keyOf(slot), name));
         }
         writes.internal.write(role, changes);
         return durableWrites.await(role);
     }
 
-    private byte[] sharedRowWith(Decision newest) {
+    /** Records the next batch of the open group. */
+    void addBatch(PrimaryRole role, Group group, List<Integer> slots) {
+        SlotChanges changes = new SlotChanges();
+        put(
+                changes,
+                keyOf(FIRST_GROUP_ROW + group.batches.size()),
+                Wire.encode(new BatchSlots(group.id, slots)::write));
+        writes.internal.write(role, changes);
+        group.batches.add(slots);
+    }
+
+    /** Commits the first batches of the open group, and aborts the others, once the result is durable. */
+    DurableWrites.Wait decideGroup(PrimaryRole role, Group group, int committed) {
+        SlotChanges changes = new SlotChanges();
+        Set<Integer> slots = new LinkedHashSet<>();
+        group.batches.subList(0, committed).forEach(slots::addAll);
+        byte[] decision = Wire.encode(out -> {
+            Wire.writeVersion(out, group.id);
+            out.writeShort(committed);
+        });
+        slots.forEach(slot -> put(changes, keyOf(slot), decision));
+        for (int i = 0; i < group.batches.size(); i++) {
+            put(changes, keyOf(FIRST_GROUP_ROW + i), null);
+        }
+        writes.internal.write(role, changes);
+        return durableWrites.await(role);
+    }
+
+    /** Opens the group that an earlier term has left undecided, if any. Call it once the role serves, before any other batch. */
+    @Nullable
+    Group reopenGroup() {
+        if (hasLookedForGroup) {
+            return null;
+        }
+        hasLookedForGroup = true;
+        List<List<Integer>> batches = new ArrayList<>();
+        for (ByteBuf row = read(keyOf(FIRST_GROUP_ROW));
+                row != null;
+                row = read(keyOf(FIRST_GROUP_ROW + batches.size()))) {
+            BatchSlots batch = BatchSlots.read(row);
+            open = batch.batch;
+            batches.add(batch.slots);
+        }
+        return open == null ? null : new Group(open, batches);
+    }
+
+    /** @param content null to delete the row */
+    private static void put(SlotChanges changes, Key key, byte @Nullable [] content) {
+        new PageWrite(key, null, content).addTo(Slots.TRANSACTION_LOG, changes.rows());
+    }
+
+    private @Nullable ByteBuf read(Key key) {
+        Row row = rows.peek(Slots.TRANSACTION_LOG, key);
+        return row == null || !row.isPage() ? null : Unpooled.wrappedBuffer(row.value());
+    }
+
+    private byte[] sharedRowWith(BatchSlots newest) {
         Set<Integer> replaced = new LinkedHashSet<>(newest.slots);
-        List<Decision> all = sharedDecisions();
+        List<BatchSlots> all = sharedDecisions();
         all.forEach(older -> older.slots.removeAll(replaced));
         all.removeIf(older -> older.slots.isEmpty());
         all.add(newest);
-        return Wire.encode(out -> Wire.writeList(out, all, decision -> {
-            Wire.writeVersion(out, decision.batch);
-            Wire.writeList(out, decision.slots, out::writeShort);
-        }));
+        return Wire.encode(out -> Wire.writeList(out, all, decision -> decision.write(out)));
     }
 
-    private List<Decision> sharedDecisions() {
-        Row row = rows.peek(Slots.TRANSACTION_LOG, SHARED_KEY);
-        if (row == null) {
-            return new ArrayList<>();
-        }
-        ByteBuf in = Unpooled.wrappedBuffer(row.value());
-        return Wire.readList(in, () -> new Decision(Wire.readVersion(in), Wire.readSlots(in)));
+    private List<BatchSlots> sharedDecisions() {
+        ByteBuf in = read(SHARED_KEY);
+        return in == null ? new ArrayList<>() : Wire.readList(in, () -> BatchSlots.read(in));
     }
 
     /** Call this method once the open batch is durably committed, or will never be. */
@@ -139,21 +206,26 @@ final class TransactionLog {
         if (role == null || !role.serves() || batch.term() > term) {
             return Reply.error(ErrorCode.UNAVAILABLE, "this node is not the transaction manager");
         }
-        if (batch.equals(open) || batch.term() < term && !isRecoveredOnDisk(role)) {
+        if (!hasLookedForGroup
+                || batch.equals(open)
+                || batch.term() < term && !isRecoveredOnDisk(role)) {
             return Reply.ok();
         }
         boolean isShared =
                 sharedDecisions().stream().anyMatch(decision -> decision.batch.equals(batch));
+        List<Integer> committed = new ArrayList<>();
+        int batches = 0;
+        for (int slot : slots) {
+            ByteBuf decision = isShared ? null : read(keyOf(slot));
+            if (isShared || decision != null && batch.equals(Wire.readVersion(decision))) {
+                committed.add(slot);
+                batches = decision != null && decision.isReadable() ? decision.readShort() : 0;
+            }
+        }
         return Reply.ok()
                 .with(TERM, term)
-                .withBlock(Wire.encodeSlots(slots.stream()
-                        .filter(slot -> isShared || hasCommitted(batch, slot))
-                        .toList()));
-    }
-
-    private boolean hasCommitted(Version batch, int slot) {
-        Row row = rows.peek(Slots.TRANSACTION_LOG, keyOf(slot));
-        return row != null && batch.equals(Wire.readVersion(Unpooled.wrappedBuffer(row.value())));
+                .with(BATCHES, batches)
+                .withBlock(Wire.encodeSlots(committed));
     }
 
     private boolean isRecoveredOnDisk(PrimaryRole role) {

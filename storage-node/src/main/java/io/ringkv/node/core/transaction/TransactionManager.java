@@ -51,7 +51,7 @@ final class TransactionManager implements StatsSource {
                     + " commit. Read its keys, or repeat the request with the same --request-id");
 
     private final ManagerServices services;
-    private final SlotLocks locks;
+
     private final LongPredicate isGone;
     private final DurableView views;
     private final Set<Transaction> queue = new LinkedHashSet<>();
@@ -60,17 +60,24 @@ final class TransactionManager implements StatsSource {
 
     private @Nullable TransactionBatch batch;
 
+    /** The group of the open batch, or one that has batches and no decision yet. It stays empty if its first batch commits alone. */
+    private @Nullable CommitGroup group;
+
+    /** Whether transactions have had to wait for the last group. Only then does the next one wait for further batches. */
+    private boolean isUnderLoad;
+
     /** Whether a transaction may be ready that was not when the queue was last searched. */
     private boolean hasChanged;
 
     private long completed;
     private long batches;
+    private long groups;
     private long waitedNanos;
     private final RecentRate recent = new RecentRate();
 
     /** @param isGone tells whether the connection of a sender is closed */
-    TransactionManager(ManagerServices services, SlotLocks locks, LongPredicate isGone) {
-        this.locks = locks;
+    TransactionManager(ManagerServices services, LongPredicate isGone) {
+
         this.isGone = isGone;
         this.services = services;
         this.views = services.views();
@@ -108,11 +115,23 @@ final class TransactionManager implements StatsSource {
 
     void viewAdopted() {
         hasChanged = true;
+        closeGroup();
+    }
+
+    boolean hasOpenGroup() {
+        return group != null && !group.isEmpty();
+    }
+
+    private void closeGroup() {
+        if (group != null) {
+            group.close();
+        }
     }
 
     void tick(long now) {
         recent.update(now, completed, waitedNanos);
         hasChanged = true;
+        closeGroup();
         if (batch == null) {
             services.scripts().shrinkCache();
         }
@@ -158,18 +177,54 @@ final class TransactionManager implements StatsSource {
     }
 
     boolean hasPendingWork() {
-        return batch == null ? hasChanged && !queue.isEmpty() : batch.hasEnded() || batch.isReady();
+        return (batch == null ? canOpenBatch() : batch.hasEnded() || batch.isReady())
+                || group != null && !isEvaluating() && group.isReady();
     }
 
-    /** Advances the open batch, and opens the next one when it has ended. */
+    private boolean canOpenBatch() {
+        return batch == null
+                && hasChanged
+                && !queue.isEmpty()
+                && (group == null || !group.isClosed());
+    }
+
+    private boolean isEvaluating() {
+        return batch != null && !batch.isDecided();
+    }
+
+    /** Advances the open batch and its group, and opens the next batch when it has ended. */
     void advance(long now) {
         if (batch != null) {
             batch.advance(now);
             sendReplies(now);
         }
-        if (batch == null && hasChanged && !queue.isEmpty()) {
+        if (group == null) {
+            recoverGroup();
+        }
+        if (group != null && !isEvaluating()) {
+            group.advance(now);
+            if (batch == null && group.hasEnded()) {
+                group = null;
+                groups++;
+                isUnderLoad = !queue.isEmpty();
+                hasChanged = true;
+                // The rest of this turn finds the slots unlocked.
+                return;
+            }
+        }
+        if (canOpenBatch()) {
             hasChanged = false;
             open(now);
+        }
+    }
+
+    private void recoverGroup() {
+        PrimaryRole role = services.log().role();
+        TransactionLog.Group undecided =
+                role == null || !role.serves() ? null : services.log().reopenGroup();
+        if (role != null && undecided != null) {
+            group = new CommitGroup(services, role, undecided);
+            group.close();
         }
     }
 
@@ -184,6 +239,7 @@ final class TransactionManager implements StatsSource {
             open.close();
             batches++;
             batch = null;
+            group = group == null || group.isEmpty() ? null : group;
             hasChanged = true;
         }
     }
@@ -212,7 +268,7 @@ final class TransactionManager implements StatsSource {
             return;
         }
         if (services.log().isBusy()) {
-            locks.addReservation(now, Slots.TRANSACTION_LOG);
+            services.locks().addReservation(now, Slots.TRANSACTION_LOG);
             return;
         }
         List<Transaction> next = new ArrayList<>();
@@ -241,8 +297,24 @@ final class TransactionManager implements StatsSource {
             }
         }
         if (!next.isEmpty()) {
-            batch = new TransactionBatch(now, services, role, next);
-            batch.advance(now);
+            start(now, role, next);
+        }
+    }
+
+    private void start(long now, PrimaryRole role, List<Transaction> transactions) {
+        if (group == null) {
+            group = new CommitGroup(
+                    services,
+                    role,
+                    new TransactionLog.Group(services.log().openBatch(), new ArrayList<>()));
+        } else if (transactions.get(0).isLong) {
+            group.close();
+            return;
+        }
+        batch = new TransactionBatch(now, services, role, group, transactions);
+        batch.advance(now);
+        if (!isUnderLoad) {
+            closeGroup();
         }
     }
 
@@ -250,6 +322,7 @@ final class TransactionManager implements StatsSource {
     public Reply addStats(Reply stats) {
         return stats.withItem(StatsSource.count("transactions", completed))
                 .withItem(StatsSource.count("transaction-batches", batches))
+                .withItem(StatsSource.count("transaction-groups", groups))
                 .withItem(StatsSource.count("transaction-wait-us", waitedNanos / 1_000))
                 .withItem(StatsSource.count("transactions-per-second", recent.perSecond()))
                 .withItem(StatsSource.count(

@@ -66,6 +66,8 @@ public final class Transactions implements StatsSource {
                 new ManagerServices(
                         config,
                         log,
+                        locks,
+                        participant,
                         participants,
                         new RowFetcher(participants, requests.writes.requestIds),
                         new OnePhaseCommit(
@@ -82,7 +84,6 @@ public final class Transactions implements StatsSource {
                         requests.writes.messages,
                         views,
                         clock),
-                locks,
                 this::isGone);
         this.sender = new TransactionSender(config, views, peers, requests, replies, manager);
         peers.listen(sender);
@@ -141,6 +142,11 @@ public final class Transactions implements StatsSource {
         participant.tick();
         manager.tick(now);
         sender.tick(now);
+    }
+
+    /** Whether a commit group keeps slots locked. Each tick closes the open one. */
+    public boolean hasOpenGroup() {
+        return manager.hasOpenGroup();
     }
 
     public boolean hasPendingWork() {

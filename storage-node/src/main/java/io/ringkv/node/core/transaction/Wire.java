@@ -69,6 +69,15 @@ final class Wire {
         return ByteBufUtil.getBytes(out);
     }
 
+    static byte[] encodeNumbers(List<Integer> numbers) {
+        return encode(out -> writeList(out, numbers, out::writeInt));
+    }
+
+    static List<Integer> decodeNumbers(byte[] block) {
+        ByteBuf in = Unpooled.wrappedBuffer(block);
+        return readList(in, in::readInt);
+    }
+
     static byte[] encodeSlots(Collection<Integer> slots) {
         return encode(out -> writeList(out, slots, out::writeShort));
     }

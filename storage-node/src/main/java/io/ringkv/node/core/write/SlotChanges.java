@@ -3,7 +3,12 @@ package io.ringkv.node.core.write;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.RequestId;
+import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
+import io.ringkv.protocol.record.Version;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,5 +50,23 @@ public final class SlotChanges {
 
     public boolean isEmpty() {
         return rows.isEmpty() && results.isEmpty() && messages.isEmpty() && !flushes;
+    }
+
+    /** Adds later changes. They may include a flush only if there are no earlier ones. */
+    public void addAll(SlotChanges later) {
+        rows.putAll(later.rows);
+        results.addAll(later.results);
+        messages.addAll(later.messages);
+        flushes |= later.flushes;
+    }
+
+    /** Returns the result that these changes store for a request. It has no version yet. */
+    public @Nullable StoredRequestId findResult(Key key, RequestId id) {
+        for (StoredResult result : results) {
+            if (result.id.equals(id) && result.key.equals(key)) {
+                return new StoredRequestId(id, Version.NONE, RequestResult.REPLIED, result.reply);
+            }
+        }
+        return null;
     }
 }

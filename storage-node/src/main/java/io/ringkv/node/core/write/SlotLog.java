@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Appends records to their slot's log: applies them to this node's rows, and streams them to the followers. */
 public final class SlotLog {
@@ -58,6 +59,7 @@ public final class SlotLog {
     private BiConsumer<PrimaryRole, byte[]> onNewGarbageList = (role, key) -> {};
     private Consumer<PrimaryRole> onDeferredRows = role -> {};
     private AppendListener onKeyChanged = (role, key, row) -> {};
+    private Predicate<Key> isWatched = key -> false;
     private long pagesWritten;
 
     /** Keeps the JIT compiler from eliminating the prefetch reads. */
@@ -147,9 +149,19 @@ public final class SlotLog {
         onDeferredRows = action;
     }
 
-    /** Sets the action for each key that is written or deleted. It must not write. */
-    public void onKeyChanged(AppendListener action) {
+    /**
+     * Sets the action for each key that is written or deleted. It must not write.
+     *
+     * @param notifiesClient whether the action would wake a blocked client, or invalidate its cache
+     */
+    public void onKeyChanged(AppendListener action, Predicate<Key> notifiesClient) {
         onKeyChanged = action;
+        isWatched = notifiesClient;
+    }
+
+    /** Whether a client is notified when the key changes. */
+    public boolean isWatched(Key key) {
+        return isWatched.test(key);
     }
 
     /** Returns the number of pages that this process has written as a primary. */

@@ -43,7 +43,8 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
                     X3,
                     X4,
                     X7,
-                    X10 -> overlapping(drawn);
+                    X10,
+                    X14 -> overlapping(drawn);
             // The primary must die while only the first pages of a command have reached a replica.
             case C2, C3 -> onThreeNodes(Fault.CRASH, Fault.CUT);
             // Partitions close no client's connection, so every lost job or message counts.
