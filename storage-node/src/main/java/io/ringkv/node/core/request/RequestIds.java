@@ -130,7 +130,10 @@ public final class RequestIds {
 
     /** Whether the client has acknowledged the request, so that no retry can arrive and its id need not be kept. */
     public boolean isAcknowledged(StoredRequestId storedId) {
-        RequestId id = storedId.id();
+        return isAcknowledged(storedId.id());
+    }
+
+    public boolean isAcknowledged(RequestId id) {
         return settled.has(id.number() < 0 ? id.ofRefusal() : id);
     }
 

@@ -26,7 +26,7 @@ import java.util.TreeMap;
  * Commits a batch alone, in one phase or in two, publishes its messages, and unlocks its slots.
  * If it aborts, it takes the replies from the transactions.
  */
-final class BatchCommit implements Commit {
+final class BatchCommit {
     private enum Phase {
         NEW,
         /** The slots store their staged pages and their intents. */
@@ -114,24 +114,20 @@ final class BatchCommit implements Commit {
         return services.config().bounds().rowsPerTurn();
     }
 
-    @Override
-    public boolean isDecided() {
+    boolean isDecided() {
         return phase.compareTo(Phase.PREPARING) > 0;
     }
 
-    @Override
-    public boolean hasEnded() {
+    boolean hasEnded() {
         return phase == Phase.ENDED && !isStoring;
     }
 
     /** A power cut before the decision is on disk loses a batch as a whole, so a local one replies as other writes do. */
-    @Override
-    public boolean canReply() {
+    boolean canReply() {
         return hasEnded() || isLocal && !publishes && decision != null && decision.isCommitted();
     }
 
-    @Override
-    public boolean isReady() {
+    boolean isReady() {
         return switch (phase) {
             case NEW -> true;
             case PREPARING -> services.participants().isIdle();
@@ -145,8 +141,7 @@ final class BatchCommit implements Commit {
         };
     }
 
-    @Override
-    public void advance(long now) {
+    void advance(long now) {
         if (logRole.hasEnded() && !isDecided()) {
             abort(now);
         } else if (logRole.hasEnded() && phase == Phase.DECIDING) {

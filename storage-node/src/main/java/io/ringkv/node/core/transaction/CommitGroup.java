@@ -10,18 +10,34 @@ import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Consecutive batches of a colocated database that share one id, their locks, and the two syncs of a {@link GroupDecision}.
  * Each batch only appends intents, and reads those of the batches before it.
  */
 final class CommitGroup {
+    private record Appended(PrimaryRole role, long sequence) {
+        boolean isCommitted() {
+            return !role.hasEnded() && role.committed() >= sequence;
+        }
+    }
+
+    /** A batch without replies. They are sent once a majority has all that it has appended, as durably as configured. */
+    private record InFlight(
+            int number, List<Transaction> transactions, List<Appended> uncommitted) {}
+
+    /** With more batches in flight, concurrent clients would share fewer of them. */
+    private static final int IN_FLIGHT_MAX = 3;
+
     private static final long BYTES_MAX = 2 << 20;
     private static final int ROW_OVERHEAD_BYTES = 200;
 
@@ -29,6 +45,7 @@ final class CommitGroup {
     private final PrimaryRole logRole;
     private final TransactionLog.Group logged;
     private final Set<String> nodes = new LinkedHashSet<>(4);
+    private final Deque<InFlight> inFlight = new ArrayDeque<>(IN_FLIGHT_MAX);
     private final Reservation memory;
     private @Nullable GroupDecision decision;
     private boolean isClosed;
@@ -50,9 +67,8 @@ final class CommitGroup {
         return logged.batches().isEmpty();
     }
 
-    /** Whether no further batch may start. */
-    boolean isClosed() {
-        return isClosed;
+    boolean acceptsBatch() {
+        return !isClosed && inFlight.size() < IN_FLIGHT_MAX;
     }
 
     void close() {
@@ -62,22 +78,24 @@ final class CommitGroup {
         }
     }
 
-    /** Starts the commit of an evaluated batch. One that cannot join commits alone, which it can only after the group. */
-    Commit commit(long now, LockedSlots slots, List<Transaction> transactions) {
+    /**
+     * Takes an evaluated batch, or returns false if that must commit alone. It can do so only after the group, so unless that
+     * is empty, its results are discarded instead.
+     */
+    boolean tryTake(long now, LockedSlots slots, List<Transaction> transactions) {
         Set<LockedSlot> used = new LinkedHashSet<>();
         transactions.forEach(each -> used.addAll(each.slots));
         List<SlotLock> locks = mayJoin(slots, transactions, used) ? lockAll(now, used) : List.of();
-        boolean joins = !locks.isEmpty() && tryReserve(used);
-        if (!joins && isEmpty()) {
-            return new BatchCommit(services, logRole, slots, transactions);
+        if (!locks.isEmpty() && tryReserve(transactions, used)) {
+            append(slots, locks, transactions);
+        } else if (isEmpty()) {
+            return false;
+        } else {
+            close();
+            transactions.forEach(each -> each.reply = null);
         }
         nodes.addAll(slots.nodes());
-        if (joins) {
-            return append(slots, locks, transactions);
-        }
-        close();
-        transactions.forEach(each -> each.reply = null);
-        return new GroupedCommit(this, 0, List.of(), List.of());
+        return true;
     }
 
     /** Messages must be delivered in commit order, and a group is applied slot by slot. */
@@ -111,8 +129,11 @@ final class CommitGroup {
         return locks;
     }
 
-    private boolean tryReserve(Set<LockedSlot> used) {
+    private boolean tryReserve(List<Transaction> transactions, Set<LockedSlot> used) {
         long added = 0;
+        for (Transaction each : transactions) {
+            added += Objects.requireNonNull(each.reply).blockBytes();
+        }
         for (LockedSlot slot : used) {
             for (Row row : slot.changes.rows().values()) {
                 added += ROW_OVERHEAD_BYTES + row.length();
@@ -126,56 +147,74 @@ final class CommitGroup {
     }
 
     /** A slot that is only read needs one intent for the whole group (rule X2). */
-    private Commit append(LockedSlots slots, List<SlotLock> locks, List<Transaction> transactions) {
+    private void append(LockedSlots slots, List<SlotLock> locks, List<Transaction> transactions) {
         int number = logged.batches().size() + 1;
-        List<PrimaryRole> roles = new ArrayList<>();
+        List<Appended> appended = new ArrayList<>();
         List<Integer> withIntents = new ArrayList<>();
         for (SlotLock lock : locks) {
             SlotChanges changes = slots.get(lock.role.slotNumber()).changes;
             if (!changes.isEmpty() || !lock.hasIntent()) {
                 services.locks().writeIntent(lock, number, changes);
-                roles.add(lock.role);
+                appended.add(new Appended(lock.role, lock.role.lastSequence()));
                 withIntents.add(lock.role.slotNumber());
                 work += 1 + SlotLocks.workFor(changes) + changes.results().size();
                 isClosed |= services.locks().notifiesClients(changes);
             }
         }
         services.log().addBatch(logRole, logged, withIntents);
-        roles.add(logRole);
+        appended.add(new Appended(logRole, logRole.lastSequence()));
+        inFlight.add(new InFlight(number, transactions, appended));
+        transactions.forEach(each -> each.isInGroup = true);
         // The next batch may be as large as all before it, and one turn should apply the whole
         // group.
         isClosed |= 2 * bytes > BYTES_MAX || 2 * ++work > services.locks().workPerTurn();
-        return new GroupedCommit(this, number, transactions, roles);
     }
 
-    /** Closes the group if its slots are needed, and then decides it. Call this method only while no batch is being evaluated. */
-    void advance(long now) {
-        if (decision == null && mustEnd()) {
+    /** Passes on the transactions whose replies are final, in order. Those without a reply must run again. */
+    void takeFinished(Consumer<Transaction> action) {
+        while (!inFlight.isEmpty()) {
+            InFlight oldest = inFlight.element();
+            oldest.uncommitted.removeIf(Appended::isCommitted);
+            if (decision != null && decision.hasEnded()) {
+                OptionalInt committed = decision.committed();
+                if (committed.isEmpty()) {
+                    oldest.transactions.forEach(each -> each.reply = TransactionManager.TERM_ENDED);
+                } else if (committed.getAsInt() < oldest.number) {
+                    oldest.transactions.forEach(each -> each.reply = null);
+                }
+            } else if (!oldest.uncommitted.isEmpty()) {
+                return;
+            }
+            for (Transaction each : inFlight.remove().transactions) {
+                each.isInGroup = false;
+                each.isInBatch = false;
+                action.accept(each);
+            }
+        }
+    }
+
+    /** Closes the group if its slots are needed, and then decides it. Returns whether it has ended. No batch may be open. */
+    boolean advance(long now) {
+        if (decision == null) {
+            if (!mustEnd()) {
+                return false;
+            }
             isClosed = true;
             decision = new GroupDecision(services, logRole, logged, nodes);
         }
-        if (decision != null) {
-            decision.advance(now);
-        }
-        if (hasEnded()) {
+        decision.advance(now);
+        if (decision.hasEnded()) {
             memory.releaseAll();
         }
+        return decision.hasEnded();
     }
 
     private boolean mustEnd() {
-        return !isEmpty() && (isClosed || services.locks().areAwaited());
+        return isClosed || services.locks().areAwaited();
     }
 
     /** Whether {@link #advance} can go on at once. */
     boolean isReady() {
         return decision == null ? mustEnd() : decision.isReady();
-    }
-
-    boolean hasEnded() {
-        return decision != null && decision.hasEnded();
-    }
-
-    OptionalInt committedBatches() {
-        return Objects.requireNonNull(decision).committed();
     }
 }

@@ -70,9 +70,7 @@ final class GroupDecision {
 
     void advance(long now) {
         Participants participants = services.participants();
-        if (hasEnded) {
-            return;
-        }
+
         if (logRole.hasEnded()) {
             participants.dropCalls();
             hasEnded = true;

@@ -223,6 +223,10 @@ final class SlotLocks {
 
     private SlotChanges committedChanges(SlotLock lock, BatchOutcome outcome) {
         if (lock.groupChanges != null && lock.lastNumber <= outcome.lastCommitted()) {
+            // Most clients have their replies by now.
+            lock.groupChanges
+                    .results()
+                    .removeIf(result -> requests.writes.requestIds.isAcknowledged(result.id()));
             return lock.groupChanges;
         }
         SlotChanges changes = new SlotChanges();

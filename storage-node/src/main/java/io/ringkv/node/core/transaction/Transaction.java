@@ -59,6 +59,9 @@ final class Transaction {
     private final long timeoutNanos;
     boolean isInBatch;
 
+    /** Whether its batch has joined the commit group, and waits for the replicas. */
+    boolean isInGroup;
+
     /** What it needed when it last ran out of memory. */
     long wantedBytes;
 

@@ -12,12 +12,14 @@ import java.util.List;
  */
 final class TransactionBatch {
     private final ManagerServices services;
+    private final PrimaryRole logRole;
     private final CommitGroup group;
     private final List<Transaction> transactions;
     private final LockedSlots slots;
     private final Evaluator evaluator;
     private final Evaluation evaluation;
-    private @Nullable Commit commit;
+    private @Nullable BatchCommit commit;
+    private boolean isTakenByGroup;
 
     /** @param transactions short ones, or a single long one */
     TransactionBatch(
@@ -27,6 +29,7 @@ final class TransactionBatch {
             CommitGroup group,
             List<Transaction> transactions) {
         this.services = services;
+        this.logRole = logRole;
         this.group = group;
         this.transactions = transactions;
         this.slots = new LockedSlots(
@@ -57,16 +60,18 @@ final class TransactionBatch {
         return transactions;
     }
 
+    /** Whether the transactions that have a reply may take effect, whatever the manager does from now on. */
     boolean isDecided() {
         return commit != null && commit.isDecided();
     }
 
+    /** Whether the replies are final, except those that the group has taken. The transactions without one wait for another batch. */
     boolean canReply() {
-        return commit != null && commit.canReply();
+        return isTakenByGroup || commit != null && commit.canReply();
     }
 
     boolean hasEnded() {
-        return commit != null && commit.hasEnded();
+        return isTakenByGroup || commit != null && commit.hasEnded();
     }
 
     /** Whether {@link #advance} can go on at once. */
@@ -84,9 +89,12 @@ final class TransactionBatch {
 
     /** Takes the steps that wait for nothing. */
     void advance(long now) {
-        if (commit == null && evaluation.advance(now)) {
+        if (commit == null && !isTakenByGroup && evaluation.advance(now)) {
             services.participants().queueForBusySlots(transactions);
-            commit = group.commit(now, slots, evaluation.evaluated());
+            isTakenByGroup = group.tryTake(now, slots, evaluation.evaluated());
+            commit = isTakenByGroup
+                    ? null
+                    : new BatchCommit(services, logRole, slots, evaluation.evaluated());
         }
         if (commit != null) {
             commit.advance(now);
@@ -99,7 +107,7 @@ final class TransactionBatch {
         slots.release();
         evaluator.release();
         for (Transaction each : transactions) {
-            each.isInBatch = false;
+            each.isInBatch = each.isInGroup;
             each.slots = List.of();
         }
     }

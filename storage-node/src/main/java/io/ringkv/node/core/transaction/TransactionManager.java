@@ -156,7 +156,8 @@ final class TransactionManager implements StatsSource {
     private void checkTimeout(long now, Transaction transaction, boolean isStalled) {
         Reply notApplied = isStalled ? TIMED_OUT : DELAYED;
         if (transaction.isInBatch) {
-            if (transaction.deadline <= now && Objects.requireNonNull(batch).isDecided()) {
+            if (transaction.deadline <= now
+                    && (transaction.isInGroup || Objects.requireNonNull(batch).isDecided())) {
                 fail(transaction, transaction.reply == null ? notApplied : UNDECIDED);
             }
             return;
@@ -177,45 +178,42 @@ final class TransactionManager implements StatsSource {
     }
 
     boolean hasPendingWork() {
-        return (batch == null ? canOpenBatch() : batch.hasEnded() || batch.isReady())
-                || group != null && !isEvaluating() && group.isReady();
+        return batch == null
+                ? canOpenBatch() || group != null && group.isReady()
+                : batch.hasEnded() || batch.isReady();
     }
 
     private boolean canOpenBatch() {
-        return batch == null
-                && hasChanged
-                && !queue.isEmpty()
-                && (group == null || !group.isClosed());
+        return hasChanged && !queue.isEmpty() && (group == null || group.acceptsBatch());
     }
 
-    private boolean isEvaluating() {
-        return batch != null && !batch.isDecided();
-    }
-
-    /** Advances the open batch and its group, and opens the next batch when it has ended. */
+    /** Advances the open batch, or else its group, and opens the next batch. */
     void advance(long now) {
         if (batch != null) {
             batch.advance(now);
-            sendReplies(now);
         }
+        sendReplies(now);
         if (group == null) {
             recoverGroup();
         }
-        if (group != null && !isEvaluating()) {
-            group.advance(now);
-            if (batch == null && group.hasEnded()) {
-                group = null;
-                groups++;
-                isUnderLoad = !queue.isEmpty();
-                hasChanged = true;
-                // The rest of this turn finds the slots unlocked.
-                return;
-            }
-        }
-        if (canOpenBatch()) {
+        // After the end of a group, the rest of the turn finds its slots unlocked.
+        if (batch == null && !advanceGroup(now) && canOpenBatch()) {
             hasChanged = false;
             open(now);
         }
+    }
+
+    /** Returns whether the group has just ended. */
+    private boolean advanceGroup(long now) {
+        if (group == null || !group.advance(now)) {
+            return false;
+        }
+        sendReplies(now);
+        group = null;
+        groups++;
+        isUnderLoad = !queue.isEmpty();
+        hasChanged = true;
+        return true;
     }
 
     private void recoverGroup() {
@@ -228,31 +226,32 @@ final class TransactionManager implements StatsSource {
         }
     }
 
-    /** Sends the replies of the open batch if they are final. It writes nothing, so it can follow the turn's commits. */
+    /** Sends the replies that are final. It writes nothing, so it can follow the turn's commits. */
     void sendReplies(long now) {
+        if (group != null) {
+            group.takeFinished(each -> reply(now, each));
+        }
         TransactionBatch open = batch;
         if (open == null || !open.canReply()) {
             return;
         }
-        reply(now, open);
+        open.transactions().forEach(each -> reply(now, each));
         if (open.hasEnded()) {
             open.close();
             batches++;
             batch = null;
             group = group == null || group.isEmpty() ? null : group;
-            hasChanged = true;
+            hasChanged = queue.stream().anyMatch(each -> !each.isInGroup);
         }
     }
 
-    private void reply(long now, TransactionBatch committed) {
-        for (Transaction each : committed.transactions()) {
-            Reply reply = each.reply;
-            if (reply != null && queue.remove(each)) {
-                completed++;
-                waitedNanos += now - each.arrivedAt;
-                each.respond.accept(reply.isOk() ? reply.with("acks", acks()) : reply);
-                advancing.add(each.stream);
-            }
+    private void reply(long now, Transaction transaction) {
+        Reply reply = transaction.reply;
+        if (reply != null && !transaction.isInGroup && queue.remove(transaction)) {
+            completed++;
+            waitedNanos += now - transaction.arrivedAt;
+            transaction.respond.accept(reply.isOk() ? reply.with("acks", acks()) : reply);
+            advancing.add(transaction.stream);
         }
     }
 
@@ -275,6 +274,9 @@ final class TransactionManager implements StatsSource {
         Set<Transaction.Stream> blocked = new LinkedHashSet<>();
         long keys = 0;
         for (Transaction each : queue) {
+            if (each.isInGroup) {
+                continue;
+            }
             if (each.notBefore > now
                     || each.deadline <= now
                     || each.epoch() > views.epoch()
