@@ -121,7 +121,7 @@ final class KeyHelp {
             "OK");
 
     static final VerbHelp TRANSACTION = new VerbHelp(
-            "TRANSACTION --version=batch --length=n (LOCK | PREPARE | VALIDATE | COMMIT | ABORT | OUTCOME)",
+            "TRANSACTION --version=batch --length=n (LOCK | STAGE | PREPARE | VALIDATE | SYNC | COMMIT | ABORT | OUTCOME)",
             "Carries a step of the two-phase commit of cross-slot transactions between nodes.",
             "TRANSACTION --version=7.1 --length=0 ABORT\n",
             "OK");

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 import java.util.Map;
 
-/** All machines lose power during colocated transfers. One node commits them in one phase, and three in two. */
+/** All machines lose power during colocated transfers. One node commits them in one phase, and three in groups. */
 @Tag("process")
 @Tag("machine")
 @Tag("full")
