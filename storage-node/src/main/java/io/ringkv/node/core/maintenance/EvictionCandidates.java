@@ -50,6 +50,7 @@ final class EvictionCandidates {
 
     private final byte[] @Nullable [] lastSampledKey = new byte[SlotSet.SLOTS][];
     private final SampledSlots slots = new SampledSlots(this::mayHaveEvictable);
+    private @Nullable PrimaryRole skipped;
 
     EvictionCandidates(NodeConfig config, Rows rows, AccessTimes accessTimes, WritePath writes) {
         this.writes = writes;
@@ -71,6 +72,7 @@ final class EvictionCandidates {
             Predicate<PrimaryRole> relievesFullNode,
             int rowsMax) {
         slots.startSample(now, roles);
+        skipped = null;
         int read = 0;
         PrimaryRole role = slots.next(relievesFullNode);
         while (role != null) {
@@ -82,11 +84,20 @@ final class EvictionCandidates {
         return read;
     }
 
+    /** Returns a slot that the last sample has skipped because a transaction has locked it, if any. */
+    @Nullable
+    PrimaryRole skipped() {
+        return skipped;
+    }
+
     /** An evicted value may leave its request id behind, so a slot with too many request ids is not evicted from. */
     private boolean mayHaveEvictable(PrimaryRole role) {
         boolean any = policy == Eviction.ALLKEYS_LRU
                 ? role.slot().counts().keys() > 0
                 : role.slot().counts().firstExpiryMs() != Long.MAX_VALUE;
+        if (any && role.isInTransaction()) {
+            skipped = role;
+        }
         return any && isServed(role) && role.slot().sessions().ids() < slotRequestIdsMax;
     }
 

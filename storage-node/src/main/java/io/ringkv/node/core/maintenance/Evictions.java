@@ -17,6 +17,8 @@ import io.ringkv.node.core.write.WritePath;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Evicts values from the slots that this node leads while a node that stores them is over its limit. Each primary frees
  * the same fraction of the bytes that it leads, unless another primary has much colder keys. Eviction runs at the
@@ -58,6 +60,10 @@ public final class Evictions implements StatsSource {
     private long primaryBytes;
     private long primaryBytesValidUntil;
     private long nothingEvictableUntil;
+
+    /** A locked slot whose release ends that pause early. */
+    private @Nullable PrimaryRole awaited;
+
     private long evicted;
     private long pagesLeft;
     private long nextReportAt;
@@ -113,6 +119,10 @@ public final class Evictions implements StatsSource {
             overLimitPpm = Math.max(overLimitPpm, peer.storeOverLimit().take());
         }
         long idleMsMin = usesLru ? idleMsToEvict(now) : 0;
+        if (awaited != null && !awaited.isInTransaction()) {
+            awaited = null;
+            nothingEvictableUntil = now;
+        }
         boolean mustFree = overLimitPpm > 0 && now >= nothingEvictableUntil;
         if (mustFree) {
             free(now, 1 + (long) ((double) primaryBytes(now) * overLimitPpm / MILLION), idleMsMin);
@@ -178,7 +188,9 @@ public final class Evictions implements StatsSource {
                     roles.all(),
                     role -> isOverLimit || hasFullFollower(role),
                     ROWS_PER_SAMPLE);
-            capacity.nothingEvictable(read == 0 && limit.eviction() != Eviction.ALLKEYS_LRU);
+            awaited = read == 0 ? candidates.skipped() : null;
+            capacity.nothingEvictable(
+                    read == 0 && awaited == null && limit.eviction() != Eviction.ALLKEYS_LRU);
             if (read == 0) {
                 nothingEvictableUntil = now + CACHE_NANOS;
                 return;

@@ -19,7 +19,11 @@ import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
@@ -40,6 +44,16 @@ public final class Expiries implements StatsSource {
 
     private static final long RETRY_MS = 100;
 
+    private static final class Scan {
+        final PrimaryRole role;
+        byte @Nullable [] lastKey;
+        long earliestRemainingMs = Long.MAX_VALUE;
+
+        Scan(PrimaryRole role) {
+            this.role = role;
+        }
+    }
+
     private final PrimaryRoles roles;
     private final RoleTable roleTable;
     private final ExpiryQueue queue;
@@ -57,9 +71,14 @@ public final class Expiries implements StatsSource {
     private final WritePath writes;
     private final ClusterClock clock;
     private final long backlogBytesMax;
+    /** The slots that have a scan. */
     private final Set<PrimaryRole> due = new LinkedHashSet<>();
-    private byte @Nullable [] lastScannedKey;
-    private long earliestRemainingMs = Long.MAX_VALUE;
+
+    private final Deque<Scan> scans = new ArrayDeque<>();
+
+    /** The scans of locked slots. They go first at the next tick, since a busy slot is unlocked only for a moment. */
+    private final List<Scan> postponed = new ArrayList<>();
+
     /** Set when the replication backlog is too large; the scan resumes at the next tick. */
     private boolean paused;
 
@@ -99,7 +118,7 @@ public final class Expiries implements StatsSource {
     /** Queues the next expiries of a slot whose term has started. */
     public void activated(PrimaryRole role) {
         if (isPrompt && role.slot().counts().firstExpiryMs() <= tickMs + lookAheadMs) {
-            due.add(role);
+            addScan(role);
         }
     }
 
@@ -117,18 +136,25 @@ public final class Expiries implements StatsSource {
         queue.shrink();
         for (PrimaryRole role : passes.due(now)) {
             if (role.slot().counts().firstExpiryMs() <= tickMs + (isPrompt ? lookAheadMs : 0)) {
-                due.add(role);
+                addScan(role);
             }
         }
         quickRowsLeft = Math.min(QUICK_ROWS_MAX, quickRowsLeft + QUICK_ROWS_PER_TICK);
         for (PrimaryRole role : quickPasses.due(now)) {
             SlotCounts counts = role.slot().counts();
             long read = counts.keys() + counts.tombstones();
-            if (read <= quickRowsLeft && mayHaveExpired(now, role) && due.add(role)) {
+            if (read <= quickRowsLeft && mayHaveExpired(now, role) && addScan(role)) {
                 quickRowsLeft -= read;
             }
         }
+        postponed.forEach(scans::addFirst);
+        postponed.clear();
         paused = false;
+    }
+
+    /** Returns false if the slot has a scan already. */
+    private boolean addScan(PrimaryRole role) {
+        return due.add(role) && scans.add(new Scan(role));
     }
 
     private boolean mayHaveExpired(long now, PrimaryRole role) {
@@ -138,7 +164,7 @@ public final class Expiries implements StatsSource {
 
     /** Whether there is more to delete in the next turn. */
     public boolean hasPendingWork() {
-        return isQueueDue || !due.isEmpty() && !paused;
+        return isQueueDue || !scans.isEmpty() && !paused;
     }
 
     public void endTurn(long now) {
@@ -146,20 +172,23 @@ public final class Expiries implements StatsSource {
         for (int i = 0; i < ROWS_PER_TURN && isQueueDue; i++) {
             isQueueDue = expireNextQueued();
         }
-        while (rowsLeft > 0 && !due.isEmpty() && !paused) {
-            PrimaryRole role = due.iterator().next();
+        while (rowsLeft > 0 && !scans.isEmpty() && !paused) {
+            Scan scan = scans.element();
+            PrimaryRole role = scan.role;
+            if (!role.hasEnded() && writes.isLocked(role)) {
+                postponed.add(scans.remove());
+                continue;
+            }
             paused = !role.followersKeepUp(backlogBytesMax);
             boolean serves = serves(role);
-            rowsLeft -= serves ? read(clock.millis(now), role, rowsLeft) : 0;
-            if (!serves && lastScannedKey != null) {
+            rowsLeft -= serves ? read(clock.millis(now), scan, rowsLeft) : 0;
+            if (!serves && scan.lastKey != null) {
                 // The scan is incomplete, so make the slot's next primary role scan it from the
                 // start.
                 role.slot().counts().firstExpiryMs(0);
             }
-            if (!serves || lastScannedKey == null) {
-                due.remove(role);
-                lastScannedKey = null;
-                earliestRemainingMs = Long.MAX_VALUE;
+            if (!serves || scan.lastKey == null) {
+                due.remove(scans.remove().role);
             }
         }
     }
@@ -187,27 +216,28 @@ public final class Expiries implements StatsSource {
     }
 
     /** Continues the scan of the slot. Returns the number of rows read, at least one. */
-    private int read(long nowMs, PrimaryRole role, int rowsMax) {
+    private int read(long nowMs, Scan scan, int rowsMax) {
+        PrimaryRole role = scan.role;
         int slot = role.slot().number();
         SlotCounts counts = role.slot().counts();
-        if (lastScannedKey == null) {
+        if (scan.lastKey == null) {
             // From here on, the counts track the earliest expiry among the writes made during the
             // scan.
             counts.firstExpiryMs(Long.MAX_VALUE);
         }
         int count = 0;
-        try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, lastScannedKey)) {
+        try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, scan.lastKey)) {
             while (count < rowsMax && cursor.next()) {
                 count++;
-                lastScannedKey = cursor.key();
+                scan.lastKey = cursor.key();
                 if (PageKeys.isReserved(cursor.key())) {
                     // Pages do not expire, so the next step continues behind them.
-                    lastScannedKey = PageKeys.skipFrom(cursor.key());
+                    scan.lastKey = PageKeys.skipFrom(cursor.key());
                     return count;
                 }
                 long expiryMs = Row.of(cursor.row()).expiryMs();
                 if (expiryMs != Row.NEVER && expiryMs > nowMs) {
-                    earliestRemainingMs = Math.min(earliestRemainingMs, expiryMs);
+                    scan.earliestRemainingMs = Math.min(scan.earliestRemainingMs, expiryMs);
                     if (isPrompt && expiryMs <= nowMs + lookAheadMs) {
                         Key key = new Key(slot, cursor.key());
                         keyChanged(
@@ -222,8 +252,8 @@ public final class Expiries implements StatsSource {
             }
         }
         if (count < rowsMax) {
-            lastScannedKey = null;
-            counts.firstExpiryMs(Math.min(counts.firstExpiryMs(), earliestRemainingMs));
+            scan.lastKey = null;
+            counts.firstExpiryMs(Math.min(counts.firstExpiryMs(), scan.earliestRemainingMs));
         }
         return Math.max(1, count);
     }
