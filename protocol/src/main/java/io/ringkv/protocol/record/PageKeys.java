@@ -47,12 +47,18 @@ public final class PageKeys {
         return isReserved(key) && key.length > PREFIX.length && key[PREFIX.length] == kind;
     }
 
-    /** Returns the key of an intent. Only a commit group has more than one in a slot; they are counted from 0. */
-    public static byte[] intent(int slot, int index) {
-        return key(
-                INTENT,
-                slot,
-                index == 0 ? new byte[0] : new byte[] {(byte) (index >>> 8), (byte) index});
+    /** Returns the key of the intent of a batch that commits alone. */
+    public static byte[] intent(int slot) {
+        return key(INTENT, slot, new byte[0]);
+    }
+
+    /** Returns the key of one of the slot's intents of a commit group, counted from 0. */
+    public static byte[] groupIntent(int slot, int index) {
+        return key(INTENT, slot, new byte[] {(byte) (index >>> 8), (byte) index});
+    }
+
+    public static boolean isGroupIntent(byte[] key) {
+        return isIntent(key) && key.length == PREFIX.length + 5;
     }
 
     /** Returns the key of the row that names the slot's deferred rows, which are committed but not applied yet. */

@@ -3,13 +3,19 @@ package io.ringkv.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.config.Eviction;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.port.StoreHealth;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.simulation.cluster.PageAudit;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.settings.ClusterSettings;
+import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +32,7 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Sequential transactions in a colocated database 0, on disks that take long to sync. */
 class CommitGroupScenarioTest {
@@ -85,7 +92,8 @@ class CommitGroupScenarioTest {
 
     private boolean hasIntents(int count) {
         int slot = Slots.of(b.getBytes(StandardCharsets.UTF_8));
-        byte[] row = cluster.disks().of(manager).findRow(slot, PageKeys.intent(slot, count - 1));
+        byte[] row =
+                cluster.disks().of(manager).findRow(slot, PageKeys.groupIntent(slot, count - 1));
         return row != null && Row.of(row).isPage();
     }
 
@@ -168,6 +176,7 @@ class CommitGroupScenarioTest {
     @Test
     void keys_expire_in_a_slot_that_transactions_keep_busy() {
         String key = "{" + b + "}:session";
+        IntStream.range(0, 300).forEach(i -> call("SET {" + b + "}:" + i + " 1"));
         call("SET " + key + " 1 PX 500");
         byte[] name = key.getBytes(StandardCharsets.UTF_8);
         runUntil(() -> {
@@ -175,6 +184,52 @@ class CommitGroupScenarioTest {
             byte[] row = cluster.disks().of(manager).findRow(Slots.of(name), name);
             return row == null || Row.of(row).isTombstone();
         });
+    }
+
+    @Test
+    void a_batch_of_verbs_reports_the_versions_of_acknowledged_writes() {
+        openGroup();
+        Request batch = Request.builder(Verb.BATCH)
+                .option(Option.CROSS_SLOT)
+                .parts(Stream.of(a, b)
+                        .map(key -> Request.builder(Verb.GET).argument(key).build())
+                        .toList())
+                .build();
+        assertThat(script.call(manager, batch).items().get(1).field("v"))
+                .isEqualTo(script.call(manager, batch.parts().get(1)).field("v"));
+    }
+
+    @Test
+    void replicas_that_run_out_of_space_do_not_stop_the_transactions_of_other_slots() {
+        openGroup();
+        List<SimHost> replicas = List.of(schedules.nodeOfA, schedules.nodeOfB);
+        replicas.forEach(node -> cluster.diskExhausted(node, true));
+        List<String> others = script.keys("other", 2);
+        call("MULTI", "SET " + a + " " + "x".repeat(4_000), "GET " + others.get(0), "EXEC");
+        assertThat(call("MULTI", "DEL " + others.get(0), "DEL " + others.get(1), "EXEC"))
+                .isEqualTo("[0, 0]");
+        replicas.forEach(node -> cluster.diskExhausted(node, false));
+    }
+
+    @Test
+    @Tag("slow")
+    void keys_are_evicted_from_a_slot_that_transactions_keep_busy() {
+        SimSettings settings = Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN);
+        Script limited = new Script(settings.cluster(
+                settings.cluster().withStoreLimit(new StoreLimit(500_000, Eviction.VOLATILE_LRU))));
+        limited.colocate();
+        RedisClient writer = limited.redis(limited.cluster().nodes().get(0));
+        for (int i = 1; i <= 1_500; i++) {
+            writer.received().clear();
+            writer.send("MULTI")
+                    .send("SET {" + a + "}" + i + " " + "x".repeat(1_000) + " EX 9999")
+                    .send("INCR " + b)
+                    .send("EXEC");
+            while (writer.received().size() < 4) {
+                limited.seconds(0.0001);
+            }
+            assertThat(writer.received()).endsWith("[OK, " + i + "]");
+        }
     }
 
     static IntStream seeds() {

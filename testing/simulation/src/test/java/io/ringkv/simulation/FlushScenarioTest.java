@@ -219,7 +219,7 @@ class FlushScenarioTest {
         connect(other).send("FLUSHALL");
         script.waitFor(
                 "the first intent",
-                () -> cluster.disks().of(other).findRow(0, PageKeys.intent(0, 0)) != null);
+                () -> cluster.disks().of(other).findRow(0, PageKeys.intent(0)) != null);
         script.seconds(seconds);
         cluster.powerCut(cluster.nodes().get(first));
         script.seconds(0.05);

@@ -242,20 +242,21 @@ final class TransactionSchedules {
         }
     }
 
-    /** The full replicas refuse the large intent of b, but take that of a and the row of the log. Then the manager dies. */
+    /** One replica lags in the slot of b, and the other gets nothing of a batch. Then the manager loses its disk's last writes. */
     void aGroupLosesAnIntent() {
         script.colocate();
         script.seconds(1);
-        List.of(nodeOfA, nodeOfB).forEach(node -> script.cluster().diskExhausted(node, true));
-        script.redis(manager)
-                .send("MULTI")
-                .send("DECR " + a)
-                .send("INCR " + b)
-                .send("SET {" + b + "}:note " + "x".repeat(4_000))
-                .send("EXEC");
+        script.cluster().diskExhausted(nodeOfA, true);
+        script.redis(manager, "SET {" + b + "}:note 1");
+        script.seconds(10);
+        script.cluster().diskExhausted(nodeOfA, false);
+        script.redis(manager, "SET {" + a + "}:note 1");
+        script.cutOneWay(manager, nodeOfB);
+        transfer(script.redis(manager));
         script.seconds(0.05);
-        script.cluster().kill(manager);
-        List.of(nodeOfA, nodeOfB).forEach(node -> script.cluster().diskExhausted(node, false));
+        script.cluster().powerCut(manager);
+        script.seconds(5);
+        script.heal();
         script.cluster().startNode(manager, StoreHealth.SUSPECT);
         checkTotal();
     }

@@ -99,8 +99,7 @@ public final class ClientServices implements StatsSource {
         replies.sendLocalRepliesTo(blocked::onReply);
         replies.filterScriptReplies(caches::trackScripts);
         requests.writes.multiKey.admitWaitersWith(waitQueues);
-        requests.writes.log.onKeyChanged(
-                this::keyChanged, key -> waitQueues.hasWaiters(key) || trackedKeys.isTracked(key));
+        requests.writes.log.onKeyChanged(this::keyChanged, this::isWatched);
         requests.writes.internal.onFlush(flushed -> allKeysChanged());
         broker.subscribers().invalidateWith(caches::send);
         peers.listen(broker);
@@ -114,6 +113,12 @@ public final class ClientServices implements StatsSource {
 
     private void invalidateLocal(Push push) {
         caches.invalidate(push);
+    }
+
+    private boolean isWatched(Key key) {
+        return waitQueues.hasWaiters(key)
+                || trackedKeys.isTracked(key)
+                || broker.table().count(Topic.Kind.KEY_PREFIX) > 0;
     }
 
     private void keyChanged(PrimaryRole role, Key key, Row row) {

@@ -9,17 +9,23 @@ import io.ringkv.protocol.Reply;
 public final class StoreOverLimit {
     private long reported;
     private long coldestIdleMs;
+    private boolean isExhausted;
     private boolean isNew;
 
     public void update(Reply reply) {
         reported = reply.longField(StoreCapacity.OVER_LIMIT_FIELD, 0);
         coldestIdleMs = reply.longField(StoreCapacity.IDLE_FIELD, 0);
+        isExhausted = reply.field(StoreCapacity.EXHAUSTED_FIELD) != null;
         isNew = true;
     }
 
     /** Returns how long the key that the peer would evict next has been unused; 0 if that is unknown. */
     public long coldestIdleMs() {
         return coldestIdleMs;
+    }
+
+    public boolean isExhausted() {
+        return isExhausted;
     }
 
     public long reported() {
@@ -39,6 +45,7 @@ public final class StoreOverLimit {
     void forget() {
         reported = 0;
         coldestIdleMs = 0;
+        isExhausted = false;
         isNew = false;
     }
 }

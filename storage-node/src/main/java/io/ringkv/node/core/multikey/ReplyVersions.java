@@ -27,6 +27,15 @@ public final class ReplyVersions {
         };
     }
 
+    /** Whether the request may report or compare the version of a stored row. */
+    public static boolean areUsedBy(Request request) {
+        return switch (request.verb()) {
+            case BATCH -> request.parts().stream().anyMatch(ReplyVersions::areUsedBy);
+            case CALL, EVAL, WATCH -> false;
+            default -> true;
+        };
+    }
+
     /** @param correction gets the slot of a key, and the version that was reported for that key */
     public static Reply correct(
             Request request, Reply reply, BiFunction<Integer, Version, Version> correction) {

@@ -57,7 +57,6 @@ public final class ReplicaStream implements StatsSource {
     private final Rules rules;
     private long applied;
     private long refused;
-    private boolean diskExhausted;
 
     /** Keeps the JIT compiler from eliminating the prefetch reads. */
     @SuppressWarnings("UnusedVariable")
@@ -100,7 +99,7 @@ public final class ReplicaStream implements StatsSource {
      * the primary sends them again once there is space.
      */
     public void diskExhausted(boolean isExhausted) {
-        diskExhausted = isExhausted;
+        capacity.diskExhausted(isExhausted);
     }
 
     /** Handles {@code REPLICATE}. */
@@ -195,13 +194,13 @@ public final class ReplicaStream implements StatsSource {
         }
     }
 
-    private boolean hasSpaceFor(long bytes) {
-        return !diskExhausted && rows.bytesLeft() >= bytes;
-    }
-
     /** Deletes count as 0 bytes, since a purge removes their tombstones. */
     private static int permanentBytes(ReplicatedRecord record) {
         Row row = record.row();
+        if (PageKeys.isGroupIntent(record.key())) {
+            // A refusal would leave the group undecided. Our acknowledgement stops further groups.
+            return 0;
+        }
         if (PageKeys.isDecision(record.key())
                 || PageKeys.isIntent(record.key()) && row.length() <= SMALL_INTENT_BYTES) {
             // A full replica must still take part in a transaction that only reads or deletes its
@@ -222,7 +221,7 @@ public final class ReplicaStream implements StatsSource {
         if (!fence.isCurrent(from, record.slot(), record.term())) {
             return false;
         }
-        if (bytes > 0 && !hasSpaceFor(bytes)) {
+        if (bytes > 0 && !capacity.hasSpaceFor(bytes)) {
             return false;
         }
         Slot slot = slots.get(record.slot());
@@ -258,7 +257,7 @@ public final class ReplicaStream implements StatsSource {
         } else {
             int slot = (int) request.longOption(Option.SLOT, -1);
             long term = request.longOption(Option.TERM, 0);
-            if (!hasSpaceFor(block.length)
+            if (!capacity.hasSpaceFor(block.length)
                     || !applyChunk(
                             from,
                             slots.get(slot),

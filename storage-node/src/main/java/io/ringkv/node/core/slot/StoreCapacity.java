@@ -17,6 +17,9 @@ public final class StoreCapacity {
     /** The reply field with the idle time of the key that this node would evict next, if it evicts by LRU. */
     public static final String IDLE_FIELD = "idle-ms";
 
+    /** The reply field of a node that refuses replicated values, or is about to. */
+    public static final String EXHAUSTED_FIELD = "exhausted";
+
     private static final long MILLION = 1_000_000;
     /**
      * Eviction lags behind writes. Puts are refused if the excess is above 1/8 of the limit plus two maximum-size
@@ -33,6 +36,7 @@ public final class StoreCapacity {
     private final long evictionLagMax;
     private boolean nothingEvictable;
     private boolean full;
+    private boolean isDiskExhausted;
     private long coldestIdleMs;
 
     public StoreCapacity(NodeConfig config, Rows rows, StoredBytes stored) {
@@ -45,6 +49,15 @@ public final class StoreCapacity {
         double values = 2.0 * config.bounds().limits().valueBytesMax();
         this.evictionLagMax =
                 MILLION / EVICTION_LAG_DIVISOR + (long) (values / limit.bytesMax() * MILLION);
+    }
+
+    public void diskExhausted(boolean isExhausted) {
+        isDiskExhausted = isExhausted;
+    }
+
+    /** Whether this node can take this many bytes as a replica, which may use the reserve. */
+    public boolean hasSpaceFor(long bytes) {
+        return !isDiskExhausted && rows.bytesLeft() >= bytes;
     }
 
     public boolean evicts() {
@@ -79,11 +92,12 @@ public final class StoreCapacity {
         coldestIdleMs = millis;
     }
 
-    /** Adds {@link #overLimit} and the idle time to a reply to another node, unless they are 0. */
+    /** Adds the three fields above to a reply to another node, unless they are 0. */
     public Reply withOverLimit(Reply reply) {
         long overLimit = overLimit();
-        Reply withIdle = coldestIdleMs == 0 ? reply : reply.with(IDLE_FIELD, coldestIdleMs);
-        return overLimit == 0 ? withIdle : withIdle.with(OVER_LIMIT_FIELD, overLimit);
+        Reply result = coldestIdleMs == 0 ? reply : reply.with(IDLE_FIELD, coldestIdleMs);
+        result = hasSpaceFor(reserveBytes / 2) ? result : result.with(EXHAUSTED_FIELD, 1);
+        return overLimit == 0 ? result : result.with(OVER_LIMIT_FIELD, overLimit);
     }
 
     /** Updates whether the node is reported as full, with hysteresis. */

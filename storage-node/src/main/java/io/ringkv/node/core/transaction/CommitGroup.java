@@ -104,6 +104,8 @@ final class CommitGroup {
         return !logRole.hasEnded()
                 && !logRole.followers().isEmpty()
                 && services.views().isColocated()
+                && logRole.followers().stream()
+                        .noneMatch(follower -> follower.peer().storeOverLimit().isExhausted())
                 && slots.messages.isEmpty()
                 && !transactions.isEmpty()
                 && !transactions.get(0).isLong
@@ -211,6 +213,11 @@ final class CommitGroup {
 
     private boolean mustEnd() {
         return isClosed || services.locks().areAwaited();
+    }
+
+    /** Whether the decision waits for an unavailable slot. */
+    boolean isStalled() {
+        return decision != null && decision.isStalled();
     }
 
     /** Whether {@link #advance} can go on at once. */

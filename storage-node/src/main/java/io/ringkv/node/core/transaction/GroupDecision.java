@@ -33,6 +33,7 @@ final class GroupDecision {
 
     private DurableWrites.@Nullable Wait decision;
     private int committed;
+    private int queries;
     private boolean mayQuery = true;
     private boolean isFinal;
     private boolean hasEnded;
@@ -64,6 +65,10 @@ final class GroupDecision {
         mayQuery = true;
     }
 
+    boolean isStalled() {
+        return queries > 1 && !unsynced.isEmpty();
+    }
+
     boolean isReady() {
         return services.participants().hasReplies() || decision != null && decision.isDurable();
     }
@@ -92,6 +97,7 @@ final class GroupDecision {
 
     private void query(long now) {
         mayQuery = false;
+        queries++;
         Map<String, List<Intent.Prepared>> byNode = new TreeMap<>();
         for (int slot : unsynced) {
             Assignment assignment = services.views().view().assignment(slot);

@@ -1,7 +1,9 @@
 package io.ringkv.node.core.transaction;
 
 import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.write.SlotChanges;
+import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
@@ -43,5 +45,11 @@ final class SlotLock {
         return hasIntent()
                 ? groupChanges != null && outcome == null && batch.equals(other)
                 : batch.compareTo(other) <= 0;
+    }
+
+    Key intentKey(int index) {
+        int slot = role.slotNumber();
+        return new Key(
+                slot, lastNumber == 0 ? PageKeys.intent(slot) : PageKeys.groupIntent(slot, index));
     }
 }

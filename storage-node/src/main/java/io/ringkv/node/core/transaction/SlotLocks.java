@@ -91,15 +91,16 @@ final class SlotLocks {
     void writeIntent(SlotLock lock, byte[] intent) {
         int slot = lock.role.slotNumber();
         SlotChanges changes = new SlotChanges();
-        new PageWrite(intentKey(slot, lock.intents), null, intent).addTo(slot, changes.rows());
+        new PageWrite(lock.intentKey(lock.intents), null, intent).addTo(slot, changes.rows());
         requests.writes.internal.write(lock.role, changes);
         countIntent(lock);
     }
 
     /** Appends the intent of one batch of a commit group. */
     void writeIntent(SlotLock lock, int number, SlotChanges changes) {
-        writeIntent(lock, new Intent(lock.batch, changes, false, number).encode());
         lock.lastNumber = number;
+        writeIntent(lock, new Intent(lock.batch, changes, false, number).encode());
+
         lock.groupChanges = Objects.requireNonNullElseGet(lock.groupChanges, SlotChanges::new);
         lock.groupChanges.addAll(changes);
     }
@@ -119,7 +120,7 @@ final class SlotLocks {
         return requests.intents.hasWaiters() || requests.data.waitsForAny(locks::containsKey);
     }
 
-    /** Whether a client is notified when these changes are applied. */
+    /** Whether a client may be notified when these changes are applied. */
     boolean notifiesClients(SlotChanges changes) {
         for (Key key : changes.rows().keySet()) {
             if (requests.writes.log.isWatched(key)) {
@@ -133,23 +134,24 @@ final class SlotLocks {
     void recover(long now, List<PrimaryRole> starting) {
         for (PrimaryRole role : starting) {
             int slot = role.slotNumber();
-            Intent intent = role.slot().counts().pages() == 0 ? null : intentOf(slot, 0);
+            Intent intent = role.slot().counts().pages() == 0 ? null : firstIntent(slot);
             SlotLock lock = intent == null ? null : tryLock(now, role, intent.batch());
             while (lock != null && intent != null) {
                 countIntent(lock);
                 lock.lastNumber = intent.number();
-                intent = intentOf(slot, lock.intents);
+                intent = read(slot, PageKeys.groupIntent(slot, lock.intents));
             }
         }
     }
 
-    private @Nullable Intent intentOf(int slot, int index) {
-        Row row = rows.peek(slot, intentKey(slot, index));
+    private @Nullable Intent read(int slot, byte[] key) {
+        Row row = rows.peek(slot, new Key(slot, key));
         return row == null || !row.isPage() ? null : Intent.decode(slot, row.value());
     }
 
-    private static Key intentKey(int slot, int index) {
-        return new Key(slot, PageKeys.intent(slot, index));
+    private @Nullable Intent firstIntent(int slot) {
+        Intent single = read(slot, PageKeys.intent(slot));
+        return single != null ? single : read(slot, PageKeys.groupIntent(slot, 0));
     }
 
     /** Ends the matching locks, and lets the requests that wait for them run before the next batch (rule X8). */
@@ -199,7 +201,7 @@ final class SlotLocks {
         int slot = lock.role.slotNumber();
         SlotChanges changes = committedChanges(lock, outcome);
         for (int i = 0; i < lock.intents; i++) {
-            new PageWrite(intentKey(slot, i), null, null).addTo(slot, changes.rows());
+            new PageWrite(lock.intentKey(i), null, null).addTo(slot, changes.rows());
         }
         if (outcome.commits()) {
             requests.writes.internal.commit(lock.role, changes);
@@ -231,7 +233,7 @@ final class SlotLocks {
         }
         SlotChanges changes = new SlotChanges();
         for (int i = 0; outcome.commits() && i < lock.intents; i++) {
-            Intent intent = intentOf(lock.role.slotNumber(), i);
+            Intent intent = read(lock.role.slotNumber(), lock.intentKey(i).bytes());
             if (intent == null || intent.number() > outcome.lastCommitted()) {
                 break;
             }

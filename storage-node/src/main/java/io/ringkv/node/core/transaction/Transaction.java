@@ -1,6 +1,7 @@
 package io.ringkv.node.core.transaction;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.multikey.ReplyVersions;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.RequestIds;
@@ -127,6 +128,11 @@ final class Transaction {
 
     void retryLater(long now) {
         notBefore = now + RETRY_NANOS;
+    }
+
+    /** Whether it must not read the intents of a commit group, whose rows have no versions yet and cannot be scanned. */
+    boolean mustAwaitGroup() {
+        return isLong || ReplyVersions.areUsedBy(request);
     }
 
     boolean hasIdOfThisNode() {

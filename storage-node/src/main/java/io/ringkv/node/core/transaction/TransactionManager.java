@@ -136,7 +136,9 @@ final class TransactionManager implements StatsSource {
             services.scripts().shrinkCache();
         }
         PrimaryRole role = services.log().role();
-        boolean canCommit = role != null && services.log().isWritable(now, role);
+        boolean canCommit = role != null
+                && services.log().isWritable(now, role)
+                && (group == null || !group.isStalled());
         Set<Transaction.Stream> stalled = new LinkedHashSet<>();
         for (Transaction each : List.copyOf(queue)) {
             if (!canCommit
@@ -309,7 +311,7 @@ final class TransactionManager implements StatsSource {
                     services,
                     role,
                     new TransactionLog.Group(services.log().openBatch(), new ArrayList<>()));
-        } else if (transactions.get(0).isLong) {
+        } else if (transactions.stream().anyMatch(Transaction::mustAwaitGroup)) {
             group.close();
             return;
         }

@@ -152,14 +152,14 @@ public final class SlotLog {
     /**
      * Sets the action for each key that is written or deleted. It must not write.
      *
-     * @param notifiesClient whether the action would wake a blocked client, or invalidate its cache
+     * @param notifiesClient whether the action may wake a blocked client, or invalidate its cache
      */
     public void onKeyChanged(AppendListener action, Predicate<Key> notifiesClient) {
         onKeyChanged = action;
         isWatched = notifiesClient;
     }
 
-    /** Whether a client is notified when the key changes. */
+    /** Whether a client may be notified when the key changes. */
     public boolean isWatched(Key key) {
         return isWatched.test(key);
     }
