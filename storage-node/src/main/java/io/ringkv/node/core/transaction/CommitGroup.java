@@ -44,6 +44,10 @@ final class CommitGroup {
     private final ManagerServices services;
     private final PrimaryRole logRole;
     private final TransactionLog.Group logged;
+
+    /** No batch joins in a later view. A slot's new term may lack an intent, and one behind that gap would hide it. */
+    private final long epoch;
+
     private final Set<String> nodes = new LinkedHashSet<>(4);
     private final Deque<InFlight> inFlight = new ArrayDeque<>(IN_FLIGHT_MAX);
     private final Reservation memory;
@@ -56,6 +60,7 @@ final class CommitGroup {
         this.services = services;
         this.logRole = logRole;
         this.logged = logged;
+        this.epoch = services.views().epoch();
         this.memory = services.memory().reservation(Purpose.COMMANDS);
     }
 
@@ -101,7 +106,7 @@ final class CommitGroup {
     /** Messages must be delivered in commit order, and a group is applied slot by slot. */
     private boolean mayJoin(
             LockedSlots slots, List<Transaction> transactions, Set<LockedSlot> used) {
-        return !logRole.hasEnded()
+        return services.views().epoch() == epoch
                 && !logRole.followers().isEmpty()
                 && services.views().isColocated()
                 && logRole.followers().stream()

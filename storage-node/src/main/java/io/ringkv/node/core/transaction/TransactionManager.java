@@ -51,7 +51,6 @@ final class TransactionManager implements StatsSource {
                     + " commit. Read its keys, or repeat the request with the same --request-id");
 
     private final ManagerServices services;
-
     private final LongPredicate isGone;
     private final DurableView views;
     private final Set<Transaction> queue = new LinkedHashSet<>();
@@ -77,7 +76,6 @@ final class TransactionManager implements StatsSource {
 
     /** @param isGone tells whether the connection of a sender is closed */
     TransactionManager(ManagerServices services, LongPredicate isGone) {
-
         this.isGone = isGone;
         this.services = services;
         this.views = services.views();
