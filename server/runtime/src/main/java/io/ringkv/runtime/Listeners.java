@@ -8,6 +8,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.ringkv.transport.Connection;
 import io.ringkv.transport.Sockets;
 
@@ -19,7 +20,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The listening sockets of an event loop. New connections are distributed among the loops of its {@link ShardGroup}. */
 final class Listeners {
-    private static final int BACKLOG = 1024;
+    /** A client that does not fit retries only after a second or more. The kernel may allow fewer. */
+    private static final int BACKLOG = ConnectionLimit.MAX;
+
+    /** With Netty's 16, a busy event loop takes seconds for a full backlog, as when all clients reconnect after a failover. */
+    private static final int ACCEPTS_PER_ITERATION = 256;
 
     private final Sockets sockets;
     private final Connections own;
@@ -37,6 +42,11 @@ final class Listeners {
                 .channel(sockets.serverChannel())
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                .option(
+                        ChannelOption.RECVBUF_ALLOCATOR,
+                        new ServerChannelRecvByteBufAllocator()
+                                .respectMaybeMoreData(false)
+                                .maxMessagesPerRead(ACCEPTS_PER_ITERATION))
                 .option(ChannelOption.AUTO_READ, false)
                 .handler(distributor(kind))
                 .childHandler(initializer(own, kind))

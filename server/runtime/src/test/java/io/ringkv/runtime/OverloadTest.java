@@ -124,6 +124,16 @@ class OverloadTest {
     }
 
     @Test
+    void waiting_connections_are_accepted_in_one_turn() throws IOException {
+        AtomicLong firstAccepts = new AtomicLong();
+        actor.eachTurn(() -> firstAccepts.compareAndSet(0, actor.accepts.get()));
+
+        runPipelinedGets("k");
+
+        assertThat(firstAccepts).hasValue(CLIENTS);
+    }
+
+    @Test
     void a_closed_pipeline_is_subtracted_from_the_global_count_once() {
         GlobalInFlightLimit limit = new GlobalInFlightLimit();
         limit.add(GlobalInFlightLimit.IN_FLIGHT_MAX - 1);

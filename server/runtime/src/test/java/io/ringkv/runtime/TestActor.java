@@ -23,6 +23,7 @@ final class TestActor implements Actor {
     final AtomicLong disconnects = new AtomicLong();
     final AtomicLong abandonments = new AtomicLong();
     final AtomicLong replies = new AtomicLong();
+    final AtomicLong accepts = new AtomicLong();
     final AtomicLong connects = new AtomicLong();
     final AtomicLong peakDelayed = new AtomicLong();
     volatile long lastAccepted;
@@ -70,6 +71,7 @@ final class TestActor implements Actor {
 
     @Override
     public void accepted(long now, long connection, boolean fromLoopback) {
+        accepts.incrementAndGet();
         lastAccepted = connection;
     }
 
