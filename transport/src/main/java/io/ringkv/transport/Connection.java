@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -37,6 +39,10 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
     private static final Logger LOG = LoggerFactory.getLogger("io.ringkv.transport");
     private static final int OUT_BYTES_MIN = 512;
     private static final int OUT_BYTES_MAX = 8 << 10;
+
+    /** Netty grows a large buffer in fixed steps, so one buffer for the whole turn would take quadratic time. */
+    private static final int FULL_BUFFER_BYTES = 1 << 20;
+
     private static final long LINGER_SECONDS = 1;
     private static final long DROPPED_BYTES_MAX = 8 << 20;
 
@@ -45,6 +51,11 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
     private @Nullable Channel channel;
     private @Nullable ByteBuf in;
     private @Nullable ByteBuf out;
+
+    /** This turn's output before {@link #out}. The channel must not get it until the turn's writes are stored. */
+    private final List<ByteBuf> fullBuffers = new ArrayList<>();
+
+    private int fullBytes;
     private boolean flushScheduled;
     private boolean closing;
     private boolean closedByActor;
@@ -90,7 +101,7 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
 
     /** Returns the bytes written in this turn so far. */
     public final int outBytes() {
-        return out == null ? 0 : out.readableBytes();
+        return out == null ? 0 : fullBytes + out.readableBytes();
     }
 
     /** Returns the unsent bytes of earlier turns above the low water mark. */
@@ -129,9 +140,15 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
         }
     }
 
-    /** Returns the buffer for this turn's messages. Nothing may be written after {@link #closing}. */
+    /** Returns the buffer for the next message. Nothing may be written after {@link #closing}. */
     public final ByteBuf out(Channel to) {
         ByteBuf bytes = out;
+        if (bytes != null && bytes.readableBytes() >= FULL_BUFFER_BYTES) {
+            fullBuffers.add(bytes);
+            fullBytes += bytes.readableBytes();
+            bytes = null;
+            out = null;
+        }
         if (bytes == null) {
             bytes = to.alloc().ioBuffer(expectedBytes);
             out = bytes;
@@ -166,6 +183,12 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
         Channel to = channel;
         if (to == null) {
             return;
+        }
+        if (fullBytes > 0) {
+            flushedBytes += fullBytes;
+            for (ByteBuf full : takeFullBuffers()) {
+                ChannelFuture unused = to.write(full, to.voidPromise());
+            }
         }
         if (!closing) {
             if (bytes != null) {
@@ -226,12 +249,8 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
     /** Closes the channel so that another one can replace it, without notifying the actor. */
     final void detachChannel() {
         Channel detached = channel;
-        ByteBuf unsent = out;
         channel = null;
-        out = null;
-        if (unsent != null) {
-            unsent.release();
-        }
+        discardOutput();
         if (detached != null) {
             detached.pipeline().remove(this);
             closeChannel(detached);
@@ -368,15 +387,26 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
     private void release() {
         freeResources();
         ByteBuf received = in;
-        ByteBuf unsent = out;
         in = null;
-        out = null;
         channel = null;
         if (received != null) {
             received.release();
         }
-        if (unsent != null) {
-            unsent.release();
+        discardOutput();
+    }
+
+    private void discardOutput() {
+        takeFullBuffers().forEach(ByteBuf::release);
+        if (out != null) {
+            out.release();
+            out = null;
         }
+    }
+
+    private List<ByteBuf> takeFullBuffers() {
+        List<ByteBuf> taken = List.copyOf(fullBuffers);
+        fullBuffers.clear();
+        fullBytes = 0;
+        return taken;
     }
 }

@@ -10,7 +10,13 @@ public final class GlobalInFlightLimit {
     public static final int IN_FLIGHT_MAX = 4_096;
     public static final int SHORT_PIPELINE = 16;
 
+    /** Forwarded replies share one connection for each primary, so those of other clients wait behind this many bytes. */
+    static final long REPLY_BYTES_MAX = 8 << 20;
+
+    static final long SHORT_PIPELINE_BYTES = 256 << 10;
+
     private int inFlight;
+    private long replyBytes;
 
     public void add(int requests) {
         inFlight += requests;
@@ -21,5 +27,14 @@ public final class GlobalInFlightLimit {
      */
     public boolean throttles(int clientInFlight) {
         return inFlight >= IN_FLIGHT_MAX && clientInFlight >= SHORT_PIPELINE;
+    }
+
+    void addReplyBytes(long bytes) {
+        replyBytes += bytes;
+    }
+
+    /** Whether a client that expects this many bytes of replies must wait for some of them. */
+    boolean throttlesReplies(long clientBytes) {
+        return replyBytes >= REPLY_BYTES_MAX && clientBytes >= SHORT_PIPELINE_BYTES;
     }
 }

@@ -20,6 +20,7 @@ public final class Pipeline {
     private final GlobalInFlightLimit inFlightLimit;
     private final Consumer<Reply> out;
     private long parkedBytes;
+    private long countedReplyBytes;
     private int waiting;
     private boolean released;
 
@@ -34,6 +35,7 @@ public final class Pipeline {
     public long arrived(Request request) {
         long sequence = next(request.tag());
         budget.arrived(sequence, request);
+        countReplyBytes();
         return sequence;
     }
 
@@ -59,7 +61,16 @@ public final class Pipeline {
     public void complete(long sequence, Reply reply) {
         parkedBytes += reply.blockBytes();
         budget.replied(sequence, reply);
+        countReplyBytes();
         order.complete(sequence, reply, sender);
+    }
+
+    /** One request is exempt, so that many blocked or new connections do not add up to the global limit. */
+    private void countReplyBytes() {
+        long bytes =
+                released ? 0 : Math.max(0, budget.awaitedBytes() - budget.expectedReplyBytes());
+        inFlightLimit.addReplyBytes(bytes - countedReplyBytes);
+        countedReplyBytes = bytes;
     }
 
     private void send(long sequence, Reply reply) {
@@ -105,12 +116,14 @@ public final class Pipeline {
     public boolean isFull(boolean wasFull) {
         return (wasFull ? !budget.halfEmpty() : budget.full())
                 || !order.allowsOutOfOrder()
-                        && inFlightLimit.throttles(wasFull ? 2 * order.pending() : order.pending());
+                        && (inFlightLimit.throttles(wasFull ? 2 * order.pending() : order.pending())
+                                || inFlightLimit.throttlesReplies(budget.awaitedBytes()));
     }
 
     /** Removes this pipeline's requests from the global count, because the connection is closed. */
     public void release() {
         inFlightLimit.add(released ? 0 : waiting - order.pending());
         released = true;
+        countReplyBytes();
     }
 }

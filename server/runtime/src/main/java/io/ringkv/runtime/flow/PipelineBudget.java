@@ -49,8 +49,13 @@ final class PipelineBudget {
         return expectedReplyBytes;
     }
 
+    /** Returns the expected size of all replies that have not arrived yet. */
+    long awaitedBytes() {
+        return awaitingReply * expectedReplyBytes;
+    }
+
     private long estimatedBytes() {
-        return bytes + awaitingReply * expectedReplyBytes;
+        return bytes + awaitedBytes();
     }
 
     void arrived(long sequence, Request request) {

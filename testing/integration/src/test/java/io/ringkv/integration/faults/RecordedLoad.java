@@ -112,7 +112,9 @@ final class RecordedLoad implements AutoCloseable {
                 succeeded.incrementAndGet();
             } else if (answer.status() != Status.CONFLICT) {
                 faults.clientError(
-                        called, kind + " " + key + " of client " + number + ": " + answer.status());
+                        called,
+                        kind + " " + key + " of client " + number + ": " + answer.status()
+                                + " after " + (returned - called) / 1_000_000 + " ms");
             }
             return answer;
         }
