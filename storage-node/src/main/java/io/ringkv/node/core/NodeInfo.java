@@ -183,7 +183,7 @@ final class NodeInfo {
     }
 
     HeartbeatContent.Health health() {
-        SlotSet lagging = laggingSlots.in(views.view());
+        SlotSet lagging = laggingSlots.includingRefused(views.view());
         byte[] laggingText = lagging.isEmpty()
                 ? new byte[0]
                 : lagging.toString().getBytes(StandardCharsets.US_ASCII);

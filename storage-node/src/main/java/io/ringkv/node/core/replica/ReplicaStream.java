@@ -221,10 +221,10 @@ public final class ReplicaStream implements StatsSource {
         if (!fence.isCurrent(from, record.slot(), record.term())) {
             return false;
         }
-        if (bytes > 0 && !capacity.hasSpaceFor(bytes)) {
+        Slot slot = slots.get(record.slot());
+        if (bytes > 0 && !admits(slot, bytes)) {
             return false;
         }
-        Slot slot = slots.get(record.slot());
         if (slot.isInstalling()) {
             return staged.isContinuedBy(record);
         }
@@ -238,6 +238,14 @@ public final class ReplicaStream implements StatsSource {
         return slot.syncedTerm() == record.term()
                 && !slot.transferring()
                 && record.row().sequence() == slot.position() + 1;
+    }
+
+    private boolean admits(Slot slot, long bytes) {
+        boolean hasSpace = capacity.hasSpaceFor(bytes);
+        if (!hasSpace) {
+            slot.markWritesRefused();
+        }
+        return hasSpace;
     }
 
     /** Handles {@code SYNC_SLOT}: a term bump for many slots whose content matches, or one chunk of a slot transfer. */
@@ -257,9 +265,9 @@ public final class ReplicaStream implements StatsSource {
         } else {
             int slot = (int) request.longOption(Option.SLOT, -1);
             long term = request.longOption(Option.TERM, 0);
-            if (!capacity.hasSpaceFor(block.length)
+            if (!fence.isCurrent(from, slot, term)
+                    || !admits(slots.get(slot), block.length)
                     || !applyChunk(
-                            from,
                             slots.get(slot),
                             term,
                             TransferChunk.decode(block),
@@ -283,12 +291,8 @@ public final class ReplicaStream implements StatsSource {
         return true;
     }
 
-    private boolean applyChunk(
-            InboundPeer from, Slot slot, long term, TransferChunk chunk, @Nullable String mode) {
-        if (!fence.isCurrent(from, slot.number(), term)
-                || slot.syncedTerm() > term
-                || slot.isInstalling()
-                || writer.recounts().isRunning(slot)) {
+    private boolean applyChunk(Slot slot, long term, TransferChunk chunk, @Nullable String mode) {
+        if (slot.syncedTerm() > term || slot.isInstalling() || writer.recounts().isRunning(slot)) {
             return false;
         }
         boolean isContinued = StagedTransfers.CONTINUED_MODE.equals(mode);

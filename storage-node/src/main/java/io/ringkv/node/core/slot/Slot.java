@@ -44,6 +44,7 @@ public final class Slot {
     private long repliesSince = NO_REPLIES;
     private int repliesGeneration;
     private boolean suspect;
+    private boolean hasRefusedWrites;
     private long digest;
     private long bytes;
     private SlotCounts counts = new SlotCounts();
@@ -88,6 +89,7 @@ public final class Slot {
         transferTerm = 0;
         installing = false;
         suspect = false;
+        hasRefusedWrites = false;
         changes.metadataChanged(number);
     }
 
@@ -178,6 +180,7 @@ public final class Slot {
         transferTerm = 0;
         installing = false;
         suspect = false;
+        hasRefusedWrites = false;
         changeBytes(-bytes);
         counts = new SlotCounts();
         watermarks = SlotWatermarks.NONE;
@@ -277,6 +280,16 @@ public final class Slot {
     /** Counts this slot for quorums although it may lack writes, because too few trustworthy replicas are left. */
     public void acceptSuspect() {
         suspect = false;
+        changes.metadataChanged(number);
+    }
+
+    /** Whether this replica has refused writes for lack of space, and has not been brought in sync since. */
+    boolean hasRefusedWrites() {
+        return hasRefusedWrites;
+    }
+
+    public void markWritesRefused() {
+        hasRefusedWrites = true;
         changes.metadataChanged(number);
     }
 

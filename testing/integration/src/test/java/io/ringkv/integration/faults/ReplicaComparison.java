@@ -2,6 +2,7 @@ package io.ringkv.integration.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.StoreFiles;
@@ -52,6 +53,9 @@ final class ReplicaComparison {
 
     /** Kills all processes and compares the stores. Returns the number of rows in each. */
     static int assertEqual(RealCluster cluster) throws IOException {
+        for (RealServer node : cluster.nodes()) {
+            awaitOthersInSync(cluster, node);
+        }
         for (RealServer primary : cluster.nodes()) {
             if (primary.counter("slots-primary") > 0) {
                 awaitReplicas(cluster, primary);
@@ -65,6 +69,15 @@ final class ReplicaComparison {
             assertSame(first.name(), expected, other.name(), rows(cluster, other));
         }
         return expected.size();
+    }
+
+    /** A cluster is healthy while a replica catches up, and one that was out of space is retried only after a backoff. */
+    private static void awaitOthersInSync(RealCluster cluster, RealServer node) {
+        Await.until(node.name() + " is safe to stop", TIMEOUT, () -> {
+            try (Wire wire = cluster.coordinator().wire()) {
+                return "yes".equals(wire.call("SAFE_TO_STOP " + node.name()).field("safe"));
+            }
+        });
     }
 
     /** Writes one record at level all. A replica that has this record also has everything that was sent before it. */
