@@ -27,7 +27,7 @@ import java.util.Set;
 public final class FlushedKeyCollector {
     private static final int BYTES_PER_TURN = 1 << 20;
 
-    private static final int TURNS_PER_TICK = 10;
+    private static final int TURNS_PER_TICK = 20;
 
     /** Older tombstones are purged at once, or those of a large flush would double the store's index. */
     private static final int UNPURGED_MAX = 10_000;
@@ -67,7 +67,7 @@ public final class FlushedKeyCollector {
 
         this.passes = RolePasses.quick(roles);
         this.backlogBytesMax = config.bounds().peerBacklogBytes() / 256;
-        this.rowsPerTurn = config.bounds().pageBytes() / 8;
+        this.rowsPerTurn = config.bounds().pageBytes() / 16;
         writes.internal.onFlush(this::enqueue);
     }
 

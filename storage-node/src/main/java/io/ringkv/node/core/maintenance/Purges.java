@@ -34,7 +34,10 @@ public final class Purges implements StatsSource {
     /** When space is short, a slot is purged early once it has one tombstone for this many bytes. */
     private static final int BYTES_PER_TOMBSTONE = 1_024;
 
-    private static final int TOMBSTONES_PER_TICK = 1_000;
+    /** A backlog raises the rate in steps, so that the slots of a pass are spread over the ticks until the next ones are due. */
+    private static final int TOMBSTONES_PER_TICK_STEP = 50;
+
+    private static final int TOMBSTONES_PER_TICK_MAX = 1_000;
 
     private static final int TOMBSTONES_PER_PURGE = 250;
 
@@ -47,6 +50,7 @@ public final class Purges implements StatsSource {
     private final Rows rows;
     private final WritePath writes;
     private final Rules rules;
+    private int tombstonesPerTick;
     private long purges;
 
     public Purges(PrimaryRoles roles, Rows rows, WritePath writes, NodeConfig config) {
@@ -84,7 +88,11 @@ public final class Purges implements StatsSource {
                 inProgress.add(role);
             }
         }
-        int budget = TOMBSTONES_PER_TICK;
+        tombstonesPerTick = inProgress.isEmpty()
+                ? 0
+                : Math.min(TOMBSTONES_PER_TICK_MAX, tombstonesPerTick + TOMBSTONES_PER_TICK_STEP);
+        boolean isSpaceShort = writes.admission.full() || !purgeSoon.isEmpty();
+        int budget = isSpaceShort ? TOMBSTONES_PER_TICK_MAX : tombstonesPerTick;
         for (Iterator<PrimaryRole> all = inProgress.iterator(); budget > 0 && all.hasNext(); ) {
             PrimaryRole role = all.next();
             long replicatedSequence =
