@@ -10,6 +10,7 @@ import io.ringkv.simulation.settings.ClusterSettings;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -126,6 +127,7 @@ class BusyTransactionScenarioTest {
     }
 
     @Test
+    @Tag("slow")
     void an_endless_script_is_stopped_although_it_keeps_fetching() {
         String endless =
                 "for i = 1, 1e9 do redis.call('GET', KEYS[2] .. i) for j = 1, 20 do redis.call('KEYS', 'z*') end end";

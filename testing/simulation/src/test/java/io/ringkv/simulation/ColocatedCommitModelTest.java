@@ -2,6 +2,7 @@ package io.ringkv.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayDeque;
@@ -78,6 +79,7 @@ final class ColocatedCommitModelTest {
     }
 
     @Test
+    @Tag("slow")
     void recovery_from_one_majority_replaces_the_syncs_only_while_no_replica_lags() {
         syncsIntents = false;
         syncsDecision = false;

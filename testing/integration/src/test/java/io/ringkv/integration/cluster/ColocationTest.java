@@ -15,6 +15,7 @@ import java.util.List;
 
 /** Database 0 colocates by default under transfers, which fail the test on any error. */
 @Tag("process")
+@Tag("full")
 class ColocationTest {
     private static final String TRANSFER =
             "redis.call('DECR', KEYS[1]) return redis.call('INCR', KEYS[2])";

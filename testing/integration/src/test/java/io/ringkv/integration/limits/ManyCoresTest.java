@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 
 /** A node with default options on a machine with 16 cores. */
 @Tag("process")
+@Tag("full")
 class ManyCoresTest {
     private static final int KEYS = 400;
     private static final int PIPELINE_DEPTH = 20;

@@ -34,6 +34,7 @@ import java.util.stream.IntStream;
  * and close connections, but must keep running, and must release every reservation.
  */
 @Tag("process")
+@Tag("full")
 class MixedMemoryTest {
     private static final String BLOB = "v".repeat(500_000);
     private static final int CLIENTS_PER_LOAD = 6;

@@ -122,6 +122,7 @@ class UpgradeTest {
     }
 
     @Test
+    @Tag("full")
     void servers_of_0_2_0_are_upgraded_one_by_one_while_clients_write() throws IOException {
         Machines machines = new Machines(Release.V0_2_0);
         try (RealCluster cluster = RealCluster.start(3, RealCluster.Options.NONE, machines)) {
@@ -173,6 +174,7 @@ class UpgradeTest {
     }
 
     @Test
+    @Tag("full")
     void servers_of_0_1_0_get_new_features_once_all_are_upgraded() throws IOException {
         Machines machines = new Machines(Release.V0_1_0);
         try (RealCluster cluster = RealCluster.start(3, RealCluster.Options.NONE, machines)) {

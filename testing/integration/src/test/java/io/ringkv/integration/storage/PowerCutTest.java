@@ -99,6 +99,7 @@ class PowerCutTest {
 
     /** A file system that shuts down on an error drops unwritten data, and leaves no record of that. */
     @Test
+    @Tag("full")
     void aDiskThatIsRemountedWithoutARebootIsSuspect() throws IOException {
         try (RealCluster cluster = cluster("interval", "coordinator", "n3");
                 Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
