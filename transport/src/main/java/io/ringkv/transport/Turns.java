@@ -22,6 +22,9 @@ public final class Turns {
         void flush();
     }
 
+    /** How many turns may start each other, as when a flush resumes a pipeline, before the sockets are polled again. */
+    private static final int CHAINED_TURNS_MAX = 2;
+
     private final EventLoop loop;
     private final Consumer<Throwable> onFailure;
     private final List<Consumer<Actor>> earlyInputs = new ArrayList<>();
@@ -32,6 +35,7 @@ public final class Turns {
     private List<Output> written = new ArrayList<>();
     private List<Output> flushing = new ArrayList<>();
     private @Nullable Actor actor;
+    private int chainedTurns;
     private boolean inTurn;
     private boolean isEnding;
     private boolean isActorEnding;
@@ -91,10 +95,21 @@ public final class Turns {
     }
 
     private void openTurn() {
-        if (!inTurn) {
-            inTurn = true;
-            loop.execute(endIteration);
+        if (inTurn) {
+            return;
         }
+        inTurn = true;
+        chainedTurns = isEnding ? chainedTurns + 1 : 0;
+        if (chainedTurns < CHAINED_TURNS_MAX) {
+            loop.execute(endIteration);
+        } else {
+            runAfterPoll(endIteration);
+        }
+    }
+
+    /** Netty keeps running tasks that add tasks for a second or more before it polls its sockets again. */
+    private void runAfterPoll(Runnable task) {
+        Future<?> unused = loop.schedule(task, 0, TimeUnit.NANOSECONDS);
     }
 
     /** Notes that a connection has output to flush at the end of the turn. */
@@ -157,10 +172,8 @@ public final class Turns {
                 openTurn();
             }
         } else if (!resumeScheduled) {
-            // Netty keeps running tasks that add tasks for up to a second before it polls its
-            // sockets again. A scheduled task runs after that poll.
             resumeScheduled = true;
-            Future<?> unused = loop.schedule(resume, 0, TimeUnit.NANOSECONDS);
+            runAfterPoll(resume);
         }
     }
 

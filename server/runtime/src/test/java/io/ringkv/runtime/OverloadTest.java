@@ -9,6 +9,7 @@ import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.runtime.flow.GlobalInFlightLimit;
 import io.ringkv.runtime.flow.Pipeline;
 import io.ringkv.transport.ReadSlice;
+import io.ringkv.transport.Turns;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -131,6 +133,37 @@ class OverloadTest {
         runPipelinedGets("k");
 
         assertThat(firstAccepts).hasValue(CLIENTS);
+    }
+
+    /** Like a pipeline that resumes at each flush, this output keeps starting new turns. */
+    @Test
+    void sockets_are_read_between_turns_that_start_each_other() throws IOException {
+        loop.bind("127.0.0.1", 0);
+        loop.run(actor);
+        Socket client = new Socket("127.0.0.1", loop.boundPort());
+        sockets.add(client);
+        Wait.until(() -> actor.accepts.get() == 1);
+        Turns turns = loop.connections().turns();
+        AtomicLong turnsBeforeRead = new AtomicLong();
+        CompletableFuture<Void> started = new CompletableFuture<>();
+        CompletableFuture<Void> sent = new CompletableFuture<>();
+        loop.execute(any -> turns.written(new Turns.Output() {
+            @Override
+            public void flush() {
+                started.complete(null);
+                sent.join();
+                if (actor.requests.get() == 0) {
+                    turnsBeforeRead.incrementAndGet();
+                    turns.written(this);
+                }
+            }
+        }));
+        started.join();
+        client.getOutputStream().write("GET k\n".getBytes(StandardCharsets.US_ASCII));
+        sent.complete(null);
+        Wait.until(() -> actor.requests.get() == 1);
+
+        assertThat(turnsBeforeRead).hasValueLessThan(10);
     }
 
     @Test
