@@ -145,7 +145,7 @@ class OutputBudgetTest {
     @Test
     void aWriteWhoseReplyIsDroppedIsNeverReportedAsUnapplied() throws IOException {
         int writes = 12;
-        for (int i = 0; i < 4; i++) {
+        for (int i = 0; i < 16; i++) {
             send(connect(), "PUT --get later v\n".repeat(writes));
         }
         List<CompletableFuture<List<String>>> readers = open.stream()
