@@ -71,6 +71,7 @@ class BusyTransactionScenarioTest {
     }
 
     @Test
+    @Tag("slow")
     void a_script_that_discovers_8000_keys_one_by_one_is_suspended_for_each() {
         String prefix = "{" + b + "}";
         for (int from = 1; from <= 8_000; from += 1_000) {

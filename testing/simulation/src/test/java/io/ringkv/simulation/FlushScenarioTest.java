@@ -12,6 +12,7 @@ import io.ringkv.simulation.cluster.PageAudit;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.world.SimHost;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -108,6 +109,7 @@ class FlushScenarioTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0.0005, 0.002, 0.01, 0.05})
+    @Tag("slow")
     void a_flush_completes_through_a_failover(double seconds) {
         fill(1);
         RedisClient client = connect(other).send("FLUSHDB");
@@ -121,6 +123,7 @@ class FlushScenarioTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0.002, 0.05, 0.5, 1.5})
+    @Tag("slow")
     void a_power_cut_leaves_all_keys_or_none(double seconds) {
         fill(1);
         connect(other).send("FLUSHDB");
@@ -214,6 +217,7 @@ class FlushScenarioTest {
         "1, 0.03",
         "2, 0.03"
     })
+    @Tag("slow")
     void flushall_is_atomic_if_the_nodes_lose_power_one_after_another(int first, double seconds) {
         fillEveryPrimary();
         connect(other).send("FLUSHALL");
