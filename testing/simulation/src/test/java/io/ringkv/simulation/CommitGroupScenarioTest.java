@@ -86,6 +86,15 @@ class CommitGroupScenarioTest {
         assertThat(call("MULTI", "DECR " + a, "INCR " + b, "EXEC")).isEqualTo(balances());
     }
 
+    private Request batchOfBothKeys(Verb verb) {
+        return Request.builder(Verb.BATCH)
+                .option(Option.CROSS_SLOT)
+                .parts(Stream.of(a, b)
+                        .map(key -> Request.builder(verb).argument(key).build())
+                        .toList())
+                .build();
+    }
+
     private String balances() {
         return List.of(-transfers, transfers).toString();
     }
@@ -162,6 +171,33 @@ class CommitGroupScenarioTest {
         assertThat(schedules.replyOf(worker)).contains("job");
     }
 
+    @Test
+    void broadcast_tracking_reports_each_transaction() {
+        RedisClient cache = script.redis(schedules.nodeOfB)
+                .send("HELLO 3")
+                .send("CLIENT TRACKING ON BCAST PREFIX " + b);
+        script.seconds(0.5);
+        IntStream.range(0, 20).forEach(i -> transfer());
+        script.seconds(1);
+        assertThat(cache.received())
+                .filteredOn(("[invalidate, [" + b + "]]")::equals)
+                .hasSize(20);
+    }
+
+    @Test
+    void a_transaction_behind_a_group_without_a_majority_times_out_and_is_not_applied() {
+        openGroup();
+        script.cut(manager, schedules.nodeOfA);
+        script.cut(manager, schedules.nodeOfB);
+        script.cut(schedules.nodeOfA, schedules.nodeOfB);
+        script.seconds(0.2);
+        assertThat(script.call(manager, batchOfBothKeys(Verb.DELETE)).toString())
+                .contains("nothing was applied");
+        script.heal();
+        script.seconds(10);
+        assertThat(script.redis(manager, "MGET " + a + " " + b)).isEqualTo(balances());
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"PUBLISH news 1", "DBSIZE", "COPY $b copy DB 1", "COPY $b copy DB 15"})
     void a_transaction_that_cannot_join_runs_once_after_the_group(String command) {
@@ -189,12 +225,7 @@ class CommitGroupScenarioTest {
     @Test
     void a_batch_of_verbs_reports_the_versions_of_acknowledged_writes() {
         openGroup();
-        Request batch = Request.builder(Verb.BATCH)
-                .option(Option.CROSS_SLOT)
-                .parts(Stream.of(a, b)
-                        .map(key -> Request.builder(Verb.GET).argument(key).build())
-                        .toList())
-                .build();
+        Request batch = batchOfBothKeys(Verb.GET);
         assertThat(script.call(manager, batch).items().get(1).field("v"))
                 .isEqualTo(script.call(manager, batch.parts().get(1)).field("v"));
     }

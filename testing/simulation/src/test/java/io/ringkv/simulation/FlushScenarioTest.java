@@ -7,6 +7,10 @@ import io.ringkv.node.core.StoredStates;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.StoreHealth;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.simulation.cluster.PageAudit;
 import io.ringkv.simulation.cluster.SimCluster;
@@ -19,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 
@@ -248,6 +253,33 @@ class FlushScenarioTest {
         script.seconds(10);
 
         assertThat(sizesOfBothDatabases()).isIn("3 OK 1", "0 OK 0");
+    }
+
+    @Test
+    void a_flush_ends_although_writers_keep_reaching_empty_slots() {
+        Iterator<String> keys = script.keys("new").iterator();
+        RedisClient client = connect(other).send("FLUSHDB");
+        int writers = 0;
+        while (client.received().size() < 2) {
+            assertThat(++writers).as("writers").isLessThan(script.slotCount());
+            connect(primary).send("SET " + keys.next() + " v");
+            script.seconds(0.001);
+        }
+        assertThat(replies(client, 1)).containsExactly("OK");
+    }
+
+    @Test
+    void a_flush_that_cannot_reach_a_primary_in_time_deletes_nothing() {
+        fillEveryPrimary();
+        TransactionSchedules nodes = new TransactionSchedules(script);
+        cluster.hang(nodes.nodeOfA);
+        Reply reply = script.call(
+                nodes.manager,
+                Request.builder(Verb.DELETE_ALL).option(Option.TIMEOUT, "100ms").build());
+        cluster.resume(nodes.nodeOfA);
+        script.seconds(5);
+        assertThat(reply.toString()).contains("nothing was");
+        assertThat(sizesOfBothDatabases()).isEqualTo("3 OK 1");
     }
 
     @Test
