@@ -34,6 +34,17 @@ public record Version(long term, long sequence) implements Comparable<Version> {
         }
     }
 
+    /** The generated method is slow until it is optimized, and some loops compare the versions of all slots. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Version that && term == that.term && sequence == that.sequence;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(term) + Long.hashCode(sequence);
+    }
+
     @Override
     public String toString() {
         return term + "." + sequence;

@@ -49,16 +49,20 @@ final class DurableWrites {
             return disks >= role.majority() || !role.rules().isEnabled(Rule.X4);
         }
 
-        boolean hasFailed() {
-            return role.hasEnded();
+        private boolean isOver() {
+            return isAbandoned || role.hasEnded();
         }
 
         void abandon() {
             isAbandoned = true;
         }
 
-        /** A follower that is in sync has been sent the whole log, so its next sync covers that. */
-        private void requestSyncs() {
+        /**
+         * A follower that is in sync has been sent the whole log, so its next sync covers that. Returns whether
+         * enough followers have been asked.
+         */
+        private boolean requestSyncs() {
+            int disks = 1;
             for (Follower follower : role.followers()) {
                 Sync sync = syncs.get(follower);
                 int period = follower.isVoter() ? follower.syncPeriod() : 0;
@@ -66,7 +70,9 @@ final class DurableWrites {
                     syncs.put(follower, new Sync(period, follower.peer().syncs().syncsRequested()));
                     follower.peer().syncs().markNeeded();
                 }
+                disks += period == 0 ? 0 : 1;
             }
+            return disks >= role.majority();
         }
     }
 
@@ -75,6 +81,9 @@ final class DurableWrites {
     private final DurableEffects effects;
     private final Peers peers;
     private final List<Wait> waits = new ArrayList<>();
+
+    /** The waits that may lack a sync request. A large batch has too many to check them all in each turn. */
+    private final List<Wait> unchecked = new ArrayList<>();
 
     DurableWrites(DurableEffects effects, Peers peers) {
         this.effects = effects;
@@ -85,6 +94,7 @@ final class DurableWrites {
         Wait wait = new Wait(role);
         if (role.rules().isEnabled(Rule.X4)) {
             waits.add(wait);
+            unchecked.add(wait);
             effects.afterSync(() -> wait.isOnOwnDisk = true);
         }
         return wait;
@@ -95,8 +105,14 @@ final class DurableWrites {
         if (waits.isEmpty()) {
             return;
         }
-        waits.removeIf(wait -> wait.isAbandoned || wait.hasFailed());
-        waits.forEach(Wait::requestSyncs);
+        unchecked.removeIf(wait -> wait.isOver() || wait.requestSyncs());
         peers.all().forEach(peer -> peer.syncs().requestIfNeeded());
+    }
+
+    /** A follower that has reconnected must be asked again. */
+    void tick() {
+        waits.removeIf(Wait::isOver);
+        unchecked.clear();
+        unchecked.addAll(waits);
     }
 }

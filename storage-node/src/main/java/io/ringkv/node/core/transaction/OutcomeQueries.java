@@ -14,6 +14,7 @@ import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Assignment;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ final class OutcomeQueries {
     private static final Reply UNREACHABLE =
             Reply.error(ErrorCode.UNAVAILABLE, "the transaction manager cannot be reached");
 
-    private record Outcome(Version batch, List<Integer> slots, Reply reply) {}
+    private record Outcome(Version batch, BitSet slots, Reply reply) {}
 
     private final NodeConfig config;
     private final DurableView views;
@@ -64,16 +65,18 @@ final class OutcomeQueries {
             return;
         }
         nextAt = now + INTERVAL_NANOS;
-        Map<Version, List<Integer>> slotsByBatch = new TreeMap<>();
+        Map<Version, BitSet> slotsByBatch = new TreeMap<>();
         for (SlotLock lock : locks.all()) {
             if (now - lock.since >= INTERVAL_NANOS && lock.outcome == null) {
                 slotsByBatch
-                        .computeIfAbsent(lock.batch, any -> new ArrayList<>())
-                        .add(lock.role.slotNumber());
+                        .computeIfAbsent(lock.batch, any -> new BitSet())
+                        .set(lock.role.slotNumber());
             }
         }
         slotsByBatch.forEach((batch, slots) -> send(
-                Step.OUTCOME.request(batch, Wire.encodeSlots(slots)).build(),
+                Step.OUTCOME
+                        .request(batch, Wire.encodeSlots(slots.stream().boxed().toList()))
+                        .build(),
                 true,
                 reply -> received.add(new Outcome(batch, slots, reply))));
     }
@@ -110,9 +113,9 @@ final class OutcomeQueries {
     void apply(long now) {
         for (Outcome outcome : received) {
             byte[] block = outcome.reply.block();
-            Set<Integer> queried = new LinkedHashSet<>(outcome.slots);
+
             Predicate<SlotLock> isQueried = lock ->
-                    lock.batch.equals(outcome.batch) && queried.contains(lock.role.slotNumber());
+                    lock.batch.equals(outcome.batch) && outcome.slots.get(lock.role.slotNumber());
             if (block != null) {
                 Set<Integer> committed = new LinkedHashSet<>(Wire.decodeSlots(block));
                 locks.resolve(

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,22 @@ final class Participant {
         Vote(Version batch, Consumer<List<Integer>> respond) {
             this.batch = batch;
             this.respond = respond;
+        }
+
+        /** The slots become safe in about their order, so it stops at the first one that still waits. */
+        boolean isComplete() {
+            for (Iterator<Map.Entry<PrimaryRole, BooleanSupplier>> all =
+                            waiting.entrySet().iterator();
+                    all.hasNext();
+                    all.remove()) {
+                Map.Entry<PrimaryRole, BooleanSupplier> slot = all.next();
+                if (slot.getKey().hasEnded()) {
+                    refused.add(slot.getKey().slotNumber());
+                } else if (!slot.getValue().getAsBoolean()) {
+                    return false;
+                }
+            }
+            return true;
         }
 
         void send() {
@@ -273,13 +290,7 @@ final class Participant {
 
     /** Sends the votes that are complete, or that the end of a term has decided. */
     void sendVotes() {
-        for (Vote vote : votes) {
-            vote.waiting
-                    .entrySet()
-                    .removeIf(
-                            slot -> !slot.getKey().hasEnded() && slot.getValue().getAsBoolean());
-        }
-        sendVotesIf(vote -> vote.waiting.keySet().stream().allMatch(PrimaryRole::hasEnded));
+        sendVotesIf(Vote::isComplete);
     }
 
     private void sendVotesIf(Predicate<Vote> condition) {

@@ -140,6 +140,7 @@ public final class Transactions implements StatsSource {
         outcomes.tick(now);
         locks.tick(now);
         participant.tick();
+        durableWrites.tick();
         manager.tick(now);
         sender.tick(now);
     }
