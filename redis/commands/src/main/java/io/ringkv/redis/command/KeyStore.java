@@ -70,6 +70,11 @@ public interface KeyStore extends PageStore {
         return null;
     }
 
+    /** Returns null unless it finds a key that the operation has not deleted. May stop it like {@link #reaches}. */
+    default byte @Nullable [] randomStoredKey() {
+        return null;
+    }
+
     /** Returns the number of keys in the database, after the operation's own writes. An expired key counts until it is deleted. */
     long keyCount() throws RespException;
 

@@ -144,15 +144,11 @@ final class KeylessCommands {
                 out);
     }
 
-    /** Chooses among the keys that follow a random change of one of the first. That is cheap, but not uniform. */
     private static byte @Nullable [] randomKey(Keyspace keys) throws RespException {
         List<byte[]> sample = list(KeyFilter.ALL, FIRST, SAMPLE_KEYS, keys);
-        if (sample.size() == SAMPLE_KEYS) {
-            // The first key may be empty.
-            byte[] key = sample.get(keys.random().nextInt(1, SAMPLE_KEYS));
-            byte[] from = Arrays.copyOf(key, 1 + keys.random().nextInt(key.length));
-            from[from.length - 1] = key[keys.random().nextInt(key.length)];
-            sample.addAll(list(KeyFilter.ALL, from, SAMPLE_KEYS, keys));
+        byte[] ofAll = sample.size() == SAMPLE_KEYS ? keys.store().randomStoredKey() : null;
+        if (ofAll != null) {
+            return ofAll;
         }
         while (!sample.isEmpty()) {
             byte[] key = sample.remove(keys.random().nextInt(sample.size()));

@@ -83,6 +83,12 @@ public final class RowKeyStore implements OperationStore {
         return false;
     }
 
+    @Override
+    public byte @Nullable [] randomStoredKey() {
+        leaveSlot();
+        return null;
+    }
+
     private void leaveSlot() {
         if (mayLeaveSlot) {
             hasLeftSlot = true;

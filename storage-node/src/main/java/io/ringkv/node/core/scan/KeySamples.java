@@ -17,11 +17,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Chooses a random key that has not expired: a slot that has keys, and one of its first keys. */
+/** Chooses a random key that has not expired. That is cheap, but not uniform. */
 final class KeySamples {
     private static final int KEYS_MAX = 100;
-    private static final int RANDOM_BYTES = 4;
-    private static final int BYTES_MAX = 1 << 20;
+    private static final int ATTEMPTS = 4;
+    private static final int HALVINGS_MAX = 64;
+
+    /** The halves of a range are weighted by their keys, up to this many. */
+    private static final int WEIGHT_MAX = 32;
 
     /** Sampling gives up after this many deleted or expired rows. */
     private static final int ROWS_MAX = 2_000;
@@ -75,15 +78,18 @@ final class KeySamples {
         return chosen;
     }
 
-    /** Seeks to a random point between the first and the last key, and chooses one of the following keys. */
     private byte @Nullable [] sampleDatabase(int slot, long nowMs) {
         byte[] first = boundaryKey(slot, false);
         byte[] last = boundaryKey(slot, true);
         if (first == null || last == null) {
             return null;
         }
-        byte[] chosen = sampleFrom(slot, randomKeyBetween(first, last), nowMs);
-        return chosen == null ? sampleFrom(slot, first, nowMs) : chosen;
+        byte[] chosen = null;
+        for (int i = 0; i < ATTEMPTS && chosen == null; i++) {
+            chosen = firstLive(
+                    slot, randomKeyBetween(slot, first, last), ROWS_MAX / 2 / ATTEMPTS, nowMs);
+        }
+        return chosen == null ? firstLive(slot, first, rowsLeft, nowMs) : chosen;
     }
 
     private byte @Nullable [] boundaryKey(int slot, boolean last) {
@@ -92,20 +98,13 @@ final class KeySamples {
         }
     }
 
-    private byte @Nullable [] sampleFrom(int slot, byte[] from, long nowMs) {
-        List<byte[]> next = new ArrayList<>();
+    private byte @Nullable [] firstLive(int slot, byte[] from, int rowsMax, long nowMs) {
         try (KeyCursor keys = rows.listed(Slots.databaseOf(slot), from, false)) {
-            for (long bytes = 0; next.size() < rowsLeft && bytes < BYTES_MAX && keys.next(); ) {
+            for (int i = 0; i < rowsMax && keys.next(); i++) {
                 byte[] key = keys.key();
-                next.add(key);
-                bytes += key.length;
-            }
-        }
-        int start = next.isEmpty() ? 0 : random.nextInt(Math.min(KEYS_MAX, next.size()));
-        for (int i = 0; i < next.size(); i++) {
-            byte[] key = next.get((start + i) % next.size());
-            if (isLive(rows.peek(slot, new Key(slot, key)), nowMs)) {
-                return key;
+                if (isLive(rows.peek(slot, new Key(slot, key)), nowMs)) {
+                    return key;
+                }
             }
         }
         return null;
@@ -117,24 +116,36 @@ final class KeySamples {
         return isLive;
     }
 
-    /** Returns the common prefix of the two keys, followed by random bytes from the range that their suffixes use. */
-    private byte[] randomKeyBetween(byte[] first, byte[] last) {
-        int commonPrefix = Arrays.mismatch(first, last);
-        if (commonPrefix < 0) {
-            return first;
-        }
-        int lowest = 0xff;
-        int highest = 0;
-        for (byte[] key : List.of(first, last)) {
-            for (int i = commonPrefix; i < key.length; i++) {
-                lowest = Math.min(lowest, key[i] & 0xff);
-                highest = Math.max(highest, key[i] & 0xff);
+    /** Halves the range until one key is left. A single seek would almost always end at the first key of a prefix. */
+    private byte[] randomKeyBetween(int slot, byte[] first, byte[] last) {
+        byte[] low = first;
+        byte[] high = last;
+        for (int i = 0; i < HALVINGS_MAX && !Arrays.equals(low, high); i++) {
+            int at = Arrays.mismatch(low, high);
+            int lowByte = at < low.length ? low[at] & 0xff : -1;
+            byte[] middle = Arrays.copyOf(high, at + 1);
+            middle[at] = (byte) ((lowByte + (high[at] & 0xff) + 1) / 2);
+            List<byte[]> below = keysUpTo(slot, middle, low, true);
+            List<byte[]> above = keysUpTo(slot, middle, high, false);
+            if (random.nextInt(below.size() + above.size()) < below.size()) {
+                high = below.get(0);
+            } else {
+                low = above.get(0);
             }
         }
-        byte[] text = Arrays.copyOf(last, commonPrefix + RANDOM_BYTES);
-        for (int i = commonPrefix; i < text.length; i++) {
-            text[i] = (byte) (lowest + random.nextInt(highest - lowest + 1));
+        return low;
+    }
+
+    private List<byte[]> keysUpTo(int slot, byte[] from, byte[] last, boolean backwards) {
+        List<byte[]> found = new ArrayList<>();
+        try (KeyCursor keys = rows.listed(Slots.databaseOf(slot), from, backwards)) {
+            boolean hasEnded = false;
+            while (!hasEnded && keys.next()) {
+                byte[] key = keys.key();
+                found.add(key);
+                hasEnded = found.size() == WEIGHT_MAX || Arrays.equals(key, last);
+            }
         }
-        return text;
+        return found;
     }
 }

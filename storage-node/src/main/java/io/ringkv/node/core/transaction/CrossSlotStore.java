@@ -108,6 +108,11 @@ final class CrossSlotStore implements OperationStore {
     }
 
     @Override
+    public byte @Nullable [] randomStoredKey() {
+        return listing.randomKey();
+    }
+
+    @Override
     public long keyCount() {
         return listing.count();
     }

@@ -14,6 +14,8 @@ import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
 import io.ringkv.redis.command.KeyFilter;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +100,17 @@ final class KeyListing {
         return Math.max(
                 0,
                 storedCount + ownRows().mapToLong(OperationRows::keyCountChange).sum());
+    }
+
+    byte @Nullable [] randomKey() {
+        byte[] key = run.hasFlushed(database)
+                ? null
+                : ask(Request.builder(Verb.COUNT).option(Option.SAMPLE)).block();
+        boolean isDeleted = ownRows()
+                .flatMap(rows -> rows.written().stream())
+                .anyMatch(write ->
+                        Arrays.equals(write.key().bytes(), key) && !write.row().holdsKey());
+        return isDeleted ? null : key;
     }
 
     /** Returns the first stored key after that of a numeric cursor, or else a bound above all keys. */
