@@ -13,7 +13,7 @@ import io.ringkv.script.lua.Values;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Locale;
+import java.util.HexFormat;
 
 /** Writes values as JSON, as cjson.encode does: an empty table is an object. */
 final class JsonEncoder {
@@ -122,7 +122,7 @@ final class JsonEncoder {
                 case '\r' -> json.add("\\r");
                 default -> {
                     if (c < ' ' || c == 0x7f) {
-                        json.add(String.format(Locale.ROOT, "\\u%04x", c));
+                        json.add("\\u" + HexFormat.of().toHexDigits((char) c));
                     } else {
                         json.add(c);
                     }

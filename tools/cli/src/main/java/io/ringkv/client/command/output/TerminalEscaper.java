@@ -7,7 +7,7 @@ import io.ringkv.runtime.text.WhiteSpace;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.util.Locale;
+import java.util.HexFormat;
 
 /**
  * Makes text safe for a terminal. Control characters could move the cursor, change colours or set the window title, so
@@ -47,7 +47,7 @@ public final class TerminalEscaper {
 
     private static void append(StringBuilder shown, int c, boolean mustEscape) {
         if (mustEscape || c < ' ' && c != '\n' && c != '\t') {
-            shown.append(String.format(Locale.ROOT, "\\x%02x", c));
+            HexFormat.of().toHexDigits(shown.append("\\x"), (byte) c);
         } else {
             shown.appendCodePoint(c);
         }
