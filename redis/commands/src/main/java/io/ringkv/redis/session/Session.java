@@ -188,7 +188,7 @@ public final class Session {
         try {
             Handler handler = args.command().handler();
             if (transaction.isOpen() && !args.command().has(Flag.NOT_QUEUED)) {
-                transaction.queue(args, limits.transactionBytesMax());
+                transaction.queue(args, limits.transactionBytesMax(), client.isInServer());
                 reply(ReplyHandlers.local(out -> out.simple("QUEUED")), false);
                 return;
             }

@@ -77,12 +77,15 @@ public final class Transaction {
         failed |= open;
     }
 
-    void queue(Args args, long bytesMax) throws RespException {
+    void queue(Args args, long bytesMax, boolean isInServer) throws RespException {
         queuedBytes += memoryOf(args);
         if (queuedBytes > bytesMax) {
             queued.clear();
             throw fail("ERR the commands of a transaction may total at most " + (bytesMax >> 20)
-                    + " MiB. Split it, or " + Limits.RAISE_HEAP);
+                    + " MiB. Split it, or "
+                    + (isInServer
+                            ? Limits.RAISE_HEAP
+                            : "give kv a larger heap with -Xmx in KV_JAVA_OPTS"));
         }
         selected = args.selectedDatabase() < 0 ? selected : args.selectedDatabase();
         queued.add(args);
@@ -145,6 +148,7 @@ public final class Transaction {
             throw new RespException("EXECABORT Transaction discarded because of previous errors.");
         }
         Session session = call.session();
+        requireSelectsAllowed(commands, session);
         Exec exec = new Exec(session, commands, watched, watchedDatabase);
         List<Request> requests = exec.firstRequests();
         if (requests.isEmpty()) {
@@ -154,6 +158,18 @@ public final class Transaction {
             call.sendAndPause(requests, exec);
         } else {
             call.send(requests, exec);
+        }
+    }
+
+    /** Permissions may have changed since MULTI. After a denied SELECT, the commands would run in the wrong database. */
+    private static void requireSelectsAllowed(List<Args> commands, Session session)
+            throws RespException {
+        for (Args args : commands) {
+            String denied =
+                    args.selectedDatabase() < 0 ? null : CommandGuard.refusal(args, session);
+            if (denied != null) {
+                throw new RespException("EXECABORT Transaction discarded because of: " + denied);
+            }
         }
     }
 }

@@ -160,6 +160,21 @@ class RuleEnforcementTest {
         return text("EVAL --length=" + block.length() + " k\n" + block);
     }
 
+    @Test
+    void aTransactionIsDiscardedIfItsSelectIsNoLongerAllowed() throws IOException {
+        restrict("db=0,2");
+        text("PUT kept v");
+        try (Wire wire = node.wire()) {
+            for (String line : List.of("MULTI", "SELECT 2", "DEL kept")) {
+                assertThat(wire.call(line).isOk()).as(line).isTrue();
+            }
+            restrict("db=0");
+            assertThat(wire.send("EXEC\n").finishSending().readToEnd())
+                    .contains("EXECABORT", "database 2");
+        }
+        assertThat(text("GET kept")).doesNotContain("NOT_FOUND");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"db=0,1 -ping -info", "-select +select|1"})
     void httpAndGrpcReachOnlyTheAllowedDatabases(String rules) throws IOException {
