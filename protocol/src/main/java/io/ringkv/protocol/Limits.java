@@ -43,6 +43,10 @@ public record Limits(
             new Limits(128 << 10, 8 << 10, 1 << 20, 1024, 1024, 8 << 20);
 
     private static final int BLOCK_BYTES_CEILING = 1 << 30;
+    private static final int COMMAND_ARGUMENTS_MIN = 1 << 20;
+
+    /** The memory of a short argument, with its copies. */
+    private static final int ARGUMENT_BYTES = 112;
 
     public Limits {
         require(lineBytesMax, Integer.MAX_VALUE >> 4, "lineBytesMax");
@@ -147,6 +151,11 @@ public record Limits(
     /** Returns the maximum size of one atomic operation, which always allows two values of maximum size. */
     public long operationBytesMax() {
         return Math.max(OPERATION_BYTES_MAX, 2L * valueBytesMax);
+    }
+
+    /** Returns the limit for the number of words in one Redis command. */
+    public int commandArgumentsMax() {
+        return Math.max(COMMAND_ARGUMENTS_MIN, transactionBytesMax / ARGUMENT_BYTES);
     }
 
     /** Returns the limit for the replies or messages of one transaction. Clients accept no reply far above the ceiling. */

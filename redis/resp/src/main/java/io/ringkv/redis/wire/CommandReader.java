@@ -20,7 +20,7 @@ import java.util.function.LongPredicate;
  * commands. Memory is allocated for bytes that have arrived, never for a length that was only announced.
  */
 public final class CommandReader {
-    private static final int ARGUMENTS_MAX = 1 << 20;
+
     private static final int LINE_BYTES_MAX = 64 << 10;
     /** Enough for the header of an argument. */
     private static final int LINE_BYTES_RETAINED = 32;
@@ -32,7 +32,8 @@ public final class CommandReader {
     /** With the rest of its command, this fits into one block between nodes. */
     private static final int PAYLOAD_BYTES_CEILING = 2 * Limits.VALUE_BYTES_CEILING - (1 << 20);
 
-    private static final Limits UNLIMITED = Limits.DEFAULT.withValueBytesMax(1 << 30);
+    private static final Limits UNLIMITED =
+            Limits.DEFAULT.withValueBytesMax(1 << 30).withTransactionsFor(Long.MAX_VALUE);
 
     private final LineFinder finder = new LineFinder(LINE_BYTES_MAX);
     private final BlockReader bulk;
@@ -170,7 +171,7 @@ public final class CommandReader {
             startBulk(length);
         } else if (length > 0 && line[0] == '*') {
             if (!WholeNumber.isNumber(line, 1, length)
-                    || WholeNumber.parse(line, 1, length) > ARGUMENTS_MAX) {
+                    || WholeNumber.parse(line, 1, length) > Integer.MAX_VALUE) {
                 throw new RespProtocolException("invalid multibulk length");
             }
             start((int) Math.max(0, WholeNumber.parse(line, 1, length)));
@@ -181,7 +182,12 @@ public final class CommandReader {
         }
     }
 
-    private void start(int count) {
+    private void start(int count) throws RespProtocolException {
+        if (count > limits.commandArgumentsMax()) {
+            throw new RespProtocolException(
+                    "a command may have at most " + limits.commandArgumentsMax()
+                            + " arguments; nothing was applied. Split it, or " + Limits.RAISE_HEAP);
+        }
         expected = count;
         tooLarge = false;
     }

@@ -194,6 +194,15 @@ class CommandReaderTest {
     }
 
     @Test
+    void theHeapLimitsTheNumberOfArguments() throws RespProtocolException {
+        String header = "*2000002\r\n";
+        assertThat(read(header)).singleElement().asString().contains("1048576 arguments", "-Xmx");
+        CommandReader reader =
+                new CommandReader(Limits.DEFAULT.withTransactionsFor(2L << 30), any -> true);
+        assertThat(reader.next(Unpooled.copiedBuffer(bytes(header)))).isNull();
+    }
+
+    @Test
     void rejectsAnOverlongLine() {
         String zeros = "0".repeat(70_000);
         assertThat(read("x" + zeros)).containsExactly("too big inline request");

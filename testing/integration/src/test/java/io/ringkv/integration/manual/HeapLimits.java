@@ -30,6 +30,8 @@ public final class HeapLimits {
                 "A value that is read or written whole, or an element of a collection",
                 limits.valueBytesMax());
         print("Arguments of one command in one slot", limits.operationBytesMax());
+        System.out.println("Number of arguments of one command\t"
+                + LimitTables.count(limits.commandArgumentsMax()));
         print("Reply of `MGET`", limits.commandReplyBytesMax());
         print("Queued commands of a transaction", limits.transactionBytesMax());
         print("Reply of `EXEC`", limits.transactionReplyBytesMax());

@@ -88,9 +88,7 @@ final class LimitTables {
 
     static String requests() {
         Table table = new Table("Limit", "Value");
-        table.row(
-                "Arguments of one command",
-                count(constant("redis.wire.CommandReader", "ARGUMENTS_MAX")));
+
         table.row(
                 "Time that a script may run without calling a command",
                 seconds(constant("node.server.BackgroundThreads", "TIMEOUT_NANOS")));
@@ -151,7 +149,7 @@ final class LimitTables {
         return bytes >= 1 << 10 ? count(bytes >> 10) + " KiB" : bytes + " bytes";
     }
 
-    private static String count(long number) {
+    static String count(long number) {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
