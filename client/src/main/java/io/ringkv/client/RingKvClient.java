@@ -6,6 +6,7 @@ import io.ringkv.client.core.ClientSettings;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.client.core.Route;
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.DefaultTimeout;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -287,12 +288,15 @@ public final class RingKvClient implements AutoCloseable {
 
     /** Runs a Redis command whose words are UTF-8, such as {@code call("SET", "a", "b", "NX")}; see {@link #call(List, Duration)}. */
     public CompletableFuture<CommandReply> call(String... command) {
-        return call(Arrays.stream(command).map(RingKvClient::utf8).toList(), DEFAULT_TIMEOUT);
+        Request request = ClientCall.request(
+                Arrays.stream(command).map(RingKvClient::utf8).toList());
+        return call(request, DEFAULT_TIMEOUT.multipliedBy(DefaultTimeout.factorFor(request)));
     }
 
     /**
      * Runs a Redis command, its name first. A command that writes keys is retried with a request id, so it takes effect at most
-     * once, and its reply may have up to 64 KiB. An error reply fails the future with a {@link KvException}.
+     * once. One whose reply exceeds 64 KiB runs without an id, and is not retried.
+     * An error reply fails the future with a {@link KvException}.
      *
      * <p>A blocking command, such as {@code BLPOP}, waits on a connection of its own, up to 1,024 at a time, and its own
      * timeout is added to {@code timeout}. Cancelling the future, or interrupting its {@code get}, ends the wait; an
@@ -303,7 +307,10 @@ public final class RingKvClient implements AutoCloseable {
      *     connections; use {@link #apply}, a script, {@link #database} or {@link #subscribe} instead
      */
     public CompletableFuture<CommandReply> call(List<byte[]> command, Duration timeout) {
-        Request request = ClientCall.request(List.copyOf(command));
+        return call(ClientCall.request(List.copyOf(command)), timeout);
+    }
+
+    private CompletableFuture<CommandReply> call(Request request, Duration timeout) {
         return BlockingCalls.blocks(request)
                 ? loop.submitBlocking(request.in(database), timeout, Replies::command)
                 : request(request, timeout).thenApply(Replies::command);

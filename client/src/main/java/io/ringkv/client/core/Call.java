@@ -1,5 +1,6 @@
 package io.ringkv.client.core;
 
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -146,6 +147,22 @@ final class Call {
             identified.option(Option.SETTLED, settled);
         }
         request = identified.build();
+    }
+
+    /** Whether Redis commands were refused only because their reply is too long to be stored under this client's id. */
+    boolean mayFitWithoutId(long now, Reply reply) {
+        return number > 0
+                && reply.isError(ErrorCode.TOO_LARGE)
+                && reply.field("stored-reply-max") != null
+                && !mayBeApplied
+                && now < deadline
+                && (request.verb() == Verb.CALL || request.has(Option.EACH));
+    }
+
+    /** Ends this call, and returns the one that takes over its callback and its deadline. */
+    Call replaceWithoutId(long now) {
+        return new Call(
+                now, ClientRequest.of(clientRequest.request(), route(), deadline - now), finish());
     }
 
     long number() {

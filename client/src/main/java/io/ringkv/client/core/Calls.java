@@ -157,7 +157,13 @@ final class Calls implements Links.Listener {
         switch (Verdict.of(call.request(), reply, call.mayBeApplied())) {
             case FINAL -> {
                 forget(call);
-                call.complete(reply);
+                if (call.mayFitWithoutId(now, reply)) {
+                    Call unidentified = call.replaceWithoutId(now);
+                    pending.add(unidentified);
+                    dispatch(now, unidentified);
+                } else {
+                    call.complete(reply);
+                }
             }
             case RETRY -> {
                 refresh.requestRefresh();

@@ -2,19 +2,26 @@ package io.ringkv.client.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.call.ClientCall;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Request ids, retries, and what the client reports about the outcome of a request. */
 class ClientRetriesTest extends ClientCoreTestBase {
+    private static final Reply REPLY_TOO_LONG =
+            Reply.error(ErrorCode.TOO_LARGE, "too long").with("stored-reply-max", 1);
+
     @Test
     void aWriteKeepsItsRequestIdAcrossRetries() {
         put(true);
@@ -165,6 +172,43 @@ class ClientRetriesTest extends ClientCoreTestBase {
         assertThat(servers.sent).isEmpty();
         servers.advance(200);
         assertThat(servers.sent).hasSize(1);
+    }
+
+    private void callScript() {
+        submit(
+                ClientCall.request(Stream.of("EVAL", "return 1", "1", "k")
+                        .map(word -> word.getBytes(UTF_8))
+                        .toList()),
+                Route.PRIMARY,
+                true);
+    }
+
+    @Test
+    void aCommandWhoseReplyCannotBeStoredRunsWithoutAnId() {
+        callScript();
+        servers.answer(REPLY_TOO_LONG);
+        assertThat(servers.sent)
+                .singleElement()
+                .matches(sent -> !sent.request().has(Option.REQUEST_ID));
+        servers.answer(Reply.ok());
+        assertThat(outcomes).containsExactly("OK");
+    }
+
+    @Test
+    void aCommandKeepsItsIdIfAnEarlierAttemptMayStillArrive() {
+        callScript();
+        servers.answer(Reply.error(ErrorCode.TIMEOUT, "too slow"));
+        servers.advance(200);
+        servers.answer(REPLY_TOO_LONG);
+        assertThat(servers.sent).isEmpty();
+        assertThat(outcomes).hasSize(1);
+    }
+
+    @Test
+    void aKilledScriptDoesNotRunAgain() {
+        callScript();
+        servers.answer(Reply.error(ErrorCode.TOO_LARGE, "killed"));
+        assertThat(outcomes).containsExactly("ERR TOO_LARGE");
     }
 
     @Test

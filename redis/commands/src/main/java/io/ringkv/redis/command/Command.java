@@ -221,12 +221,4 @@ public final class Command {
     public String toString() {
         return title();
     }
-
-    /** Whether a short command may write a value as large as its sources. */
-    public boolean copiesValues() {
-        return switch (name()) {
-            case "copy", "move", "rename", "renamenx", "sort", "bitop" -> true;
-            default -> name().endsWith("store");
-        };
-    }
 }

@@ -33,10 +33,11 @@ public final class StoredReply {
     public static final int NODE_BYTES_MAX = 1 << 20;
 
     public static final Reply TOO_LONG = Reply.error(
-            ErrorCode.TOO_LARGE,
-            "the reply is longer than the " + (BYTES_MAX >> 10)
-                    + " KiB that can be stored under a request id; nothing was written. Read large values in a"
-                    + " request of their own, or leave out the request id");
+                    ErrorCode.TOO_LARGE,
+                    "the reply is longer than the " + (BYTES_MAX >> 10)
+                            + " KiB that can be stored under a request id; nothing was written. Read large values in a"
+                            + " request of their own, or leave out the request id")
+            .with("stored-reply-max", BYTES_MAX);
 
     private StoredReply() {}
 

@@ -8,6 +8,7 @@ import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.script.ScriptTable;
+import io.ringkv.protocol.DefaultTimeout;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
@@ -16,7 +17,6 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.redis.CallRequests;
-import io.ringkv.redis.command.Args;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
@@ -28,10 +28,6 @@ import java.util.Locale;
  * this node is overloaded or stopping. A refused request has had no effect.
  */
 final class RequestAdmission {
-
-    private static final int KEYS_PER_TIMEOUT = 25_000;
-    private static final int BYTES_PER_TIMEOUT = 16 << 20;
-    private static final int TIMEOUTS_PER_COPY = 6;
 
     private static final Reply RESERVED_KEY =
             Reply.error(ErrorCode.BAD_KEY, PageKeys.RESERVED + "; nothing was applied");
@@ -141,19 +137,8 @@ final class RequestAdmission {
         return operation;
     }
 
-    /** A large request needs time for its own work, besides that for a failover. */
     private long defaultTimeoutNanos(Request request) {
-        long sizes =
-                request.keyCount() / KEYS_PER_TIMEOUT + request.valueBytes() / BYTES_PER_TIMEOUT;
-        return (sizes + (copiesValues(request) ? TIMEOUTS_PER_COPY : 1))
-                * config.timing().requestTimeoutNanos();
-    }
-
-    private static boolean copiesValues(Request request) {
-        return request.invocation() instanceof Args args
-                ? args.command().copiesValues()
-                : !request.parts().isEmpty()
-                        && request.parts().stream().anyMatch(RequestAdmission::copiesValues);
+        return DefaultTimeout.factorFor(request) * config.timing().requestTimeoutNanos();
     }
 
     /** Returns the error for a request that needs a newer format than the cluster has enabled; otherwise null. */

@@ -4,12 +4,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
+import io.ringkv.client.command.cluster.ClientLimits;
 import io.ringkv.client.command.content.RequestPipeline;
 import io.ringkv.client.command.content.RespFile;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Inbound;
-import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
@@ -38,9 +38,8 @@ final class RespLoader implements RequestPipeline.ReplyHandler {
     /** The error with which the codec rejects a transaction that cannot be executed atomically. */
     private static final String NOT_ATOMIC = "-EXECABORT Transaction discarded: FLUSH";
 
-    private final RespCodec codec = RespCodec.forClient(
-            Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING),
-            System::currentTimeMillis);
+    private final RespCodec codec =
+            RespCodec.forClient(ClientLimits.COMMANDS, System::currentTimeMillis);
     private final RingKvClient client;
     private final LoadProgress progress;
     private final RequestPipeline inFlight;

@@ -152,15 +152,14 @@ public final class Cluster implements AutoCloseable {
      * command's. A blocking command waits as long as it says.
      */
     public Reply send(Request request) {
-        long nanos = Math.max(1, request.nanosOption(Option.TIMEOUT, timeout.toNanos()));
+        long nanos = Math.max(
+                1,
+                request.nanosOption(
+                        Option.TIMEOUT, LargeValues.timeout(timeout, request).toNanos()));
         if (BlockingCalls.blocks(request)) {
             return awaitBlocking(ClientRequest.of(request, Route.NODE, nanos));
         }
-        Reply reply = await(new ClientRequest(request, Route.of(request), nanos, true));
-        // The reply of a command such as GETDEL may be too long to be stored under a request id.
-        return request.verb() == Verb.CALL && reply.isError(ErrorCode.TOO_LARGE)
-                ? await(ClientRequest.of(request, Route.of(request), nanos))
-                : reply;
+        return await(new ClientRequest(request, Route.of(request), nanos, true));
     }
 
     /**

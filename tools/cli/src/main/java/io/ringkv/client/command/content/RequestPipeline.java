@@ -50,13 +50,14 @@ public final class RequestPipeline {
      * flight together, because a retry of the earlier one could reorder them.
      */
     public void send(RingKvClient client, Request request) {
-        boolean isBarrier = !request.hasKey() || request.verb() == Verb.EVAL;
+        boolean isBarrier = !request.hasKey() || request.verb() == Verb.EVAL || request.isLarge();
         List<ByteBuffer> keys = request.keys().stream().map(ByteBuffer::wrap).toList();
         while (isBarrier ? !inFlight.isEmpty() : !Collections.disjoint(inFlightKeys, keys)) {
             awaitOldest();
         }
         inFlightBytes += request.valueBytes();
-        Duration requestTimeout = LargeValues.timeout(timeout, inFlightBytes);
+        Duration requestTimeout =
+                LargeValues.timeout(LargeValues.timeout(timeout, request), inFlightBytes);
         inFlight.add(new Sent(
                 LoadRequests.send(client, request, requestTimeout), request.valueBytes(), keys));
         inFlightKeys.addAll(keys);

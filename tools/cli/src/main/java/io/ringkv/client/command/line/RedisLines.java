@@ -3,13 +3,13 @@ package io.ringkv.client.command.line;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.ringkv.client.command.cluster.ClientLimits;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.keys.CallCommand;
 import io.ringkv.client.command.keys.MessageFeed;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Inbound;
-import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -155,7 +155,7 @@ final class RedisLines {
                 RedisCommands.TABLE,
                 client,
                 Login.ofServer(),
-                Limits.DEFAULT.withValueBytesMax(Limits.VALUE_BYTES_CEILING),
+                ClientLimits.COMMANDS,
                 any -> true,
                 System::currentTimeMillis);
     }
