@@ -283,6 +283,31 @@ class FlushScenarioTest {
     }
 
     @Test
+    void the_marks_of_many_slots_wait_for_the_replicas_and_survive_a_failover() {
+        SimHost manager = new TransactionSchedules(script).manager;
+        script.colocate();
+        script.redis(manager, "MSET " + String.join(" v ", script.keys("many", 500)) + " v");
+        RedisClient client = script.redis(manager).send("FLUSHDB");
+        for (int i = 0; i < 100_000 && client.received().isEmpty(); i++) {
+            script.seconds(0.0001);
+        }
+        assertThat(client.received()).containsExactly("OK");
+        cluster.nodes().stream()
+                .filter(node -> !node.equals(manager))
+                .forEach(node -> script.cut(manager, node));
+        script.seconds(0.1);
+        assertThat(script.call(manager, Request.of(Verb.STATS)).items())
+                .filteredOn(item -> item.word(0).equals("slots-locked"))
+                .singleElement()
+                .matches(item -> !item.word(1).equals("0"));
+        cluster.kill(manager);
+        script.heal();
+        cluster.startNode(manager, StoreHealth.INTACT);
+        script.seconds(10);
+        awaitOnlyStored(0);
+    }
+
+    @Test
     void flushdb_leaves_the_other_databases() {
         fillEveryPrimary();
         assertThat(run(other, "FLUSHDB")).containsExactly("OK");

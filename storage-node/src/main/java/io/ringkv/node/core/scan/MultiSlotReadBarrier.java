@@ -12,7 +12,9 @@ import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,11 @@ import java.util.function.Consumer;
  * and must be retried.
  */
 public final class MultiSlotReadBarrier {
-    private record UncommittedWrite(PrimaryRole role, long sequence) {}
+    private record UncommittedWrite(PrimaryRole role, long sequence) {
+        boolean isCommitted() {
+            return role.committed() >= sequence;
+        }
+    }
 
     private static final class HeldReply {
         final Reply reply;
@@ -32,7 +38,7 @@ public final class MultiSlotReadBarrier {
         final long epoch;
         final long round;
         final long deadline;
-        final List<UncommittedWrite> writes = new ArrayList<>();
+        final Deque<UncommittedWrite> writes = new ArrayDeque<>();
 
         HeldReply(Reply reply, Consumer<Reply> onReply, long epoch, long round, long deadline) {
             this.reply = reply;
@@ -134,7 +140,9 @@ public final class MultiSlotReadBarrier {
         if (held.epoch != views.epoch()) {
             return VIEW_CHANGED;
         }
-        held.writes.removeIf(write -> write.role.committed() >= write.sequence);
+        while (!held.writes.isEmpty() && held.writes.element().isCommitted()) {
+            held.writes.remove();
+        }
         if (held.writes.isEmpty()
                 && rolePerReplicaSet.values().stream()
                         .allMatch(role -> reads.isConfirmed(held.round, role))) {

@@ -64,7 +64,8 @@ final class OutcomeQueries {
         if (now < nextAt) {
             return;
         }
-        nextAt = now + INTERVAL_NANOS;
+        // A query lists its slots, so a long one is sent less often.
+        nextAt = now + INTERVAL_NANOS * (locks.areMany(locks.all().size()) ? 3 : 1);
         Map<Version, BitSet> slotsByBatch = new TreeMap<>();
         for (SlotLock lock : locks.all()) {
             if (now - lock.since >= INTERVAL_NANOS && lock.outcome == null) {

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** The locks and intents of this node's slots. A locked slot serves no other request (rule X3). */
@@ -36,6 +37,9 @@ final class SlotLocks {
 
     private static final int BYTES_PER_ROW = 2 << 10;
 
+    /** A slot's log entry costs as much as this many rows. */
+    private static final int ROWS_PER_SLOT = 8;
+
     private final RoleTable roles;
     private final Rows rows;
     private final RequestPath requests;
@@ -44,6 +48,12 @@ final class SlotLocks {
     private final Deque<SlotLock> decided = new ArrayDeque<>();
     private final int rowsPerTurn;
     private long reservedAt;
+
+    /** Whether so many slots have an outcome that their records would queue up in front of other requests to the replicas. */
+    private boolean isPaced;
+
+    /** Whether the replicas have the records of the previous turn. */
+    private BooleanSupplier mayContinue = () -> true;
 
     SlotLocks(RoleTable roles, Rows rows, RequestPath requests, NodeBounds bounds) {
         // Ordinary batches take one turn, even with the tiny pages of tests.
@@ -166,12 +176,20 @@ final class SlotLocks {
                 }
             }
         }
+        isPaced |= areMany(decided.size());
         continueResolving(now);
         requests.intents.retry(now);
     }
 
-    boolean isResolving() {
-        return !decided.isEmpty();
+    /** Whether these are more slots than an ordinary batch has. */
+    boolean areMany(int slots) {
+        return slots > rowsPerTurn / 2;
+    }
+
+    /** A lock without an intent must end at once, because a later batch could otherwise take its place. */
+    boolean hasPendingWork() {
+        return !decided.isEmpty()
+                && (!isPaced || !decided.element().hasIntent() || mayContinue.getAsBoolean());
     }
 
     boolean isResolving(int slot) {
@@ -181,7 +199,7 @@ final class SlotLocks {
 
     /** Ends as many of the locks that have an outcome as fit into one turn. */
     void continueResolving(long now) {
-        if (decided.isEmpty()) {
+        if (!hasPendingWork()) {
             return;
         }
         for (long work = 0; work < rowsPerTurn && !decided.isEmpty(); ) {
@@ -190,7 +208,13 @@ final class SlotLocks {
                     ? replaceIntents(lock, Objects.requireNonNull(lock.outcome))
                     : 0;
             release(lock);
+            if (isPaced && lock.hasIntent()) {
+                work += ROWS_PER_SLOT;
+                long sequence = lock.role.lastSequence();
+                mayContinue = () -> lock.role.committed() >= sequence;
+            }
         }
+        isPaced &= !decided.isEmpty();
         requests.writes.internal.reportFlushes();
         requests.data.retryWaiting(now);
         requests.intents.retry(now);
@@ -264,6 +288,8 @@ final class SlotLocks {
     }
 
     void tick(long now) {
+        // A slot without a majority must not keep the others locked.
+        mayContinue = () -> true;
         if (now - reservedAt > RESERVATION_NANOS) {
             reserve(now, List.of());
         }

@@ -151,7 +151,7 @@ public final class Transactions implements StatsSource {
     }
 
     public boolean hasPendingWork() {
-        return manager.hasPendingWork() || sender.hasPendingWork() || locks.isResolving();
+        return manager.hasPendingWork() || sender.hasPendingWork() || locks.hasPendingWork();
     }
 
     /** Takes the steps that write. Call it before the turn's records are sent. */
