@@ -4,14 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ringkv.client.command.invocation.RunContext;
+import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.core.Durations;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.Request;
+import io.ringkv.redis.call.ClientCall;
 
 import org.junit.jupiter.api.Test;
 
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Usage errors and help texts. */
@@ -51,6 +57,22 @@ class KvUsageTest extends InProcessKv {
                     .contains("--timeout=" + timeout, "from 1ms to 10000h; write --timeout=5s");
         }
         assertThat(Durations.nanos("10000h")).isEqualTo(36_000_000_000_000_000L);
+    }
+
+    @Test
+    void onlyTheDefaultTimeoutGrowsWithTheRequest() {
+        Streams streams = Streams.ofProcess();
+        Kv options = new Kv(streams, RunContext.standalone(streams));
+        List<byte[]> words = new ArrayList<>(Collections.nCopies(500_000, new byte[0]));
+        words.set(0, "SADD".getBytes(UTF_8));
+        Request large = ClientCall.request(words);
+
+        assertThat(options.timeoutFor(large)).hasSeconds(15);
+        assertThat(options.toArguments()).noneMatch(word -> word.startsWith("--timeout"));
+        new CommandLine(options)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .parseArgs("--timeout=5s");
+        assertThat(options.timeoutFor(large)).hasSeconds(5);
     }
 
     @Test

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -55,6 +56,7 @@ public final class Cluster implements AutoCloseable {
     private final CallerLoop loop;
     private final @Nullable Credentials credentials;
     private final Duration timeout;
+    private final Function<Request, Duration> timeoutFor;
     private int database;
     private final List<HostAndPort> seeds;
     private final ServerCache serverCache;
@@ -62,7 +64,7 @@ public final class Cluster implements AutoCloseable {
     private long lastRequestAt = System.nanoTime();
 
     public Cluster(List<HostAndPort> servers, Duration timeout) {
-        this(loop(null), servers, timeout, 0, null, ServerCache.of(Map.of()));
+        this(loop(null), servers, timeout, any -> timeout, 0, null, ServerCache.of(Map.of()));
     }
 
     /**
@@ -74,6 +76,7 @@ public final class Cluster implements AutoCloseable {
             CallerLoop loop,
             List<HostAndPort> servers,
             Duration timeout,
+            Function<Request, Duration> timeoutFor,
             int database,
             @Nullable Credentials credentials,
             ServerCache serverCache) {
@@ -84,6 +87,7 @@ public final class Cluster implements AutoCloseable {
         this.loop = loop;
         this.core = client(servers);
         this.timeout = timeout;
+        this.timeoutFor = timeoutFor;
     }
 
     /** Connects to the cluster that the options name. */
@@ -97,6 +101,7 @@ public final class Cluster implements AutoCloseable {
                 loop(options.tls()),
                 union(options.servers(), others),
                 options.requestTimeout(),
+                options::timeoutFor,
                 options.database(),
                 options.credentials(),
                 ServerCache.of(options.streams().env()));
@@ -153,9 +158,7 @@ public final class Cluster implements AutoCloseable {
      */
     public Reply send(Request request) {
         long nanos = Math.max(
-                1,
-                request.nanosOption(
-                        Option.TIMEOUT, LargeValues.timeout(timeout, request).toNanos()));
+                1, request.nanosOption(Option.TIMEOUT, timeoutFor.apply(request).toNanos()));
         if (BlockingCalls.blocks(request)) {
             return awaitBlocking(ClientRequest.of(request, Route.NODE, nanos));
         }

@@ -1,9 +1,7 @@
 package io.ringkv.client.command.cluster;
 
 import io.ringkv.client.KvException;
-import io.ringkv.client.RingKvClient;
 import io.ringkv.client.core.HostAndPort;
-import io.ringkv.protocol.DefaultTimeout;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -25,13 +23,6 @@ public final class LargeValues {
     /** Returns the timeout for transferring the given number of bytes. */
     public static Duration timeout(Duration base, long bytes) {
         return base.plusSeconds(Math.min(bytes, Limits.VALUE_BYTES_CEILING) / BYTES_PER_SECOND_MIN);
-    }
-
-    /** Extends the default timeout as a node does. Any other timeout is the user's choice. */
-    public static Duration timeout(Duration base, Request request) {
-        return base.equals(RingKvClient.DEFAULT_TIMEOUT)
-                ? base.multipliedBy(DefaultTimeout.factorFor(request))
-                : base;
     }
 
     /** Returns the timeout for a reply that may hold the largest value that the cluster accepts. */

@@ -3,6 +3,7 @@ package io.ringkv.client.command.content;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.LargeValues;
+import io.ringkv.protocol.DefaultTimeout;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -56,8 +57,8 @@ public final class RequestPipeline {
             awaitOldest();
         }
         inFlightBytes += request.valueBytes();
-        Duration requestTimeout =
-                LargeValues.timeout(LargeValues.timeout(timeout, request), inFlightBytes);
+        Duration requestTimeout = LargeValues.timeout(
+                timeout.multipliedBy(DefaultTimeout.factorFor(request)), inFlightBytes);
         inFlight.add(new Sent(
                 LoadRequests.send(client, request, requestTimeout), request.valueBytes(), keys));
         inFlightKeys.addAll(keys);

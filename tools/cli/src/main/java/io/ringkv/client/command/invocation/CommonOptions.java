@@ -11,6 +11,8 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ConnectionOptions;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.DefaultTimeout;
+import io.ringkv.protocol.Request;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,9 +38,8 @@ public abstract class CommonOptions {
             names = "--timeout",
             scope = ScopeType.INHERIT,
             paramLabel = "TIME",
-            defaultValue = "5s",
             description = "How long to try: 500ms, 5s, 1m (default: 5s).")
-    private String timeout = "5s";
+    private @Nullable String timeout;
 
     @Option(
             names = DATABASE,
@@ -76,7 +77,9 @@ public abstract class CommonOptions {
     /** Returns these options as arguments for another command line. */
     public final List<String> toArguments() {
         List<String> all = new ArrayList<>();
-        all.add("--timeout=" + timeout);
+        if (timeout != null) {
+            all.add("--timeout=" + timeout);
+        }
         all.addAll(connection.toArguments());
         if (database != null) {
             all.add(DATABASE + "=" + database);
@@ -103,7 +106,16 @@ public abstract class CommonOptions {
         connection.validate(streams.env());
     }
 
+    /** Without {@code --timeout}, a large request gets more time, as on a node. */
+    public final Duration timeoutFor(Request request) {
+        return requestTimeout()
+                .multipliedBy(timeout == null ? DefaultTimeout.factorFor(request) : 1);
+    }
+
     public final Duration requestTimeout() {
+        if (timeout == null) {
+            return RingKvClient.DEFAULT_TIMEOUT;
+        }
         long nanos = Durations.nanos(timeout);
         if (nanos <= 0) {
             throw new CommandException(
