@@ -124,6 +124,16 @@ class PagedStringScenarioTest {
     }
 
     @Test
+    void a_huge_bitmap_is_no_number_and_no_hyperloglog_and_its_complement_does_not_fit() {
+        script.redis(node, "SETBIT", KEY, "4294967295", "1");
+
+        assertThat(script.redis(node, "INCR", KEY)).contains("not an integer");
+        assertThat(script.redis(node, "INCRBYFLOAT", KEY, "1")).contains("not a valid float");
+        assertThat(script.redis(node, "PFADD", KEY, "a")).contains("not a valid HyperLogLog");
+        assertThat(script.redis(node, "BITOP NOT", KEY, KEY)).contains("-Xmx");
+    }
+
+    @Test
     void commands_across_slots_read_and_write_pages() {
         List<String> keys = script.replicasOf(KEY).stream().map(script::keyOf).toList();
         script.redis(node, "SETRANGE", keys.get(0), "1000", "x".repeat(10_000));

@@ -136,6 +136,10 @@ public final class BitCommands {
             sources.add(source);
             length = Math.max(length, source.length());
         }
+        if (negates) {
+            // The complement of a sparse bitmap is dense.
+            keys.requireMemory(length);
+        }
         StringValue result = keys.newString(args.bytes(2), length);
         int from = 0;
         while (from < length) {

@@ -45,7 +45,7 @@ public final class HyperLogLogCommands {
         HyperLogLog union = new HyperLogLog();
         for (byte[] key : args.keys()) {
             keys.spend(STEPS_PER_KEY);
-            byte[] stored = keys.get(key);
+            byte[] stored = keys.getToParse(key);
             if (stored != null) {
                 union.merge(stored);
             }

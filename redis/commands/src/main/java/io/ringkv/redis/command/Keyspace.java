@@ -36,6 +36,9 @@ public final class Keyspace {
     /** The expiry time of a key that does not expire. */
     public static final long NO_EXPIRY = Row.NEVER;
 
+    /** Every number and every HyperLogLog is shorter. */
+    private static final int PARSED_BYTES_MAX = 64 << 10;
+
     /** @param replaces whether the head is a new value, and not the successor of the key's old one */
     private record Opened(byte[] key, ValueType type, Head head, long expiryMs, boolean replaces) {}
 
@@ -137,6 +140,11 @@ public final class Keyspace {
         pages().reserve(bytes);
     }
 
+    /** Stops the command now if it could not write this much later. */
+    public void requireMemory(long bytes) {
+        store.requireMemory(bytes);
+    }
+
     KeyStore store() {
         return store;
     }
@@ -155,6 +163,16 @@ public final class Keyspace {
     public byte @Nullable [] get(byte[] key) throws RespException {
         Row row = find(key, ValueType.STRING);
         return row == null ? null : whole(key, row);
+    }
+
+    /** Like {@link #get}, for a value that will be parsed. Of a long paged string, it reads only enough to fail that. */
+    public byte @Nullable [] getToParse(byte[] key) throws RespException {
+        Row row = find(key, ValueType.STRING);
+        if (row == null || !row.hasPages()) {
+            return row == null ? null : row.value();
+        }
+        StringValue value = new StringValue(pages(key), row);
+        return value.read(0, Math.min(value.length(), PARSED_BYTES_MAX));
     }
 
     /** Returns null also for a key of another type. */

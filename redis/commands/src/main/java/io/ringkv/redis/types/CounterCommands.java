@@ -58,7 +58,7 @@ public final class CounterCommands {
     private static void add(Args args, Keyspace keys, RespWriter out, long increment)
             throws RespException {
         byte[] key = args.bytes(1);
-        byte[] value = Objects.requireNonNullElse(keys.get(key), ZERO);
+        byte[] value = Objects.requireNonNullElse(keys.getToParse(key), ZERO);
         if (!WholeNumber.isNumber(value)) {
             throw RespException.notAnInteger();
         }
@@ -85,7 +85,7 @@ public final class CounterCommands {
 
     private static void incrbyfloat(Args args, Keyspace keys, RespWriter out) throws RespException {
         byte[] key = args.bytes(1);
-        byte[] value = Objects.requireNonNullElse(keys.get(key), ZERO);
+        byte[] value = Objects.requireNonNullElse(keys.getToParse(key), ZERO);
         if (!DecimalNumber.isNumber(value) || !DecimalNumber.isNumber(args.bytes(2))) {
             throw RespException.notAFloat();
         }
