@@ -26,6 +26,8 @@ final class KeySamples {
     /** The halves of a range are weighted by their keys, up to this many. */
     private static final int WEIGHT_MAX = 32;
 
+    private static final int WEIGHT_BYTES_MAX = 4 << 10;
+
     /** Sampling gives up after this many deleted or expired rows. */
     private static final int ROWS_MAX = 2_000;
 
@@ -140,10 +142,14 @@ final class KeySamples {
         List<byte[]> found = new ArrayList<>();
         try (KeyCursor keys = rows.listed(Slots.databaseOf(slot), from, backwards)) {
             boolean hasEnded = false;
+            int bytes = 0;
             while (!hasEnded && keys.next()) {
                 byte[] key = keys.key();
                 found.add(key);
-                hasEnded = found.size() == WEIGHT_MAX || Arrays.equals(key, last);
+                bytes += key.length;
+                hasEnded = found.size() == WEIGHT_MAX
+                        || bytes >= WEIGHT_BYTES_MAX
+                        || Arrays.equals(key, last);
             }
         }
         return found;
