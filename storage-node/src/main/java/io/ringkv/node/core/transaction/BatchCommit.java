@@ -43,6 +43,9 @@ final class BatchCommit {
     /** A round of a large batch ends after this many bytes of intents. */
     private static final int ROUND_BYTES = 256 << 10;
 
+    /** The intent of a flush is only a flag, so more of them share the disk sync of a round. */
+    private static final int FLUSHES_PER_ROW = 4;
+
     private final ManagerServices services;
     private final PrimaryRole logRole;
     private final LockedSlots slots;
@@ -205,10 +208,11 @@ final class BatchCommit {
         phase = Phase.PREPARING;
         Map<String, List<Intent.Prepared>> byNode = new TreeMap<>();
         long bytes = 0;
-        for (int count = 0;
-                !unprepared.isEmpty() && (!isLarge || count < rowsPerTurn() && bytes < ROUND_BYTES);
-                count++) {
+        int workLeft = rowsPerTurn() * FLUSHES_PER_ROW;
+        while (!unprepared.isEmpty() && (!isLarge || workLeft > 0 && bytes < ROUND_BYTES)) {
             LockedSlot slot = unprepared.element();
+            workLeft -=
+                    slot.changes.flushes() && slot.changes.rows().isEmpty() ? 1 : FLUSHES_PER_ROW;
             if (slot.node == null || slot.state == null) {
                 refused.add(slot.number);
             } else if (slot.staging != null && !slot.staging.isDone()) {

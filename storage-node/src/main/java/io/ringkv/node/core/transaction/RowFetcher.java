@@ -26,6 +26,9 @@ final class RowFetcher {
     /** A primary reads the rows of one fetch in one turn. */
     private static final int KEYS_MAX = 2_048;
 
+    /** Reading a row costs about as much as this many locks. */
+    private static final int LOCKS_PER_KEY = 4;
+
     private final Participants participants;
     private final RequestIds requestIds;
 
@@ -49,8 +52,8 @@ final class RowFetcher {
         }
         Map<String, List<LockRequest>> byNode = new TreeMap<>();
         // The first fetch must have all request ids. The size of a batch bounds it.
-        int keysLeft = starting.isEmpty() ? KEYS_MAX : Integer.MAX_VALUE;
-        for (Iterator<LockedSlot> all = slots.wanting.iterator(); keysLeft > 0 && all.hasNext(); ) {
+        int workLeft = starting.isEmpty() ? KEYS_MAX * LOCKS_PER_KEY : Integer.MAX_VALUE;
+        for (Iterator<LockedSlot> all = slots.wanting.iterator(); workLeft > 0 && all.hasNext(); ) {
             LockedSlot slot = all.next();
             if (!slot.wantsRows()) {
                 all.remove();
@@ -66,7 +69,7 @@ final class RowFetcher {
             if (slot.node != null) {
                 byNode.computeIfAbsent(slot.node, any -> new ArrayList<>())
                         .add(request(slot, idsBySlot.getOrDefault(slot.number, List.of())));
-                keysLeft -= Math.max(1, slot.wanted.size());
+                workLeft -= Math.max(1, slot.wanted.size() * LOCKS_PER_KEY);
             }
         }
         byNode.forEach((node, requests) -> participants.lock(
