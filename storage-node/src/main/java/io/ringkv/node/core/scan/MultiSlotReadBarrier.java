@@ -1,6 +1,7 @@
 package io.ringkv.node.core.scan;
 
 import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.primary.LogEnd;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.read.ReadConfirmation;
@@ -26,19 +27,13 @@ import java.util.function.Consumer;
  * and must be retried.
  */
 public final class MultiSlotReadBarrier {
-    private record UncommittedWrite(PrimaryRole role, long sequence) {
-        boolean isCommitted() {
-            return role.committed() >= sequence;
-        }
-    }
-
     private static final class HeldReply {
         final Reply reply;
         final Consumer<Reply> onReply;
         final long epoch;
         final long round;
         final long deadline;
-        final Deque<UncommittedWrite> writes = new ArrayDeque<>();
+        final Deque<LogEnd> writes = new ArrayDeque<>();
 
         HeldReply(Reply reply, Consumer<Reply> onReply, long epoch, long round, long deadline) {
             this.reply = reply;
@@ -115,7 +110,7 @@ public final class MultiSlotReadBarrier {
         HeldReply held =
                 new HeldReply(reply, onReply, views.epoch(), reads.requestRound(now), deadline);
         for (PrimaryRole role : table.uncommitted()) {
-            held.writes.add(new UncommittedWrite(role, role.lastSequence()));
+            held.writes.add(LogEnd.of(role));
         }
         heldReplies.add(held);
     }

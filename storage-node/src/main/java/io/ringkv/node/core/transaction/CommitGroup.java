@@ -1,6 +1,7 @@
 package io.ringkv.node.core.transaction;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.primary.LogEnd;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.write.SlotChanges;
 import io.ringkv.protocol.memory.Purpose;
@@ -25,15 +26,8 @@ import java.util.function.Consumer;
  * Each batch only appends intents, and reads those of the batches before it.
  */
 final class CommitGroup {
-    private record Appended(PrimaryRole role, long sequence) {
-        boolean isCommitted() {
-            return !role.hasEnded() && role.committed() >= sequence;
-        }
-    }
-
     /** A batch without replies. They are sent once a majority has all that it has appended, as durably as configured. */
-    private record InFlight(
-            int number, List<Transaction> transactions, List<Appended> uncommitted) {}
+    private record InFlight(int number, List<Transaction> transactions, List<LogEnd> uncommitted) {}
 
     /** With more batches in flight, concurrent clients would share fewer of them. */
     private static final int IN_FLIGHT_MAX = 3;
@@ -156,20 +150,20 @@ final class CommitGroup {
     /** A slot that is only read needs one intent for the whole group (rule X2). */
     private void append(LockedSlots slots, List<SlotLock> locks, List<Transaction> transactions) {
         int number = logged.batches().size() + 1;
-        List<Appended> appended = new ArrayList<>();
+        List<LogEnd> appended = new ArrayList<>();
         List<Integer> withIntents = new ArrayList<>();
         for (SlotLock lock : locks) {
             SlotChanges changes = slots.get(lock.role.slotNumber()).changes;
             if (!changes.isEmpty() || !lock.hasIntent()) {
                 services.locks().writeIntent(lock, number, changes);
-                appended.add(new Appended(lock.role, lock.role.lastSequence()));
+                appended.add(LogEnd.of(lock.role));
                 withIntents.add(lock.role.slotNumber());
                 work += 1 + SlotLocks.workFor(changes) + changes.results().size();
                 isClosed |= services.locks().notifiesClients(changes);
             }
         }
         services.log().addBatch(logRole, logged, withIntents);
-        appended.add(new Appended(logRole, logRole.lastSequence()));
+        appended.add(LogEnd.of(logRole));
         inFlight.add(new InFlight(number, transactions, appended));
         transactions.forEach(each -> each.isInGroup = true);
         // The next batch may be as large as all before it, and one turn should apply the whole
@@ -181,7 +175,7 @@ final class CommitGroup {
     void takeFinished(Consumer<Transaction> action) {
         while (!inFlight.isEmpty()) {
             InFlight oldest = inFlight.element();
-            oldest.uncommitted.removeIf(Appended::isCommitted);
+            oldest.uncommitted.removeIf(LogEnd::isCommitted);
             if (decision != null && decision.hasEnded()) {
                 OptionalInt committed = decision.committed();
                 if (committed.isEmpty()) {

@@ -3,6 +3,7 @@ package io.ringkv.node.core.transaction;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.primary.Follower;
+import io.ringkv.node.core.primary.LogEnd;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.DurableEffects;
 
@@ -19,19 +20,18 @@ final class DurableWrites {
     /** The log of one slot, up to where it ended when this object was made. */
     static final class Wait {
         private final PrimaryRole role;
-        private final long sequence;
+        private final LogEnd end;
         private final Map<Follower, Sync> syncs = new LinkedHashMap<>(4);
         private boolean isOnOwnDisk;
         private boolean isAbandoned;
 
         private Wait(PrimaryRole role) {
             this.role = role;
-            this.sequence = role.lastSequence();
+            this.end = LogEnd.of(role);
         }
 
-        /** Whether a majority has the log, as durably as configured. */
         boolean isCommitted() {
-            return !role.hasEnded() && role.committed() >= sequence;
+            return end.isCommitted();
         }
 
         boolean isDurable() {
@@ -42,7 +42,7 @@ final class DurableWrites {
             for (Map.Entry<Follower, Sync> entry : syncs.entrySet()) {
                 Follower follower = entry.getKey();
                 boolean isOnDisk = follower.syncPeriod() == entry.getValue().period
-                        && follower.matchSequence() >= sequence
+                        && follower.matchSequence() >= end.sequence()
                         && follower.peer().syncs().hasSyncedSince(entry.getValue().requestedBefore);
                 disks += isOnDisk ? 1 : 0;
             }

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.transaction;
 
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.primary.LogEnd;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.request.RequestIds;
@@ -230,16 +231,16 @@ final class Participant {
 
     private BooleanSupplier confirm(long now, PrimaryRole role) {
         long round = requests.reads.requestRound(now);
-        long sequence = role.lastSequence();
-        return () -> role.committed() >= sequence && requests.reads.isConfirmed(round, role);
+        LogEnd end = LogEnd.of(role);
+        return () -> end.isCommitted() && requests.reads.isConfirmed(round, role);
     }
 
     /** Waits for the commit of the previous entry, so that the replicas keep up. */
     private BooleanSupplier stage(PrimaryRole role, byte[] pages) {
-        long previous = role.lastSequence();
+        LogEnd previous = LogEnd.of(role);
         requests.writes.internal.write(
                 role, Intent.decode(role.slotNumber(), pages).changes());
-        return () -> role.committed() >= previous;
+        return previous::isCommitted;
     }
 
     private BooleanSupplier writeIntent(Vote vote, SlotLock lock, byte[] intent) {

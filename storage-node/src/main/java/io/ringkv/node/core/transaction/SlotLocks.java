@@ -3,6 +3,7 @@ package io.ringkv.node.core.transaction;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.multikey.PageWrite;
+import io.ringkv.node.core.primary.LogEnd;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Key;
@@ -210,8 +211,7 @@ final class SlotLocks {
             release(lock);
             if (isPaced && lock.hasIntent()) {
                 work += ROWS_PER_SLOT;
-                long sequence = lock.role.lastSequence();
-                mayContinue = () -> lock.role.committed() >= sequence;
+                mayContinue = LogEnd.of(lock.role)::isCommitted;
             }
         }
         isPaced &= !decided.isEmpty();
