@@ -146,6 +146,9 @@ final class RdbInput {
     private byte[] decompressed(long stored, int length) throws IOException {
         List<Extent> pieces = new ArrayList<>();
         Lzf.decompress(this, stored, length, pieces::add);
+        if (pieces.size() == 1) {
+            return pieces.get(0).bytes();
+        }
         Extent whole = new Extent(0, new byte[length]);
         pieces.forEach(piece -> piece.copyTo(whole));
         return whole.bytes();

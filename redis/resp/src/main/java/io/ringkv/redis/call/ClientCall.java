@@ -18,11 +18,17 @@ import java.util.List;
 public final class ClientCall implements Invocation {
     private final Signature signature;
     private final List<byte[]> words;
+    private final long size;
     private final List<byte[]> keys = new ArrayList<>();
 
     private ClientCall(Signature signature, List<byte[]> words) {
         this.signature = signature;
         this.words = words;
+        long bytes = 0;
+        for (byte[] word : words) {
+            bytes += word.length;
+        }
+        this.size = bytes;
         signature.keys().forEach(positions -> positions.addKeys(words, keys));
     }
 
@@ -86,7 +92,7 @@ public final class ClientCall implements Invocation {
 
     @Override
     public long size() {
-        return words.stream().mapToLong(word -> word.length).sum();
+        return size;
     }
 
     @Override

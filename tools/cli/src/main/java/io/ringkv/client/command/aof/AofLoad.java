@@ -183,6 +183,7 @@ public final class AofLoad {
         SnapshotLoader snapshot = new SnapshotLoader(
                 applier == null ? null : client,
                 timeout,
+                SnapshotLoader.BUFFER_BYTES,
                 limits,
                 leftOut,
                 keys -> progress.show(++entries));

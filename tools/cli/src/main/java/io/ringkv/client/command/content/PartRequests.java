@@ -22,18 +22,22 @@ public final class PartRequests {
      * the same content. The last item of the reply has the key's version.
      */
     public static Request write(CollectionPart part) {
-        return write(
-                part,
-                part.setsExpiry()
-                        ? Request.builder(Verb.EXPIRE)
-                                .argument(part.key())
-                                .option(Option.UNTIL, part.expiryMs())
-                                .build()
-                        : null);
+        return write(part, expiryOf(part));
     }
 
     /** @param expire the request that sets the expiry; null for none */
     public static Request write(CollectionPart part, @Nullable Request expire) {
+        List<Request> requests = changes(part, expire);
+        requests.add(Request.of(Verb.EXISTS, part.key(), null));
+        return Request.builder(Verb.BATCH).parts(requests).build();
+    }
+
+    /** Returns the writes of a part, for a batch that has other keys too. */
+    public static List<Request> changes(CollectionPart part) {
+        return changes(part, expiryOf(part));
+    }
+
+    private static List<Request> changes(CollectionPart part, @Nullable Request expire) {
         List<Request> requests = new ArrayList<>();
         if (part.isFirst()) {
             requests.add(Request.of(Verb.DELETE, part.key(), null));
@@ -42,8 +46,16 @@ public final class PartRequests {
         if (expire != null) {
             requests.add(expire);
         }
-        requests.add(Request.of(Verb.EXISTS, part.key(), null));
-        return Request.builder(Verb.BATCH).parts(requests).build();
+        return requests;
+    }
+
+    private static @Nullable Request expiryOf(CollectionPart part) {
+        return part.setsExpiry()
+                ? Request.builder(Verb.EXPIRE)
+                        .argument(part.key())
+                        .option(Option.UNTIL, part.expiryMs())
+                        .build()
+                : null;
     }
 
     /** Returns why RingKV cannot store a key of this name; empty if it can. */

@@ -22,9 +22,11 @@ import java.util.concurrent.CompletionException;
 /** Pipelines requests, and delivers their replies in request order. */
 public final class RequestPipeline {
     private static final int IN_FLIGHT_MAX = 1_000;
+    private static final int IN_FLIGHT_KEYS_MAX = 4_000;
     private static final long IN_FLIGHT_BYTES_MAX = 16 << 20;
 
-    private record Sent(CompletableFuture<Reply> reply, long bytes, List<ByteBuffer> keys) {}
+    private record Sent(
+            CompletableFuture<Reply> reply, long bytes, int keyCount, List<ByteBuffer> keys) {}
 
     /** Receives the outcomes. Either method may throw to abort the command. */
     public interface ReplyHandler {
@@ -40,6 +42,7 @@ public final class RequestPipeline {
     private final Deque<Sent> inFlight = new ArrayDeque<>();
     private final Set<ByteBuffer> inFlightKeys = new HashSet<>();
     private long inFlightBytes;
+    private long inFlightKeyCount;
 
     public RequestPipeline(Duration timeout, ReplyHandler handler) {
         this.timeout = timeout;
@@ -51,20 +54,36 @@ public final class RequestPipeline {
      * flight together, because a retry of the earlier one could reorder them.
      */
     public void send(RingKvClient client, Request request) {
+        send(client, request, request.keys().stream().map(ByteBuffer::wrap).toList());
+    }
+
+    /** Sends a request whose keys no other request has. */
+    public void sendUnordered(RingKvClient client, Request request) {
+        send(client, request, List.of());
+    }
+
+    private void send(RingKvClient client, Request request, List<ByteBuffer> keys) {
         boolean isBarrier = !request.hasKey() || request.verb() == Verb.EVAL || request.isLarge();
-        List<ByteBuffer> keys = request.keys().stream().map(ByteBuffer::wrap).toList();
+
         while (isBarrier ? !inFlight.isEmpty() : !Collections.disjoint(inFlightKeys, keys)) {
             awaitOldest();
         }
-        inFlightBytes += request.valueBytes();
+        long bytes = request.valueBytes();
+        inFlightBytes += bytes;
+        inFlightKeyCount += request.keyCount();
         Duration requestTimeout = LargeValues.timeout(
                 timeout.multipliedBy(DefaultTimeout.factorFor(request)), inFlightBytes);
         inFlight.add(new Sent(
-                LoadRequests.send(client, request, requestTimeout), request.valueBytes(), keys));
+                LoadRequests.send(client, request, requestTimeout),
+                bytes,
+                request.keyCount(),
+                keys));
         inFlightKeys.addAll(keys);
         while (isBarrier
                 ? !inFlight.isEmpty()
-                : inFlight.size() >= IN_FLIGHT_MAX || inFlightBytes >= IN_FLIGHT_BYTES_MAX) {
+                : inFlight.size() >= IN_FLIGHT_MAX
+                        || inFlightKeyCount >= IN_FLIGHT_KEYS_MAX
+                        || inFlightBytes >= IN_FLIGHT_BYTES_MAX) {
             awaitOldest();
         }
     }
@@ -79,6 +98,7 @@ public final class RequestPipeline {
     private void awaitOldest() {
         Sent oldest = inFlight.remove();
         inFlightBytes -= oldest.bytes;
+        inFlightKeyCount -= oldest.keyCount;
         oldest.keys.forEach(inFlightKeys::remove);
         Reply reply;
         try {

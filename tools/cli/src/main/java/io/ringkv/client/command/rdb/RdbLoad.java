@@ -89,7 +89,12 @@ public final class RdbLoad {
             LeftOut leftOut,
             TransferProgress progress) {
         SnapshotLoader loader = new SnapshotLoader(
-                client, options.requestTimeout(), limits, leftOut, progress::show);
+                client,
+                options.requestTimeout(),
+                SnapshotLoader.BUFFER_BYTES,
+                limits,
+                leftOut,
+                progress::show);
         try {
             loader.load(in);
             if (in.read() >= 0) {

@@ -54,11 +54,9 @@ final class CollectionCopier implements AutoCloseable {
 
     /**
      * Writes the collection again if it differs in RingKV.
-     *
-     * @param compares false if RingKV is known not to have the key
      */
     CompletableFuture<CopyResult> copy(
-            byte[] key, ValueType type, boolean compares, long valueBytesMax) {
+            byte[] key, ValueType type, KeyCopier.Mode mode, long valueBytesMax) {
         return submit(() -> {
             CollectionSummary summary = CollectionSummary.read(redis, key, type);
             String reason = info(key, type, summary).unsupportedReason(key, valueBytesMax);
@@ -66,9 +64,10 @@ final class CollectionCopier implements AutoCloseable {
                 return CopyResult.leftOut(key, reason);
             }
             Entry inRedis = entry(type, summary, Window.await(redis.ttlMs(key)));
-            String difference = Entry.difference(inRedis, compares ? inRingKv(key, type) : null);
-            return inRedis == null || difference.isEmpty()
-                    ? CopyResult.unchanged(key)
+            String difference = Entry.difference(
+                    inRedis, mode == KeyCopier.Mode.WRITE ? null : inRingKv(key, type));
+            return inRedis == null || difference.isEmpty() || mode == KeyCopier.Mode.COMPARE
+                    ? CopyResult.notWritten(key, difference)
                     : CopyResult.written(key, difference, write(key, type, inRedis));
         });
     }

@@ -27,7 +27,11 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class CommandApplier {
     public interface Listener {
-        default void applying(int database, Args command) {}
+        /** Is told of each command once it has its reply. */
+        default void applied(int database, Args command) {}
+
+        /** Is told of a write that was left out. */
+        default void skipped(int database, List<byte[]> words) {}
 
         /** Is told of a command that RingKV has rejected. May throw to end the load. */
         void failed(int database, Args command, String error);
@@ -89,11 +93,13 @@ public final class CommandApplier {
         Args command = log.parse(words);
         if (command != null) {
             add(log.database(), command);
+        } else if (LoggedCommands.changesData(words)) {
+            listener.skipped(log.database(), words);
         }
     }
 
     private void add(int database, Args command) {
-        listener.applying(database, command);
+
         List<Key> keys = command.keys().stream()
                 .map(key -> new Key(database, ByteBuffer.wrap(key)))
                 .toList();
@@ -148,6 +154,7 @@ public final class CommandApplier {
     }
 
     private void check(int inDatabase, Args command, Reply reply) {
+        listener.applied(inDatabase, command);
         String error = reply.isError() ? reply.text() : RespValue.errorIn(reply.block());
         if (error == null || error.contains("Library not found")) {
             return;

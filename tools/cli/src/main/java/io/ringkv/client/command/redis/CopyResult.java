@@ -5,13 +5,13 @@ import io.ringkv.protocol.record.Version;
 /**
  * What a pass did with one key.
  *
- * @param difference what differed, if the key was written, or why it is left out
+ * @param difference what differed, or why the key is left out; empty if both sides were equal
  * @param version the version that was written; {@link Version#NONE} for none
  * @param isLeftOut whether RingKV cannot store the key
  */
 record CopyResult(byte[] key, String difference, Version version, boolean isLeftOut) {
-    static CopyResult unchanged(byte[] key) {
-        return new CopyResult(key, "", Version.NONE, false);
+    static CopyResult notWritten(byte[] key, String difference) {
+        return new CopyResult(key, difference, Version.NONE, false);
     }
 
     static CopyResult written(byte[] key, String difference, Version version) {

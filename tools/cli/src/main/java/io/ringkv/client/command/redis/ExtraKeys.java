@@ -2,6 +2,7 @@ package io.ringkv.client.command.redis;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.ringkv.client.command.content.PartRequests;
 import io.ringkv.client.command.content.Window;
 import io.ringkv.protocol.record.Version;
 
@@ -19,8 +20,8 @@ final class ExtraKeys {
     private enum Disposition {
         DELETED,
         KEPT,
-        /** The key expired meanwhile. */
-        EXPIRED
+        /** RingKV does not have the key either, or it is about to expire. */
+        GONE
     }
 
     private record RedisLookup(byte[] key, boolean inRedis) {}
@@ -41,7 +42,7 @@ final class ExtraKeys {
     private long deleted;
     private long onlyInRingKvCount;
 
-    /** @param isSuspect whether a key is one of a live move's {@link SuspectKeys} */
+    /** @param isSuspect whether a key is one of a live move's {@link StreamChanges#suspects} */
     ExtraKeys(RedisSource redis, Target target, CopiedKeys copied, Predicate<byte[]> isSuspect) {
         this.redis = redis;
         this.target = target;
@@ -63,10 +64,12 @@ final class ExtraKeys {
         return others;
     }
 
-    void reconcile() {
+    void reconcile(KeySource candidates) {
         Window<RedisLookup> window = new Window<>(this::onLookup);
-        target.forEachPage(page -> page.forEach(key ->
-                window.add(redis.has(key).thenApply(inRedis -> new RedisLookup(key, inRedis)), 0)));
+        candidates.forEachPage(page -> page.stream()
+                .filter(key -> PartRequests.keyProblem(key).isEmpty())
+                .forEach(key -> window.add(
+                        redis.has(key).thenApply(inRedis -> new RedisLookup(key, inRedis)), 0)));
         window.finish();
         reconcileBatch();
     }
@@ -108,7 +111,7 @@ final class ExtraKeys {
     private CompletableFuture<Disposition> disposition(byte[] key, Version version) {
         if (isSuspect.test(key)) {
             return target.delete(key)
-                    .thenApply(existed -> existed ? Disposition.DELETED : Disposition.EXPIRED);
+                    .thenApply(existed -> existed ? Disposition.DELETED : Disposition.GONE);
         }
         return version.isNone()
                 ? others(key)
@@ -122,7 +125,7 @@ final class ExtraKeys {
         return target.entry(key)
                 .thenApply(inRingKv ->
                         Entry.difference(null, inRingKv.orElse(null)).isEmpty()
-                                ? Disposition.EXPIRED
+                                ? Disposition.GONE
                                 : Disposition.KEPT);
     }
 }

@@ -34,7 +34,7 @@ import java.util.Set;
  */
 public final class LoggedCommands {
     private static final Set<String> WITHOUT_DATA =
-            Set.of("PING", "REPLCONF", "MULTI", "EXEC", "PUBLISH", "SPUBLISH");
+            Set.of("SELECT", "PING", "REPLCONF", "MULTI", "EXEC", "PUBLISH", "SPUBLISH");
 
     /** Whether all keys, and all function libraries, in RingKV come from this log. Only then may it flush them. */
     public record Ownership(boolean keys, boolean libraries) {
@@ -72,6 +72,10 @@ public final class LoggedCommands {
         return database < Slots.DATABASES ? (int) database : 0;
     }
 
+    static boolean changesData(List<byte[]> words) {
+        return !WITHOUT_DATA.contains(word(words, 0));
+    }
+
     /** Returns null for a command that changes no data, or is left out. */
     public @Nullable Args parse(List<byte[]> words) {
         String name = word(words, 0);
@@ -80,7 +84,6 @@ public final class LoggedCommands {
                 throw refused(words, "names no database");
             }
             select(Long.parseLong(word(words, 1)));
-            return null;
         }
         if (WITHOUT_DATA.contains(name)) {
             return null;

@@ -13,6 +13,8 @@ import io.ringkv.client.command.rdb.LeftOut;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,6 +35,9 @@ final class RedisLoad {
     private final int database;
     private final CopiedKeys copied;
     private int passes;
+
+    /** Null unless all other keys are known to be equal. */
+    private @Nullable KeySource changedKeys;
 
     private RedisLoad(
             CommonOptions options,
@@ -56,19 +61,33 @@ final class RedisLoad {
         return run(options, redisOptions, address, options.database(), RedisLoad::copy);
     }
 
-    /** Compares one database after a live copy, and repairs what differs. Returns the exit code. */
+    /** Compares one database after a live copy, and repairs what differs. Returns the exit code.
+     *
+     * @param unverified the only keys that may differ; null for all */
     static int compare(
             CommonOptions options,
             RedisOptions redisOptions,
             RedisAddress address,
             int database,
-            SuspectKeys suspects) {
+            BoundedKeySet suspects,
+            @Nullable List<byte[]> unverified) {
         return run(
-                options,
-                redisOptions,
-                address.at(address.server(), database),
-                database,
-                load -> load.finish(key -> suspects.contains(database, key)));
+                options, redisOptions, address.at(address.server(), database), database, load -> {
+                    if (unverified != null) {
+                        load.limitTo(unverified);
+                    }
+                    return load.finish(key -> suspects.contains(database, key));
+                });
+    }
+
+    /** The replication stream does not show keys that RingKV has evicted, or that another client has deleted there. */
+    private void limitTo(List<byte[]> unverified) {
+        if (target.count() + unverified.size() >= redis.count("keys") - redis.count("expires")) {
+            changedKeys = KeySource.of(unverified);
+        } else {
+            options.printMessage("database " + database + " has too few keys in RingKV; "
+                    + Cutover.COMPARES_ALL);
+        }
     }
 
     private static int run(
@@ -197,15 +216,13 @@ final class RedisLoad {
         TransferProgress transfer = new TransferProgress(options, name + "compared");
         LeftOut leftOut = new LeftOut(options::printMessage, redisOptions.partial(), isRepetition);
         CopyPass pass = new CopyPass(
-                redis,
                 target,
-                collections,
-                valueBytesMax,
+                new KeyCopier(redis, target, collections, valueBytesMax),
                 copied,
                 transfer,
                 (key, reason) -> leftOut.addKey(LeftOut.name(database, key), reason));
         try {
-            pass.run();
+            pass.run(changedKeys == null ? redis : changedKeys);
         } finally {
             transfer.clearLine();
             copied.flush();
@@ -230,7 +247,8 @@ final class RedisLoad {
         while (pass.written() > 0 && passes < maxPasses) {
             pass = pass(true);
         }
-        if (pass.keys() + pass.skipped() == 0 && copied.hasKeys()) {
+        long keys = changedKeys == null ? pass.keys() : redis.count("keys") - pass.skipped();
+        if (keys + pass.skipped() == 0 && copied.hasKeys()) {
             throw new CommandException(
                     ExitCode.REJECTED,
                     redis + " has no keys any more, and nothing was deleted in RingKV; did it start"
@@ -240,9 +258,9 @@ final class RedisLoad {
         redis.requireConsistentSource();
         // An empty Redis may have restarted without its data.
         ExtraKeys extraKeys =
-                new ExtraKeys(redis, target, copied, pass.keys() == 0 ? key -> false : isSuspect);
-        extraKeys.reconcile();
+                new ExtraKeys(redis, target, copied, keys == 0 ? key -> false : isSuspect);
+        extraKeys.reconcile(changedKeys == null ? target : changedKeys);
         return new RedisLoadReport(options, database, passes, copied)
-                .compared(pass, extraKeys, redisOptions.amongOthers());
+                .compared(keys, pass, extraKeys, redisOptions.amongOthers());
     }
 }

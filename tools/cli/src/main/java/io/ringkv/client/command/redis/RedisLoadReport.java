@@ -24,7 +24,7 @@ final class RedisLoadReport {
 
     /** Reports passes that ran while Redis was still written to, so equality is unknown. */
     int copied(CopyPass pass) {
-        write(report("copied", pass));
+        write(report("copied", pass.keys(), pass));
         return ExitCode.OK;
     }
 
@@ -33,10 +33,10 @@ final class RedisLoadReport {
      *
      * @param amongOthers whether RingKV may have keys that Redis does not
      */
-    int compared(CopyPass pass, ExtraKeys extraKeys, boolean amongOthers) {
+    int compared(long keys, CopyPass pass, ExtraKeys extraKeys, boolean amongOthers) {
         boolean hasUnexpectedKeys = extraKeys.onlyInRingKvCount() > 0 && !amongOthers;
         boolean equal = pass.written() == 0 && !hasUnexpectedKeys;
-        Report report = report(equal ? "equal" : "different", pass)
+        Report report = report(equal ? "equal" : "different", keys, pass)
                 .field("deleted", extraKeys.deleted())
                 .field("changing", pass.written())
                 .field("only-in-ringkv", extraKeys.onlyInRingKvCount());
@@ -62,11 +62,11 @@ final class RedisLoadReport {
         return equal ? ExitCode.OK : ExitCode.FOUND_PROBLEMS;
     }
 
-    private Report report(String result, CopyPass pass) {
+    private Report report(String result, long keys, CopyPass pass) {
         return new Report("differences", List.of("key", "difference"))
                 .field("result", result)
                 .field("passes", passes)
-                .field("keys", pass.keys())
+                .field("keys", keys)
                 .field("left-out", pass.skipped())
                 .field("written", written)
                 .field("database", database);

@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Read-only access to one database of the Redis or Redis Cluster that is being copied. */
-final class RedisSource implements CommandServer, AutoCloseable {
-    private static final int PAGE_KEYS = 500;
+final class RedisSource implements CommandServer, KeySource, AutoCloseable {
+
     private static final String START_CURSOR = "0";
     private static final String WRONG_TYPE = "WRONGTYPE";
     private static final Pattern DATABASE = Pattern.compile("(?m)^db([0-9]{1,9}):");
@@ -71,6 +71,16 @@ final class RedisSource implements CommandServer, AutoCloseable {
                 .toList());
     }
 
+    /** Returns a count of this database from INFO, such as {@code keys} or {@code expires}; 0 if that is unavailable. */
+    long count(String field) {
+        return Pattern.compile("(?m)^db" + seed.address().database() + ":(?:.*,)?" + field
+                        + "=([0-9]{1,18})")
+                .matcher(keyspace.orElse(""))
+                .results()
+                .mapToLong(found -> Long.parseLong(found.group(1)))
+                .sum();
+    }
+
     /** Returns the numbers of the other databases that have keys; empty if INFO is unavailable. */
     Optional<List<String>> otherDatabases() {
         return databases()
@@ -81,7 +91,8 @@ final class RedisSource implements CommandServer, AutoCloseable {
     }
 
     /** Passes the keys to the consumer page by page, while prefetching the next page. */
-    void forEachPage(Consumer<List<byte[]>> page) {
+    @Override
+    public void forEachPage(Consumer<List<byte[]>> page) {
         shards.all().forEach(server -> forEachPage(server, page));
     }
 

@@ -33,7 +33,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /** The RingKV cluster that a Redis is copied into. */
-final class Target {
+final class Target implements KeySource {
     private final RingKvClient client;
     private final Duration timeout;
     private final ReadOptions reads;
@@ -49,7 +49,11 @@ final class Target {
     }
 
     boolean isEmpty() {
-        return Window.await(client.count()) == 0;
+        return count() == 0;
+    }
+
+    long count() {
+        return Window.await(client.count());
     }
 
     CommandServer commands() {
@@ -131,7 +135,8 @@ final class Target {
     }
 
     /** Passes the keys to the consumer page by page, while prefetching the next page. */
-    void forEachPage(Consumer<List<byte[]>> consumer) {
+    @Override
+    public void forEachPage(Consumer<List<byte[]>> consumer) {
         Optional<CompletableFuture<KeyPage>> next = Optional.of(client.scan(scanAll));
         while (next.isPresent()) {
             KeyPage page = Window.await(next.get());

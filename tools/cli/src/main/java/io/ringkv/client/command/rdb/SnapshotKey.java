@@ -1,0 +1,24 @@
+package io.ringkv.client.command.rdb;
+
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.record.Row;
+
+/** A key of an RDB snapshot. */
+record SnapshotKey(long database, byte[] bytes, long expiryMs) {
+    Request put(byte[] string) {
+        return expiryMs == Row.NEVER
+                ? Request.of(Verb.PUT, bytes, string)
+                : Request.builder(Verb.PUT)
+                        .argument(bytes)
+                        .value(string)
+                        .option(Option.UNTIL, expiryMs)
+                        .build();
+    }
+
+    @Override
+    public String toString() {
+        return LeftOut.name(database, bytes);
+    }
+}
