@@ -140,7 +140,7 @@ final class NodeParts {
         views = new DurableView(
                 ports.disk(), config.clusterId(), config.savedEpoch(), config.rules());
         rows = new Rows(ports.store(), config.bounds().rowCacheBytes(), memory);
-        rows.useFlushMarks(slot -> table.get(slot).watermarks().flushed());
+        rows.useFlushMarks(table::flushMark);
         if (ports.store().writesSlotStatePerBatch()) {
             rows.beforeWriting(slots::addStatesTo);
         }

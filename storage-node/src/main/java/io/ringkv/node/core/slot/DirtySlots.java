@@ -8,6 +8,7 @@ import java.util.BitSet;
 /** Tracks the numbers of the slots that have changed, until a consumer takes them. */
 public final class DirtySlots {
     private final BitSet metadataChanged = new BitSet(SlotSet.SLOTS);
+    private final BitSet flushed = new BitSet(SlotSet.SLOTS);
     private final BitSet unsaved = new BitSet(SlotSet.SLOTS);
     /** The same slots as a list, because a batch changes few of them. */
     private final int[] unsavedList = new int[SlotSet.SLOTS];
@@ -26,6 +27,14 @@ public final class DirtySlots {
             unsaved.set(slot);
             unsavedList[count++] = slot;
         }
+    }
+
+    void flushed(int slot) {
+        flushed.set(slot);
+    }
+
+    boolean wasFlushed(int slot) {
+        return flushed.get(slot);
     }
 
     /** Returns the slots whose metadata may have changed since the last call. */

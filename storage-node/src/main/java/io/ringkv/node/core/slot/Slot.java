@@ -354,13 +354,16 @@ public final class Slot {
 
     public void watermarks(SlotWatermarks newMarks) {
         watermarks = newMarks;
+        if (newMarks.hasFlushMark()) {
+            changes.flushed(number);
+        }
     }
 
     /** @param keysBelow the number of stored keys with a lower version */
     public void setFlushMark(Version mark, long keysBelow) {
         SlotWatermarks marks = watermarks.withFlushed(mark);
         changeDigest(SlotDigest.of(watermarks), SlotDigest.of(marks));
-        watermarks = marks;
+        watermarks(marks);
         counts.flushedKeys(keysBelow);
     }
 
@@ -435,7 +438,7 @@ public final class Slot {
         position = Bytes.getLong(row, 8);
         installing = row[16] == INSTALLING;
         transferring = installing || row[16] == TRANSFERRING;
-        watermarks = SlotWatermarks.decode(row, WATERMARKS_AT);
+        watermarks(SlotWatermarks.decode(row, WATERMARKS_AT));
         digest = SlotDigest.of(watermarks);
         changes.metadataChanged(number);
     }

@@ -12,6 +12,7 @@ import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;
+import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
 
 import java.util.ArrayList;
@@ -122,6 +123,11 @@ public final class SlotTable {
         for (Slot slot : slots) {
             slot.useTail(tail);
         }
+    }
+
+    /** A read needs nothing else of its slot, so this avoids the cache misses for a slot that was never flushed. */
+    public Version flushMark(int slot) {
+        return changes.wasFlushed(slot) ? slots[slot].watermarks().flushed() : Version.NONE;
     }
 
     public Slot[] all() {
