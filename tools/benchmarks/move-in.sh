@@ -39,7 +39,7 @@ timed() {
 }
 
 write_keys() {
-    seq "$keys" | awk '$1 % 10 { printf "SET key:%d %0100d\n", $1, $1; next }
+    seq "$1" | awk '$1 % 10 { printf "SET key:%d %0100d\n", $1, $1; next }
         { printf "HSET key:%d", $1; for (i = 0; i < 10; i++) printf " field%d %010d", i, $1; print "" }' |
         redis-cli -p 6390 --pipe >/dev/null
 }
@@ -47,29 +47,44 @@ write_keys() {
 snapshot() {
     coproc { exec bin/kv load --from-redis 127.0.0.1:6390 --live >"$work/live.log" 2>&1; }
     live=$!
-    until grep -qs 'press Enter' "$work/live.log"; do kill -0 "$live" && sleep 0.2 || return; done
+    await grep -qs 'loaded the snapshot' "$work/live.log"
 }
 
-# WAIT counts the writes of its own connection.
-stream() { write_keys && printf 'INCR runs\nWAIT 1 600000\n' | redis-cli -p 6390 | tail -n 1 | grep -qx 1; }
+await() { until "$@"; do kill -0 "$live" && sleep 0.2 || return; done; }
 
-comparison() { echo >&"${COPROC[1]}" && wait "$live" && rm "$work/live.log"; }
+comparison() { await grep -qs 'press Enter' "$work/live.log"; }
+
+has_marker() { [ "$(redis-cli -p 5700 get marker)" = "$1" ]; }
+
+stream() { write_keys 100000 && await has_marker "$(redis-cli -p 6390 incr marker)"; }
+
+few_keys_left() { tail -n 1 "$work/live.log" | grep -qE '; ([0-9],)?[0-9]+ keys left'; }
+
+cutover() { echo >&"${COPROC[1]}" && wait "$live" && rm "$work/live.log"; }
 
 redis-server --bind 127.0.0.1 --port 6390 --dir "$work" --save "" --repl-diskless-sync-delay 0 --enable-debug-command yes >/dev/null &
 redis=$!
 until redis-cli -p 6390 ping >/dev/null 2>&1; do kill -0 "$redis" && sleep 1; done
-write_keys
+write_keys "$keys"
 
 for _ in $(seq "$runs"); do
     timed redis-save "$redis" redis-cli -e -p 6390 save
     timed redis-load "$redis" redis-cli -e -p 6390 debug reload nosave
     start_empty
+    timed pipelined-set "$server" redis-benchmark -p 5700 -t set -P 16 -d 100 -r 1000000000 -n "$keys"
+    start_empty
     timed load "$server" bin/kv load "$work/dump.rdb"
     timed export "$server" bin/kv export --format=rdb
     start_empty
-    for step in snapshot stream comparison; do timed $step "$server" $step; done
+    for step in snapshot comparison; do timed $step "$server" $step; done
+    keys=100000 timed stream "$server" stream
+    # The status is printed every five seconds.
+    sleep 6
+    await few_keys_left
+    write_keys 5000
+    timed cutover "$server" cutover
 done
 echo '| | seconds | CPU of the server, µs per key |'
-for name in load redis-load export redis-save snapshot stream comparison; do
+for name in pipelined-set load redis-load export redis-save snapshot comparison stream cutover; do
     echo "| $name | $(median $name 1) | $(median $name 2) |"
 done

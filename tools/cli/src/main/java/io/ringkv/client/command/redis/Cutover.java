@@ -89,7 +89,7 @@ final class Cutover {
                             Locale.ROOT,
                             "%s; %,d keys left to compare",
                             lag(),
-                            changes.unverified.size());
+                            comparison.keysLeft());
             awaitEnter();
         } finally {
             comparison.stop();

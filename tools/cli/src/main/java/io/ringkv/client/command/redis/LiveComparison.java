@@ -34,6 +34,7 @@ final class LiveComparison {
     private final StreamChanges changes;
     private final BoundedKeySet unverified;
     private final AtomicLong compared = new AtomicLong();
+    private volatile int keysInRecheck;
     private final CountDownLatch cutover = new CountDownLatch(1);
     private volatile boolean hasComparedAll;
 
@@ -56,6 +57,11 @@ final class LiveComparison {
 
     long compared() {
         return compared.get();
+    }
+
+    /** Returns about how many keys a cutover would have to compare now. */
+    int keysLeft() {
+        return unverified.size() + keysInRecheck;
     }
 
     boolean hasComparedAll() {
@@ -107,6 +113,7 @@ final class LiveComparison {
             return;
         }
         keyWritesAtRecheck = changes.keyWrites();
+        keysInRecheck = unverified.size();
         List<List<byte[]>> byDatabase =
                 IntStream.range(0, Slots.DATABASES).mapToObj(unverified::take).toList();
         // A key that is written again meanwhile is not worth reading: it may be a large, busy
@@ -115,6 +122,7 @@ final class LiveComparison {
         for (int database = 0; database < Slots.DATABASES; database++) {
             recheck(database, byDatabase.get(database));
         }
+        keysInRecheck = 0;
     }
 
     private void recheck(int database, List<byte[]> taken) {
