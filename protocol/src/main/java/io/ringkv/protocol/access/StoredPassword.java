@@ -32,7 +32,7 @@ public record StoredPassword(int rounds, String salt, String hash) {
         return new StoredPassword(Integer.parseInt(parts.group(1)), parts.group(2), parts.group(3));
     }
 
-    String text() {
+    public String text() {
         return PREFIX + rounds + ':' + salt + ':' + hash;
     }
 

@@ -5,6 +5,10 @@ import io.ringkv.http.console.HistorySampler;
 import io.ringkv.node.directory.ShardDirectories;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.shared.SharedSubscriptions;
+import io.ringkv.node.store.StoreKind;
+import io.ringkv.node.warmup.LoopLoad;
+import io.ringkv.node.warmup.ScratchSettings;
+import io.ringkv.node.warmup.WarmUp;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.memory.MemoryBudget;
@@ -39,6 +43,7 @@ public final class NodeProcess implements ServerCommand.Running {
     private final RunningShards shards;
     private final HttpPort http;
     private final HistorySampler history;
+    private final WarmUp warmUp;
 
     /** Opens the ports. */
     private NodeProcess(
@@ -88,6 +93,16 @@ public final class NodeProcess implements ServerCommand.Running {
                 new Readiness(shards::isIsolated));
         history = new HistorySampler(
                 loop, () -> openStore.directory().disk().usage().usable());
+        warmUp = new WarmUp(
+                new ScratchSettings(
+                        listen.dataDir().resolve(".warm-up"),
+                        memory,
+                        settings.bounds(),
+                        settings.durability(),
+                        settings.leases(),
+                        BackgroundThreads::new),
+                shards::currentView,
+                new LoopLoad(loop)::wasBusy);
     }
 
     /** Starts the node. It listens before it joins, so that a coordinator never gets an address that does not respond. */
@@ -118,6 +133,9 @@ public final class NodeProcess implements ServerCommand.Running {
             shards.startExisting();
             sentinel.start(openStore.directory().nodeId(), shards::currentView, loop::users);
             history.start();
+            warmUp.start(WarmUp.isEnabled()
+                    && openStore.directory().kind() == StoreKind.LOG
+                    && settings.heap().bytes() >= WarmUp.HEAP_BYTES_MIN);
         } catch (StoreException e) {
             http.close();
             sentinel.close();
@@ -163,6 +181,7 @@ public final class NodeProcess implements ServerCommand.Running {
 
     /** Stops without handing off the slots, which then fail over. Everything is on disk when this returns. */
     public void close() {
+        warmUp.close();
         history.close();
         http.close();
         sentinel.close();

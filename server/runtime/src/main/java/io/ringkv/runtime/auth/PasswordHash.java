@@ -1,5 +1,6 @@
 package io.ringkv.runtime.auth;
 
+import io.ringkv.protocol.access.PasswordRule;
 import io.ringkv.protocol.access.StoredPassword;
 
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,11 @@ public final class PasswordHash {
     /** @param digest the SHA-256 of the password */
     public static StoredPassword of(byte[] digest, String salt) {
         return of(digest, salt, ROUNDS);
+    }
+
+    /** For a long random password, which cannot be guessed however fast its hash is. */
+    public static StoredPassword ofGenerated(String password) {
+        return of(PasswordRule.digestOf(password.getBytes(StandardCharsets.UTF_8)), newSalt(), 1);
     }
 
     private static StoredPassword of(byte[] digest, String salt, int rounds) {
