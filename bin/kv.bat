@@ -38,7 +38,7 @@ for %%C in (bench load) do if "%~1"=="%%C" set "HOLDS_bulk=yes"
 set "JVM="
 for /f "usebackq eol=# tokens=1*" %%A in ("%~dp0jvm.options") do call :options "%%A" "%%B"
 if "%KIND%"=="client" goto client
-"%JAVA%" %JVM% %KV_JAVA_OPTS% io.ringkv.%MAIN% %ARGS%
+"%JAVA%" %JVM% "-XX:CompileCommandFile=%~dp0jit.options" %KV_JAVA_OPTS% io.ringkv.%MAIN% %ARGS%
 exit /b %errorlevel%
 
 :client

@@ -77,7 +77,7 @@ public final class Image {
                         FilePermissions.fromOctalString("755"))
                 .addEntry(
                         launcher.resolveSibling("jvm.options"),
-                        AbsoluteUnixPath.get(HOME + "bin/jvm.options"))
+                        AbsoluteUnixPath.get(HOME + "bin/jvm.options")).addEntry(launcher.resolveSibling("jit.options"), AbsoluteUnixPath.get(HOME + "bin/jit.options"))
                 .addEntry(
                         data,
                         AbsoluteUnixPath.get(DATA),

@@ -30,7 +30,7 @@
       <tar destfile="${build}/${name}-@{platform}.tar.gz" compression="gzip" longfile="gnu">
         <tarfileset dir="${root}" prefix="${name}" includes="bin/kv,quickstart.sh" filemode="755"/>
         <tarfileset dir="${root}" prefix="${name}" includes="${docs}"/>
-        <tarfileset dir="${root}" prefix="${name}" includes="bin/jvm.options"/>
+        <tarfileset dir="${root}" prefix="${name}" includes="bin/*.options"/>
         <tarfileset dir="${build}/@{platform}/lib" prefix="${name}/lib"/>
         <tarfileset dir="${basedir}" prefix="${name}" includes="docker/*,kubernetes/*,monitoring/*,systemd/*"/>
       </tar>
@@ -51,7 +51,7 @@
       </copy>
       <deb destfile="${build}/ringkv_${version}_@{architecture}.deb" control="${build}/@{architecture}" compression="gzip">
         <tarfileset dir="${root}" prefix="opt/ringkv" includes="bin/kv" filemode="755"/>
-        <tarfileset dir="${root}" prefix="opt/ringkv" includes="bin/jvm.options,${docs}"/>
+        <tarfileset dir="${root}" prefix="opt/ringkv" includes="bin/*.options,${docs}"/>
         <tarfileset dir="${basedir}" prefix="opt/ringkv" includes="monitoring/*"/>
         <tarfileset dir="${build}/@{platform}/lib" prefix="opt/ringkv/lib"/>
         <tarfileset dir="${basedir}/systemd" prefix="lib/systemd/system"/>
@@ -100,7 +100,7 @@
       <sequential>
         <collect platform="windows" natives="librocksdbjni-win64.dll"/>
         <zip destfile="${build}/${name}-windows.zip">
-          <zipfileset dir="${root}" prefix="${name}" includes="bin/kv.bat,bin/jvm.options,quickstart.bat,${docs}"/>
+          <zipfileset dir="${root}" prefix="${name}" includes="bin/kv.bat,bin/*.options,quickstart.bat,${docs}"/>
           <zipfileset dir="${basedir}" prefix="${name}" includes="monitoring/*"/>
           <zipfileset dir="${build}/windows/lib" prefix="${name}/lib"/>
         </zip>

@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
  * @param conditions the conditions that hold for this machine and user, as the launcher script found them
  * @param userOptions the user's {@code KV_JAVA_OPTS}
  */
-record JvmOptions(List<String> table, List<String> conditions, String userOptions) {
+record JvmOptions(
+        List<String> table, Path jitOptions, List<String> conditions, String userOptions) {
     /**
      * The user options that are passed on. Others, such as a debugger with its port, cannot be shared by several
      * processes.
@@ -33,6 +34,7 @@ record JvmOptions(List<String> table, List<String> conditions, String userOption
         }
         return new JvmOptions(
                 Files.readAllLines(Path.of(file)),
+                Path.of(file).resolveSibling("jit.options"),
                 List.of(System.getProperty("kv.jvm.facts", "").split(",")),
                 System.getenv().getOrDefault("KV_JAVA_OPTS", ""));
     }
@@ -43,7 +45,7 @@ record JvmOptions(List<String> table, List<String> conditions, String userOption
         if (coordinator) {
             satisfied.add("coordinator");
         }
-        List<String> options = new ArrayList<>();
+        List<String> options = new ArrayList<>(List.of("-XX:CompileCommandFile=" + jitOptions));
         for (String line : table) {
             List<String> words = Arrays.asList(SPACE.split(line.strip()));
             if (satisfied.containsAll(List.of(words.get(0).split(",", -1)))) {

@@ -12,7 +12,8 @@ import java.util.List;
 class JvmOptionsTest {
     private static JvmOptions shipped(String userOptions, String... facts) throws IOException {
         Path table = Path.of(System.getProperty("ringkv.root"), "bin", "jvm.options");
-        return new JvmOptions(Files.readAllLines(table), List.of(facts), userOptions);
+        return new JvmOptions(
+                Files.readAllLines(table), Path.of("jit"), List.of(facts), userOptions);
     }
 
     @Test
@@ -25,10 +26,12 @@ class JvmOptionsTest {
                 "server,huge-pages -Xd",
                 "coordinator -Xe",
                 "client -Xf");
-        JvmOptions options = new JvmOptions(table, List.of("few-cores"), "");
+        JvmOptions options = new JvmOptions(table, Path.of("jit"), List.of("few-cores"), "");
 
-        assertThat(options.of(false)).containsExactly("-Xa", "-Xb", "-Xc");
-        assertThat(options.of(true)).containsExactly("-Xa", "-Xb", "-Xc", "-Xe");
+        assertThat(options.of(false))
+                .containsExactly("-XX:CompileCommandFile=jit", "-Xa", "-Xb", "-Xc");
+        assertThat(options.of(true))
+                .containsExactly("-XX:CompileCommandFile=jit", "-Xa", "-Xb", "-Xc", "-Xe");
     }
 
     @Test
