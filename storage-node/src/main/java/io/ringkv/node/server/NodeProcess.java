@@ -135,7 +135,7 @@ public final class NodeProcess implements ServerCommand.Running {
             history.start();
             warmUp.start(WarmUp.isEnabled()
                     && openStore.directory().kind() == StoreKind.LOG
-                    && settings.heap().bytes() >= WarmUp.HEAP_BYTES_MIN);
+                    && WarmUp.fitsInto(settings.heap().bytes(), openStore.directory().disk().usage().usable()));
         } catch (StoreException e) {
             http.close();
             sentinel.close();

@@ -16,11 +16,14 @@ import java.util.function.Supplier;
 /** Sends a bounded number of requests to a scratch cluster, once the real node is idle, and until it has work. */
 public final class WarmUp implements AutoCloseable {
     /** The slot tables of the scratch nodes are outside of the memory budget. */
-    public static final long HEAP_BYTES_MIN = 240L << 20;
+    private static final long HEAP_BYTES_MIN = 240L << 20;
+
+/** Scratch data must not take the space that the store needs to recover from a full disk. */
+private static final long DISK_BYTES_MIN = 1L << 30;
 
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
     private static final int REQUESTS = 60_000;
-    private static final int NODES_MAX = 3;
+    private static final int REPLICATED_NODES = 3;
     private static final long BURST_MILLIS = 120;
 
     /** The pauses leave the cores to the compilers. Threads with a low priority could delay a garbage collection instead. */
@@ -57,7 +60,9 @@ public final class WarmUp implements AutoCloseable {
                         .noneMatch("-XX:TieredStopAtLevel=1"::equals);
     }
 
-    /** Deletes the scratch data that a killed process may have left, and starts the warm-up if it is wanted. */
+    public static boolean fitsInto(long heapBytes, long freeDiskBytes) { return heapBytes >= HEAP_BYTES_MIN && freeDiskBytes >= DISK_BYTES_MIN; }
+
+/** Deletes the scratch data that a killed process may have left, and starts the warm-up if it is wanted. */
     public void start(boolean isWanted) {
         try {
             DirectoryTrees.delete(settings.directory());
@@ -106,7 +111,7 @@ public final class WarmUp implements AutoCloseable {
     int sendRequests(int requestsMax) throws IOException, InterruptedException {
         try (ScratchCluster cluster = new ScratchCluster(settings, this::failed);
                 ScratchClients clients = new ScratchClients()) {
-            cluster.start(Math.min(NODES_MAX, view.get().replicas()));
+            cluster.start(view.get().replicas() > 1 ? REPLICATED_NODES : 1);
             clients.connect(cluster.ports().get(0), cluster.password());
             int sent = 0;
             int busyChecks = 0;
