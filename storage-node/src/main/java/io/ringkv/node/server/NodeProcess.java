@@ -135,7 +135,9 @@ public final class NodeProcess implements ServerCommand.Running {
             history.start();
             warmUp.start(WarmUp.isEnabled()
                     && openStore.directory().kind() == StoreKind.LOG
-                    && WarmUp.fitsInto(settings.heap().bytes(), openStore.directory().disk().usage().usable()));
+                    && WarmUp.fitsInto(
+                            settings.heap().bytes(),
+                            openStore.directory().disk().usage().usable()));
         } catch (StoreException e) {
             http.close();
             sentinel.close();

@@ -18,8 +18,8 @@ public final class WarmUp implements AutoCloseable {
     /** The slot tables of the scratch nodes are outside of the memory budget. */
     private static final long HEAP_BYTES_MIN = 240L << 20;
 
-/** Scratch data must not take the space that the store needs to recover from a full disk. */
-private static final long DISK_BYTES_MIN = 1L << 30;
+    /** Scratch data must not take the space that the store needs to recover from a full disk. */
+    private static final long DISK_BYTES_MIN = 1L << 30;
 
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
     private static final int REQUESTS = 60_000;
@@ -60,9 +60,11 @@ private static final long DISK_BYTES_MIN = 1L << 30;
                         .noneMatch("-XX:TieredStopAtLevel=1"::equals);
     }
 
-    public static boolean fitsInto(long heapBytes, long freeDiskBytes) { return heapBytes >= HEAP_BYTES_MIN && freeDiskBytes >= DISK_BYTES_MIN; }
+    public static boolean fitsInto(long heapBytes, long freeDiskBytes) {
+        return heapBytes >= HEAP_BYTES_MIN && freeDiskBytes >= DISK_BYTES_MIN;
+    }
 
-/** Deletes the scratch data that a killed process may have left, and starts the warm-up if it is wanted. */
+    /** Deletes the scratch data that a killed process may have left, and starts the warm-up if it is wanted. */
     public void start(boolean isWanted) {
         try {
             DirectoryTrees.delete(settings.directory());
