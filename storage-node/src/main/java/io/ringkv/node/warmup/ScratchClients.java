@@ -8,6 +8,7 @@ import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ final class ScratchClients implements AutoCloseable {
 
     void connect(int port, String password) throws IOException {
         for (int i = 0; i < CONNECTIONS; i++) {
-            Socket socket = new Socket(Address.LOOPBACK, port);
+            Socket socket = new Socket(InetAddress.getAllByName(Address.LOOPBACK)[0], port);
             Client client = new Client(
                     socket,
                     new BufferedReader(new InputStreamReader(
