@@ -103,7 +103,7 @@ final class LiveComparison {
                 keys.forEachPage(action.andThen(page -> recheckIfMoreThan(BACKLOG_KEYS_MAX)));
     }
 
-    /** Some keys differ for good, so only new writes are a reason to look again. */
+    /** Some keys differ permanently, so only new writes trigger a comparison. */
     private void recheckIfMoreThan(int keys) {
         String gap = changes.gap();
         if (!gap.isEmpty()) {

@@ -14,7 +14,7 @@ final class StreamChanges {
     /** The commands on several keys whose effect does not depend on any of them. */
     private static final Set<String> BLIND_WRITES = Set.of("del", "unlink", "mset");
 
-    /** Redis logs the expiry of a key as one of these, so they go on after its clients have stopped. */
+    /** Redis logs the expiry of a key as one of these, so they continue after its clients have stopped. */
     private static final Set<String> DELETES = Set.of("del", "unlink");
 
     /** The keys that have not been found equal since their last write. */
