@@ -189,6 +189,50 @@ class BusyTransactionScenarioTest {
         assertThat(client.received()).isEqualTo(numbers(150));
     }
 
+    /** The node is starved of CPU: it replies to everything, but each time after more than a second. */
+    @Test
+    void a_transaction_waits_for_a_slow_primary() {
+        String chain = "local n = 0 for i = 1, 5 do n = redis.call('INCR', KEYS[2] .. n) + i end"
+                + " return redis.call('INCR', KEYS[1])";
+        RedisClient client = script.redis(manager).send("EVAL", chain, "2", a, "{" + b + "}");
+        for (int i = 0; i < 30 && client.received().isEmpty(); i++) {
+            script.cluster().pause(cluster.nodeOfB);
+            script.seconds(1.2);
+            script.cluster().resume(cluster.nodeOfB);
+            script.seconds(0.0001);
+        }
+
+        assertThat(client.received()).containsExactly("1");
+    }
+
+    @Test
+    void a_transaction_that_has_run_for_longer_than_its_timeout_survives_a_failover() {
+        String slow =
+                "for i = 1, 2500 do redis.call('KEYS', 'z*') end return redis.call('INCR', KEYS[2])";
+        RedisClient client = script.redis(cluster.nodeOfA).send("EVAL", slow, "2", a, b);
+        script.seconds(6);
+        assertThat(client.received()).isEmpty();
+
+        script.cluster().kill(manager);
+
+        assertThat(cluster.replyOf(client)).isEqualTo("1");
+    }
+
+    @Test
+    void so_do_requests_that_have_waited_that_long_behind_the_scripts_of_their_slot() {
+        RedisClient client = script.redis(cluster.nodeOfA);
+        for (int i = 0; i < 100; i++) {
+            client.send("EVAL", LOOP + "return redis.call('INCR', KEYS[1])", "1", b);
+        }
+        script.seconds(6);
+        assertThat(client.received()).hasSizeLessThan(100);
+
+        script.cluster().kill(cluster.nodeOfB);
+        script.waitFor("the replies", () -> client.received().size() == 100);
+
+        assertThat(client.received()).isEqualTo(numbers(100));
+    }
+
     @Test
     void requests_wait_for_a_transaction_that_runs_for_longer_than_their_timeout() {
         String slow =

@@ -279,7 +279,7 @@ public final class DataRequests implements LongOperations.Listener {
 
     /** Retries all waiting requests. */
     public void retryWaiting(long now) {
-        forwarder.takeRetries(retries -> held.addFirst(lastRetryAt, retries));
+        forwarder.takeRetries(now, retries -> held.addFirst(lastRetryAt, retries));
         long elapsedNanos = now - lastRetryAt;
         lastRetryAt = now;
         held.retry(now, waiting -> {

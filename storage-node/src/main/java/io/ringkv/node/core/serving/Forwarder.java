@@ -37,6 +37,8 @@ import java.util.function.Consumer;
  * time out. This node is a primary like any other, since it can lose that role and keep its clients.
  */
 final class Forwarder {
+    /** A live primary keeps a request for longer only if it is long, or waits behind long work. */
+    private static final long SHORT_WAIT_NANOS = 1_000_000_000L;
 
     private final DurableView views;
     private final OperationReplies replies;
@@ -55,6 +57,7 @@ final class Forwarder {
     private final BitSet slotsInFlight = new BitSet(SlotSet.SLOTS);
 
     private long lastPosition;
+    private long lastRetryAt;
     private long remoteCount;
     private boolean hasReleasedSlots;
 
@@ -104,7 +107,10 @@ final class Forwarder {
         remoteCount++;
         replies.traces().forwarded(received, primary.id());
         Sent sent = new Sent(
-                now, needsStoredId(received) ? withStoredId(now, received) : received, assignment);
+                now,
+                needsStoredId(received) ? withStoredId(now, received) : received,
+                assignment,
+                primary);
         sent.format = views.view().format();
         frames.send(primary, sent.operation.request(), sent.header, sent.format, sent);
     }
@@ -115,7 +121,7 @@ final class Forwarder {
         if (operation.retry() == null && !canFailOver) {
             return operation;
         }
-        Sent sent = new Sent(now, operation, assignment);
+        Sent sent = new Sent(now, operation, assignment, null);
         return operation.sentBy(sent, sent.header);
     }
 
@@ -172,7 +178,8 @@ final class Forwarder {
     }
 
     /** Passes on the requests to retry, for each slot in their original order. */
-    void takeRetries(Consumer<Deque<Operation>> requeue) {
+    void takeRetries(long now, Consumer<Deque<Operation>> requeue) {
+        lastRetryAt = now;
         hasReleasedSlots = false;
         transactions.values().removeIf(RetryState::isFinished);
         while (!returned.isEmpty()) {
@@ -229,11 +236,17 @@ final class Forwarder {
         private final SlotForwards.Pipeline pipeline;
         private final RetryState state;
         private final long position = ++lastPosition;
+        private final long sentAt;
+
+        /** Null for this node. */
+        private final @Nullable Peer primary;
 
         /** The format in which the request was sent. */
         int format = Formats.NEWEST;
 
-        Sent(long now, Operation operation, Assignment assignment) {
+        Sent(long now, Operation operation, Assignment assignment, @Nullable Peer primary) {
+            this.sentAt = now;
+            this.primary = primary;
             SlotForwards existing = inFlightOf(operation.slot());
             slotsInFlight.set(operation.slot());
             this.operation = operation;
@@ -312,8 +325,14 @@ final class Forwarder {
             }
         }
 
+        /** A request that has waited for its turn still has its timeout for a failover. */
         private void retry(Operation next) {
-            forwards.addRetry(next, state, pipeline, position);
+            long waitedNanos = (primary == null ? lastRetryAt : primary.lastReceivedAt()) - sentAt;
+            forwards.addRetry(
+                    waitedNanos > SHORT_WAIT_NANOS ? next.extendedBy(waitedNanos) : next,
+                    state,
+                    pipeline,
+                    position);
             leave();
         }
 

@@ -273,9 +273,10 @@ final class BatchCommit {
 
     private void decide(long now) {
         if (!refused.isEmpty()) {
+            refused.forEach(slot -> slots.get(slot).isUnavailable = true);
             for (Transaction each : transactions) {
-                if (each.slots.stream().anyMatch(slot -> refused.contains(slot.number))) {
-                    each.stall();
+                if (each.slots.stream().anyMatch(slot -> slot.isUnavailable)) {
+                    each.waitFor(each.slots, services.participants()::isLate);
                     each.retryLater(now);
                 }
             }

@@ -86,10 +86,10 @@ final class Evaluator {
         return Outcome.DONE;
     }
 
-    private static boolean isBlocked(Run run) {
+    private boolean isBlocked(Run run) {
         for (LockedSlot slot : run.usedSlots()) {
             if (slot.isUnavailable) {
-                run.transaction.waitFor(run.usedSlots());
+                run.transaction.waitFor(run.usedSlots(), services.participants()::isLate);
                 return true;
             }
         }

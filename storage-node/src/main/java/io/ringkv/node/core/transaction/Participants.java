@@ -101,9 +101,20 @@ final class Participants {
             return null;
         }
         String node = assignment.primary();
+        return isReachable(node) && linkTo(node).overdue == 0 ? node : null;
+    }
+
+    /** Whether the slot's primary is slow, and has not failed: it owes a reply, but its connection is alive. */
+    boolean isLate(int slot) {
+        Assignment assignment = views.view().assignment(slot);
+        return assignment != null
+                && isReachable(assignment.primary())
+                && linkTo(assignment.primary()).overdue > 0;
+    }
+
+    private boolean isReachable(String node) {
         Peer peer = peers.get(node);
-        boolean isReachable = node.equals(config.id()) || peer != null && peer.ready();
-        return isReachable && linkTo(node).overdue == 0 ? node : null;
+        return node.equals(config.id()) || peer != null && peer.ready();
     }
 
     private Link linkTo(String node) {

@@ -112,10 +112,12 @@ final class Transaction {
     }
 
     /** Records why some of these slots could not be locked. */
-    void waitFor(Collection<LockedSlot> needed) {
+    void waitFor(Collection<LockedSlot> needed, IntPredicate isLate) {
         isStalled = false;
         needed.stream().filter(slot -> slot.isBusy).forEach(slot -> busySlots.add(slot.number));
-        if (needed.stream().anyMatch(slot -> slot.isUnavailable && !slot.isBusy)) {
+        if (needed.stream()
+                .anyMatch(
+                        slot -> slot.isUnavailable && !slot.isBusy && !isLate.test(slot.number))) {
             stall();
         }
     }

@@ -145,7 +145,7 @@ final class TransactionManager implements StatsSource {
                 stalled.add(each.stream);
             }
             if (advancing.contains(each.stream)
-                    || !each.isInBatch && !stalled.contains(each.stream)) {
+                    || !stalled.contains(each.stream) && (!each.isInBatch || isProgressing(each))) {
                 each.keepWaiting(now);
             }
             checkTimeout(now, each, stalled.contains(each.stream));
@@ -153,11 +153,19 @@ final class TransactionManager implements StatsSource {
         advancing.clear();
     }
 
+    /** Each step of a batch before its decision has a timeout of its own. */
+    private boolean isProgressing(Transaction inBatch) {
+        return !inBatch.isStalled && !awaitsCommit(inBatch);
+    }
+
+    private boolean awaitsCommit(Transaction inBatch) {
+        return inBatch.isInGroup || Objects.requireNonNull(batch).isDecided();
+    }
+
     private void checkTimeout(long now, Transaction transaction, boolean isStalled) {
         Reply notApplied = isStalled ? TIMED_OUT : DELAYED;
         if (transaction.isInBatch) {
-            if (transaction.deadline <= now
-                    && (transaction.isInGroup || Objects.requireNonNull(batch).isDecided())) {
+            if (transaction.deadline <= now && awaitsCommit(transaction)) {
                 fail(transaction, transaction.reply == null ? notApplied : UNDECIDED);
             }
             return;

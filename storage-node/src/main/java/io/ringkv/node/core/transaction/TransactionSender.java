@@ -117,7 +117,7 @@ final class TransactionSender implements Peers.Listener {
 
     private long lastTickAt;
 
-    /** When the manager last completed a transaction of this node. */
+    /** When the manager last completed a transaction of this node, or was last known to have some that it has since lost. */
     private long progressAt = Long.MIN_VALUE;
 
     TransactionSender(
@@ -189,9 +189,9 @@ final class TransactionSender implements Peers.Listener {
         if (views.view().formed() && views.view().format() < Formats.TRANSACTIONS) {
             pending().toList().forEach(each -> finish(each, OperationReplies.CROSS_SLOT));
         } else if (log != null && log.term() != term) {
+            restart();
             manager = log.primary();
             term = log.term();
-            restart();
         }
         while (!ready.isEmpty() && canSend()) {
             Pipeline next = ready.iterator().next();
@@ -228,11 +228,18 @@ final class TransactionSender implements Peers.Listener {
         }
     }
 
+    /** The manager would have timed out a transaction that it had, unless that was running or waiting for its turn. */
+    private void restartTimeouts() {
+        Peer peer = manager.equals(config.id()) ? null : peers.get(manager);
+        progressAt = Math.max(progressAt, peer == null ? lastTickAt : peer.lastReceivedAt());
+    }
+
     private void restart() {
         for (Pipeline pipeline : pipelines.values()) {
             for (Pending each : pipeline.all) {
                 each.attempt++;
                 if (each.isInFlight) {
+                    restartTimeouts();
                     each.isInFlight = false;
                     each.markUncertain();
                 }
@@ -295,12 +302,14 @@ final class TransactionSender implements Peers.Listener {
 
     /** A transaction that has no result waits for the next manager or connection, as all later ones will. */
     private void received(Pending transaction, Reply reply) {
-        progressAt = reply.isError() ? progressAt : lastTickAt;
+        progressAt = reply.isError() ? progressAt : Math.max(progressAt, lastTickAt);
         transaction.isInFlight = false;
         if (reply.errorClass() == ErrorClass.UNKNOWN) {
             transaction.markUncertain();
         }
-        if (!reply.isError(ErrorCode.NOT_PRIMARY) && !reply.isError(ErrorCode.TERM_ENDED)) {
+        if (reply.isError(ErrorCode.NOT_PRIMARY) || reply.isError(ErrorCode.TERM_ENDED)) {
+            restartTimeouts();
+        } else {
             finish(transaction, reply);
         }
     }
