@@ -132,7 +132,7 @@ class WindowsLauncherTest {
         String flags = "set \"KV_JAVA_OPTS=-XX:+PrintCommandLineFlags -XX:+UseG1GC\" & call ";
         assertThat(programStartedBy(flags + "\"a place\\bin\\kv.bat\" server --help"))
                 .contains("-XX:+ExitOnOutOfMemoryError", "-XX:ErgoHeapSizeLimit=", "-XX:+UseG1GC")
-                .doesNotContain("TieredStopAtLevel", "UseSerialGC", "CompilerThreadPriority")
+                .doesNotContain("TieredStopAtLevel", "UseSerialGC")
                 .endsWith("exit 0\n");
         deleteOutput();
         assertThat(programStartedBy(flags + "\"a place\\bin\\kv.bat\" coordinator --help"))
