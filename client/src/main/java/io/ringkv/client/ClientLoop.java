@@ -41,8 +41,8 @@ final class ClientLoop implements AutoCloseable {
     ClientLoop(ClientSettings settings, Outgoing tls) {
         this.settings = settings;
         this.tls = tls;
-        // A page of a scan may have other keys beside a value of the largest size.
-        Limits limits = Limits.DEFAULT.withValueBytesMax(2 * Limits.VALUE_BYTES_CEILING);
+        // The heap of the servers limits their replies.
+        Limits limits = Limits.DEFAULT.withValueBytesMax(Limits.BLOCK_BYTES_CEILING);
         loop = ActorLoop.create("ringkv-client", limits, this::failed);
         core = new ClientCore(settings, loop.network(), new SplittableRandom());
         blocking = new BlockingCalls(core, settings, loop.network());

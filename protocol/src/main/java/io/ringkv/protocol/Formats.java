@@ -71,6 +71,8 @@ public final class Formats {
     /** The first format that deletes all keys of a slot with one record. */
     public static final int FLUSH_MARKS = 4;
 
+    private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
+
     private Formats() {}
 
     /** Whether the members of a format can take this key. */
@@ -85,7 +87,7 @@ public final class Formats {
         }
         Invocation command = request.invocation();
         if (command != null) {
-            return command.format();
+            return command.size() > FORMAT_3_BLOCK_BYTES_MAX ? LARGE_OPERATIONS : command.format();
         }
         if (request.verb() == Verb.BATCH) {
             return request.parts().stream().mapToInt(Formats::neededBy).reduce(2, Math::max);

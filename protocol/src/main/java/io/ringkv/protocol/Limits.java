@@ -34,15 +34,21 @@ public record Limits(
     /** The maximum size that one atomic operation writes or returns, unless two values of maximum size are larger. */
     public static final int OPERATION_BYTES_MAX = 16 << 20;
 
+    /** The longest block that any server sends: the largest command, with its framing. */
+    public static final int BLOCK_BYTES_CEILING = 3 << 29;
+
     /** The end of an error about a limit that depends on the heap. */
     public static final String RAISE_HEAP =
             "give the nodes a larger heap with -Xmx in KV_JAVA_OPTS";
+
+    /** The end of an error about a reply that is too long. */
+    public static final String READ_FEWER = "Read fewer at a time, or " + RAISE_HEAP;
 
     /** A line holds the bounds, the cursor and the pattern of a scan, even if each of their bytes is escaped. */
     public static final Limits DEFAULT =
             new Limits(128 << 10, 8 << 10, 1 << 20, 1024, 1024, 8 << 20);
 
-    private static final int BLOCK_BYTES_CEILING = 1 << 30;
+    private static final int TRANSACTION_BYTES_CEILING = 1 << 30;
     private static final int COMMAND_ARGUMENTS_MIN = 1 << 20;
 
     /** The memory of a short argument, with its copies. */
@@ -80,7 +86,7 @@ public record Limits(
      * the same time.
      */
     public Limits withTransactionsFor(long heapBytes) {
-        long bytes = Math.min(heapBytes / 8 - OPERATION_BYTES_MAX, BLOCK_BYTES_CEILING);
+        long bytes = Math.min(heapBytes / 8 - OPERATION_BYTES_MAX, TRANSACTION_BYTES_CEILING);
         return new Limits(
                 lineBytesMax,
                 keyBytesMax,
@@ -92,7 +98,14 @@ public record Limits(
                 stringBytesMax);
     }
 
-    /** Returns a copy with another value limit. Connections between nodes carry batches of records in one block. */
+    /**
+     * Returns the limits for what another server sends. One block holds a whole command with its framing, or the records
+     * of two values of the largest size.
+     */
+    public Limits betweenServers() {
+        return withValueBytesMax(Math.max(3 * VALUE_BYTES_CEILING, transactionBytesMax / 2 * 3));
+    }
+
     public Limits withValueBytesMax(int bytes) {
         return new Limits(
                 lineBytesMax,
@@ -135,9 +148,11 @@ public record Limits(
         return keyBytesMax + 64;
     }
 
-    /** Returns the longest announced block that is still read; a longer one closes the connection. */
+    /**
+     * Returns the longest announced block that is still read; a longer one closes the connection.
+     */
     public int blockBytesMax() {
-        return Math.max(VALUE_BYTES_CEILING, valueBytesMax);
+        return Math.max(Math.max(VALUE_BYTES_CEILING, valueBytesMax), transactionBytesMax);
     }
 
     /**
@@ -153,25 +168,19 @@ public record Limits(
         return Math.max(OPERATION_BYTES_MAX, 2L * valueBytesMax);
     }
 
+    /** Returns the limit for the arguments of one Redis command or batch, and for a reply that is not sent in chunks. */
+    public long commandBytesMax() {
+        return Math.max(operationBytesMax(), transactionBytesMax);
+    }
+
     /** Returns the limit for the number of words in one Redis command. */
     public int commandArgumentsMax() {
         return Math.max(COMMAND_ARGUMENTS_MIN, transactionBytesMax / ARGUMENT_BYTES);
     }
 
-    /** Returns the limit for the replies or messages of one transaction. Clients accept no reply far above the ceiling. */
-    public int transactionReplyBytesMax() {
+    /** Returns the limit for the messages of one operation, which may have to be stored as one row. */
+    public int messagesBytesMax() {
         return Math.min(transactionBytesMax, VALUE_BYTES_CEILING);
-    }
-
-    /** Returns the limit for a reply that cannot be sent in chunks, such as that of {@code MGET}. */
-    public long commandReplyBytesMax() {
-        return Math.max(operationBytesMax(), transactionReplyBytesMax());
-    }
-
-    /** Returns the end of an error about a reply that is too long. */
-    public String adviceForLongReply() {
-        return "Read fewer at a time"
-                + (transactionReplyBytesMax() < VALUE_BYTES_CEILING ? ", or " + RAISE_HEAP : "");
     }
 
     private static void require(int value, int max, String name) {

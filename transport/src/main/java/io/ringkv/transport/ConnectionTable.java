@@ -32,9 +32,7 @@ public final class ConnectionTable implements ClientNetwork {
     ConnectionTable(Turns turns, Dialer dialer, Limits limits) {
         this.turns = turns;
         this.dialer = dialer;
-        // A record is longer than the value in it, and a batch is longer than a record.
-        // A block between nodes holds two values of the largest size, and what surrounds them.
-        this.nodeLimits = limits.withValueBytesMax(3 * Limits.VALUE_BYTES_CEILING)
+        this.nodeLimits = limits.betweenServers()
                 .withLineBytesMax(FORWARDED_LINE_FACTOR * limits.lineBytesMax());
     }
 

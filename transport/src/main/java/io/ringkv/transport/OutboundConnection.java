@@ -128,6 +128,9 @@ public final class OutboundConnection extends Connection {
             closeNow("it sent a malformed message: " + malformed.getMessage());
         }
         hold(closing() ? 0 : decoder.heldBytes());
+        if (heldBytes > 0) {
+            actor.replyProgressed(now, id());
+        }
     }
 
     private void hold(long bytes) {

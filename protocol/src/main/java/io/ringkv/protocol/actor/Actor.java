@@ -25,6 +25,11 @@ public interface Actor {
     /** A reply to a request of this actor arrived; it carries the request's tag. */
     void reply(long now, long connection, Reply reply);
 
+    /** More of a long reply has arrived, which is still incomplete. */
+    default void replyProgressed(long now, long connection) {
+        // Only storage nodes send each other replies that can take longer than a timeout.
+    }
+
     /** A push arrived on a connection where this actor subscribed to it. */
     void push(long now, long connection, Push push);
 

@@ -41,7 +41,7 @@ final class BatchReader {
     private long bytes;
 
     BatchReader(Limits limits) {
-        bytesMax = Math.max(limits.operationBytesMax(), limits.transactionBytesMax());
+        bytesMax = limits.commandBytesMax();
     }
 
     /** Returns the memory used by an incomplete batch. */

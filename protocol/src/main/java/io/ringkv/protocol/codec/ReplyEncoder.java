@@ -12,6 +12,9 @@ public final class ReplyEncoder {
 
     public static void encode(Reply reply, ByteBuf out) {
         List<Item> items = reply.items();
+        if (!items.isEmpty()) {
+            WordWriter.reserve(out, reply.blockBytes(), items.size());
+        }
         for (int i = 0; i < items.size(); i++) {
             WordWriter.ascii(out, "* ");
             LineWriter.write(items.get(i).line(), out, false);

@@ -60,9 +60,20 @@ final class RequestChecks {
         }
         // The block is a whole command in RESP, which may contain several values.
         return blocks.hasValue()
-                ? checkValue(blocks.value(), limits.withValueBytesMax((int)
-                        Math.min(limits.operationBytesMax(), limits.blockBytesMax())))
+                ? checkCommand(
+                        blocks.value(), Math.min(limits.commandBytesMax(), limits.blockBytesMax()))
                 : syntax(verb, "a command is missing");
+    }
+
+    private static @Nullable Reply checkCommand(int bytes, long bytesMax) {
+        return bytes <= bytesMax
+                ? null
+                : Reply.error(
+                                TOO_LARGE,
+                                "a command of " + bytes
+                                        + " bytes is above the limit; it was skipped and nothing was applied."
+                                        + " Split it, or " + Limits.RAISE_HEAP)
+                        .with("max", bytesMax);
     }
 
     private static @Nullable Reply checkSizes(BlockLengths blocks, Limits limits) {

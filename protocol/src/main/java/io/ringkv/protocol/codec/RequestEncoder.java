@@ -34,14 +34,17 @@ public final class RequestEncoder {
         options(request, out);
         Invocation command = request.invocation();
         if (command != null) {
+            long length = RespArray.length(command.words());
+            WordWriter.reserve(out, length, 1);
             WordWriter.ascii(out, " --length=");
-            WordWriter.number(out, RespArray.length(command.words()));
+            WordWriter.number(out, length);
             WordWriter.lineEnd(out);
             RespArray.write(command.words(), out);
             WordWriter.lineEnd(out);
         } else if (request.parts().isEmpty()) {
             arguments(request, out);
         } else {
+            WordWriter.reserve(out, request.valueBytes(), 2L * request.parts().size());
             WordWriter.lineEnd(out);
             request.parts().forEach(part -> encode(part, out));
         }

@@ -13,8 +13,18 @@ import java.nio.charset.StandardCharsets;
 final class WordWriter {
     private static final byte[] HEX = "0123456789ABCDEF".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] HTTP = "HTTP/".getBytes(StandardCharsets.US_ASCII);
+    private static final int LINE_BYTES_EXPECTED = 48;
+    private static final int LONG_MESSAGE_BYTES = 1 << 20;
 
     private WordWriter() {}
+
+    /** Makes space for a long message at once. Netty grows a large buffer in fixed steps, which takes quadratic time. */
+    static void reserve(ByteBuf out, long blockBytes, long lines) {
+        long bytes = blockBytes + lines * LINE_BYTES_EXPECTED;
+        if (bytes > LONG_MESSAGE_BYTES) {
+            out.ensureWritable(Math.toIntExact(bytes));
+        }
+    }
 
     static void ascii(ByteBuf out, String text) {
         ByteBufUtil.writeAscii(out, text);

@@ -93,7 +93,7 @@ public final class CallRequests {
     public static void requireValueLengths(List<byte[]> words, Limits limits) throws RespException {
         for (int i = 0; i < words.size(); i++) {
             if (words.get(i).length > CommandReader.argumentBytesMax(words, i, limits)) {
-                throw RespException.valueTooLong();
+                throw CommandReader.tooLarge(words, limits);
             }
         }
     }

@@ -14,7 +14,6 @@ import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.MessageWriter;
 import io.ringkv.redis.session.Session;
 import io.ringkv.redis.wire.CommandReader;
-import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespProtocolException;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -101,7 +100,8 @@ public final class RespCodec implements ClientCodec {
                     return Refusal.raw(new byte[0], true);
                 }
                 if (reader.wasTooLarge()) {
-                    session.reject(RespException.valueTooLong().error());
+                    session.reject(
+                            CommandReader.tooLarge(words, session.limits()).error());
                 } else {
                     session.run(words);
                 }

@@ -105,6 +105,27 @@ class RespCodecTest {
     }
 
     @Test
+    void aSplitReadThatLacksMemoryFreesItsPartAtOnce() {
+        memoryBytes = 250_000;
+        send("MGET a b c d");
+        for (int i = 0; i < 3; i++) {
+            pending.remove();
+            codec.write(Reply.value(new byte[100_000]), out);
+        }
+
+        assertThat(codec.heldBytes()).isZero();
+        assertThat(replies(RespCodecTest::echoKey)).startsWith("-TRYAGAIN");
+    }
+
+    @Test
+    void aWriteWithTooMuchForOneLogEntryIsNotSplitBySlot() {
+        StringBuilder command = new StringBuilder("*100003\r\n$4\r\nMSET\r\n$1\r\nx\r\n$1\r\n1");
+        command.append("\r\n$4\r\n{t}k\r\n$1\r\n1".repeat(50_000));
+
+        assertThat(send(command.toString())).containsExactly("CALL x");
+    }
+
+    @Test
     void repliesComeInTheOrderOfTheCommands() {
         assertThat(send("PING", "GET a", "ECHO b", "MGET c d", "NOSUCH", "GET", "GET e", "PING f"))
                 .containsExactly("GET a", "GET c", "GET d", "GET e");

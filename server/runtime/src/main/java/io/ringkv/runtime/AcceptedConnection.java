@@ -432,8 +432,7 @@ final class AcceptedConnection extends PausableConnection {
      * Whether the client has read all replies so far, and so may be waiting for the replies to its pending requests.
      */
     boolean waitsForReplies() {
-        return (paused() || !pipeline.isEmpty() && !admission.follows())
-                && responder.unsentBytes() == 0;
+        return (paused() || !pipeline.isEmpty() && !admission.follows()) && pendingBytes() == 0;
     }
 
     /** Closes the connection, because other connections need the memory of its incomplete request. */

@@ -241,6 +241,24 @@ class InputBudgetTest {
     }
 
     @Test
+    void aClientThatWaitsForOnePartOfItsCommandIsNotStalled() throws IOException {
+        String command = "*401\r\n$4\r\nMGET\r\n$5\r\nnever\r\n"
+                + IntStream.range(1_000, 1_399)
+                        .mapToObj(key -> "$3004\r\n" + key + "k".repeat(3_000) + "\r\n")
+                        .collect(Collectors.joining());
+        send(connect(), command);
+        send(connect(), command);
+        awaitHeld(2_400_000);
+        actor.awaitReads();
+        clock.addAndGet(InputBudget.STALLED_NANOS);
+
+        budget.countWait();
+        actor.awaitReads();
+
+        assertThat(actor.disconnects).hasValue(0);
+    }
+
+    @Test
     void aCompletedCommandHoldsNothing() throws IOException {
         Socket socket = connect();
         send(socket, mget("first", 4_000));

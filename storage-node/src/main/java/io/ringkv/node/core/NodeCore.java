@@ -87,6 +87,14 @@ public final class NodeCore implements Actor, DiskEvents {
     }
 
     @Override
+    public void replyProgressed(long now, long connection) {
+        Peer peer = parts.peers.byConnection(connection);
+        if (peer != null) {
+            peer.markReceived(now);
+        }
+    }
+
+    @Override
     public void push(long now, long connection, Push push) {
         Peer peer = parts.peers.byConnection(connection);
         if (parts.coordinator.owns(connection)) {

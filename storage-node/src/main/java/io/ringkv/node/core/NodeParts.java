@@ -149,7 +149,8 @@ final class NodeParts {
         frameSender = new FrameSender(peers);
         frameReceiver = new FrameReceiver(network);
         ClusterClock clock = new ClusterClock(ports.clock());
-        replies = new OperationReplies(network, frameReceiver, new Traces(ports.journal()), memory);
+        replies = new OperationReplies(
+                network, frameReceiver, new Traces(ports.journal()), memory, peers::messageLimit);
 
         ReadRepairQueue readRepairQueue = new ReadRepairQueue();
         RoleTable roleTable = new RoleTable();

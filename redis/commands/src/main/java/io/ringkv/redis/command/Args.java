@@ -198,10 +198,8 @@ public final class Args implements Invocation {
 
     /** Checks that the command is small enough to be executed atomically. */
     public void requireWithinOperationLimits(Limits limits) throws RespException {
-        if (size > limits.operationBytesMax()) {
-            throw new RespException(
-                    "ERR one operation may write at most " + (limits.operationBytesMax() >> 20)
-                            + " MiB; nothing was written. Split it, or raise --max-value-bytes");
+        if (size > limits.commandBytesMax()) {
+            throw RespException.commandTooLarge(limits);
         }
     }
 

@@ -39,8 +39,8 @@ public final class CommandExecutor {
 
     /** Returns the error for a reply that exceeds the limit of one operation. */
     public static String replyTooLarge(Limits limits) {
-        return "ERR the values are longer than " + limits.commandReplyBytesMax()
-                + " bytes in total. " + limits.adviceForLongReply();
+        return "ERR the values are longer than " + limits.commandBytesMax() + " bytes in total. "
+                + Limits.READ_FEWER;
     }
 
     /** Executes a command of an operation, and returns its reply in RESP. */
@@ -54,7 +54,7 @@ public final class CommandExecutor {
                 KeylessCommands.handlerOf(args.command(), cursors, inScript),
                 new Keyspace(store, args.command().event(), null),
                 resp3,
-                limits.commandReplyBytesMax());
+                limits.commandBytesMax());
         return takeReply(store);
     }
 
@@ -66,7 +66,7 @@ public final class CommandExecutor {
             Args args, KeyStore store, PageBuffer pages, boolean resp3) {
         Keyspace keys = new Keyspace(store, args.command().event(), pages);
         boolean succeeded =
-                run(args, args.command().handler(), keys, resp3, limits.commandReplyBytesMax());
+                run(args, args.command().handler(), keys, resp3, limits.commandBytesMax());
         byte[] reply = takeReply(store);
         return succeeded ? reply : null;
     }
@@ -149,14 +149,7 @@ public final class CommandExecutor {
 
     /** Executes a command with a {@link Handler.Local} function, and writes its reply. */
     public static void executeLocal(Args args, long nowMs, RespWriter out, Limits limits) {
-        run(
-                args,
-                args.command().handler(),
-                null,
-                nowMs,
-                out,
-                limits,
-                limits.commandReplyBytesMax());
+        run(args, args.command().handler(), null, nowMs, out, limits, limits.commandBytesMax());
     }
 
     /** Returns false if the reply is an error. */

@@ -98,6 +98,12 @@ public final class DumpCommands {
         };
         ValueWriter value = new ValueWriter(buffer);
         KeyspaceValues.read(keys, args.bytes(1), type, value);
+        Limits limits = keys.stringLimits().protocol();
+        if (buffer.size() > limits.commandBytesMax() - 2L * limits.keyBytesMax()) {
+            throw new RespException("ERR the dump would be longer than the "
+                    + (limits.commandBytesMax() >> 20)
+                    + " MiB that RESTORE accepts. Use kv export, or " + Limits.RAISE_HEAP);
+        }
         ByteArrayOutputStream payload = new ByteArrayOutputStream(buffer.size() + OBJECT_BYTES);
         Crc64 checksum = new Crc64();
         RdbOutput to = new RdbOutput(new CheckedOutputStream(payload, checksum));

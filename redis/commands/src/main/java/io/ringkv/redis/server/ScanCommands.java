@@ -56,6 +56,7 @@ public final class ScanCommands {
     private static final long COUNT_MIN = 100;
 
     private static final long COUNT_MAX = 10_000;
+    private static final long BULK_HEADER_BYTES = 10;
 
     /** Listing or deleting all keys may take long, and Redis clients expect to wait. */
     private static final String LONG_TIMEOUT = "60s";
@@ -104,6 +105,9 @@ public final class ScanCommands {
     }
 
     private static void writeKeys(List<ListedKey> keys, RespWriter out) {
+        out.reserve(keys.stream()
+                .mapToLong(listed -> BULK_HEADER_BYTES + listed.key().length)
+                .sum());
         out.array(keys.size());
         keys.forEach(listed -> out.bulk(listed.key()));
     }

@@ -62,6 +62,11 @@ final class DataCommands {
     private static void sendSplit(Args args, SlotFanOut fanOut, Session session)
             throws RespException {
         ClientState client = session.client();
+        if (args.writes() && fanOut.hasPartAbove(session.limits().operationBytesMax())) {
+            // Its slot may refuse so much, after the other slots have applied their parts.
+            session.send(KeyRouting.acrossSlots(call(args, session), client), ReplyHandlers.RAW);
+            return;
+        }
         LastCommits commits = client.lastCommits();
         boolean mayBeTorn =
                 args.writes() || client.clusterMode() || KeyRouting.readsFromReplicas(client);

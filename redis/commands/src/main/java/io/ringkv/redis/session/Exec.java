@@ -2,6 +2,7 @@ package io.ringkv.redis.session;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -63,6 +64,8 @@ final class Exec implements ReplyHandler {
         }
     }
 
+    private static final int HEADER_BYTES = 16;
+
     private final Session session;
     private final ClientState client;
     private final long replyBytesMax;
@@ -89,7 +92,7 @@ final class Exec implements ReplyHandler {
     Exec(Session session, List<Args> commands, List<Request> watches, int watchedDatabase) {
         this.session = session;
         this.client = session.client();
-        this.replyBytesMax = session.limits().transactionReplyBytesMax();
+        this.replyBytesMax = session.limits().commandBytesMax();
         this.watches =
                 watches.stream().map(watch -> new Step(watch, watchedDatabase)).toList();
         int firstDatabase = client.database();
@@ -318,17 +321,23 @@ final class Exec implements ReplyHandler {
         return Reply.error(
                 ErrorCode.TOO_LARGE,
                 "the replies are longer than " + (replyBytesMax >> 20) + " MiB in total. "
-                        + session.limits().adviceForLongReply());
+                        + Limits.READ_FEWER);
     }
 
     private void writeReplies(RespWriter out) {
+        out.reserve(inBatch.stream()
+                        .mapToLong(step -> Objects.requireNonNull(step.reply).blockBytes())
+                        .sum()
+                + HEADER_BYTES);
         out.array(parts.size());
         int start = out.position();
         for (int i = 0; i < parts.size(); i++) {
             Part part = parts.get(i);
-            // Some commands, such as COMMAND, have a long reply without any request.
+            // Some commands, such as COMMAND, have a long reply without any request. The replies of
+            // the batch are in memory already.
             boolean written = out.position() - start > replyBytesMax
-                    && part.requests().stream().noneMatch(Request::changes);
+                    && part.requests().stream()
+                            .noneMatch(request -> request.changes() || isOnKeys(request));
             if (written) {
                 out.error(ReplyHandlers.error(tooLong()));
             } else if (part.requests().isEmpty()) {

@@ -20,6 +20,8 @@ import java.util.function.BiConsumer;
  * promises that nothing was applied, so it becomes {@code UNKNOWN} if another request of the command may have been.
  */
 final class GatheredReplies implements ReplyHandler {
+    private static final int HEADER_BYTES = 16;
+
     private final Session session;
     private final List<Request> requests;
     private final int required;
@@ -60,12 +62,13 @@ final class GatheredReplies implements ReplyHandler {
         if (error == null) {
             replies.add(reply);
         } else {
-            replies.clear();
+            dropReplies();
         }
         if (++received < requests.size()) {
             return false;
         }
         if (error == null) {
+            out.reserve(bytes + (long) HEADER_BYTES * replies.size());
             writer.accept(replies, out);
         } else if (mayBeApplied && !error.startsWith("UNKNOWN")) {
             out.error(
@@ -80,10 +83,22 @@ final class GatheredReplies implements ReplyHandler {
 
     /** Returns an error if the command may not keep this many more bytes, else null. */
     private @Nullable String reserve(long more) {
-        bytes += more;
-        if (bytes > session.limits().commandReplyBytesMax()) {
+        if (bytes + more > session.limits().commandBytesMax()) {
             return CommandExecutor.replyTooLarge(session.limits());
         }
-        return more == 0 || session.reserveForReply(more) ? null : Session.NO_MEMORY;
+        if (more > 0 && !session.reserveForReply(more)) {
+            return Session.NO_MEMORY;
+        }
+        bytes += more;
+        return null;
+    }
+
+    /** Commands that compete for the memory would all fail, unless the first to fail frees its part at once. */
+    private void dropReplies() {
+        replies.clear();
+        if (bytes > 0) {
+            session.releaseForReply(bytes);
+            bytes = 0;
+        }
     }
 }

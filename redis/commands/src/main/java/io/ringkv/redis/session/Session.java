@@ -103,7 +103,7 @@ public final class Session {
         return login;
     }
 
-    Limits limits() {
+    public Limits limits() {
         return limits;
     }
 
@@ -322,6 +322,13 @@ public final class Session {
         }
         pending.chargeOldest(bytes);
         return true;
+    }
+
+    /** Gives back what {@link #reserveForReply} has counted. */
+    void releaseForReply(long bytes) {
+        pending.chargeOldest(-bytes);
+        // Shrinking the reservation always succeeds.
+        boolean unused = mayHold.test(heldBytes());
     }
 
     /** From now on, a reply that needs chunks is an error, because the caller will not send the requests for them. */

@@ -22,6 +22,9 @@ import java.util.Objects;
 final class SlotFanOut {
     private static final int NONE = -1;
 
+    /** The memory of a written key, besides its bytes. */
+    private static final int KEY_BYTES = 400;
+
     private final Declaration.Merge merge;
     private final Session session;
     private final List<Request> requests = new ArrayList<>();
@@ -70,6 +73,17 @@ final class SlotFanOut {
 
     List<Request> requests() {
         return requests;
+    }
+
+    /** Whether the rows of some slot may need more than this much memory. */
+    boolean hasPartAbove(long bytes) {
+        for (int i = 0; i < requests.size(); i++) {
+            Request part = requests.get(i);
+            if (part.valueBytes() + (long) KEY_BYTES * part.keyCount() > bytes) {
+                return true;
+            }
+        }
+        return false;
     }
 
     ReplyHandler newMerger() {

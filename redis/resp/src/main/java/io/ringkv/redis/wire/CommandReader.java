@@ -29,9 +29,6 @@ public final class CommandReader {
 
     private static final String RESTORE = "restore";
 
-    /** With the rest of its command, this fits into one block between nodes. */
-    private static final int PAYLOAD_BYTES_CEILING = 2 * Limits.VALUE_BYTES_CEILING - (1 << 20);
-
     private static final Limits UNLIMITED =
             Limits.DEFAULT.withValueBytesMax(1 << 30).withTransactionsFor(Long.MAX_VALUE);
 
@@ -90,12 +87,21 @@ public final class CommandReader {
     /** Returns the limit for the word at this index of a command, of which only the earlier words are needed. */
     public static int argumentBytesMax(List<byte[]> words, int index, Limits limits) {
         // The payload of RESTORE is a whole collection. Its elements are checked when it is parsed.
-        boolean isPayload = index == 3
-                && words.get(0).length == RESTORE.length()
-                && RESTORE.equalsIgnoreCase(new String(words.get(0), StandardCharsets.US_ASCII));
-        return isPayload
-                ? (int) Math.min(limits.operationBytesMax(), PAYLOAD_BYTES_CEILING)
+        return index == 3 && isRestore(words)
+                ? (int) Math.min(limits.commandBytesMax(), Integer.MAX_VALUE)
                 : Math.max(limits.valueBytesMax(), limits.keyBytesMax());
+    }
+
+    /** Returns the error for a command with a word above {@link #argumentBytesMax}. */
+    public static RespException tooLarge(List<byte[]> words, Limits limits) {
+        return isRestore(words)
+                ? RespException.commandTooLarge(limits)
+                : RespException.valueTooLong();
+    }
+
+    private static boolean isRestore(List<byte[]> words) {
+        return words.get(0).length == RESTORE.length()
+                && RESTORE.equalsIgnoreCase(new String(words.get(0), StandardCharsets.US_ASCII));
     }
 
     private @Nullable List<byte[]> nextFromFragments(ByteBuf in) throws RespProtocolException {

@@ -1,5 +1,7 @@
 package io.ringkv.redis.wire;
 
+import io.ringkv.protocol.Limits;
+
 /** An error reply. Clients act on the first word of its message, such as {@code ERR} or {@code NOPERM}. */
 public final class RespException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -34,6 +36,12 @@ public final class RespException extends Exception {
 
     public static RespException valueTooLong() {
         return new RespException("ERR string exceeds maximum allowed size (--max-value-bytes)");
+    }
+
+    public static RespException commandTooLarge(Limits limits) {
+        return new RespException("ERR the arguments of one command may total "
+                + (limits.commandBytesMax() >> 20) + " MiB; nothing was written. Split it, or "
+                + Limits.RAISE_HEAP);
     }
 
     public static RespException wrongArity(String command) {

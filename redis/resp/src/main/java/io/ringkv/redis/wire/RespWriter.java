@@ -50,6 +50,11 @@ public final class RespWriter {
         out.writerIndex(position);
     }
 
+    /** Makes space for a long reply at once. Netty grows a large buffer in fixed steps, which takes quadratic time. */
+    public void reserve(long bytes) {
+        out.ensureWritable(Math.toIntExact(bytes));
+    }
+
     /** Makes a bulk string fail if it would end after this position. */
     public void limit(long position) {
         positionMax = position;

@@ -113,6 +113,7 @@ public final class Handshakes {
                         .with("node", config.id())
                         .with("incarnation", config.incarnation())
                         .with("data-id", config.dataId())
+                        .with(MessageLimit.FIELD, config.bounds().messageBytes())
                         .with("epoch", views.epoch()));
     }
 

@@ -79,6 +79,7 @@ public final class Peer {
     private boolean hasFailed;
     private String dataId = "";
     private long incarnation;
+    private long messageBytesMax = Long.MAX_VALUE;
     private long lastReceivedAt;
     private long nextTag;
     private final Map<String, ReplyHandler> pendingHandlers = new LinkedHashMap<>();
@@ -129,10 +130,11 @@ public final class Peer {
     }
 
     /** Completes the handshake. The stream starts at position 0. */
-    void opened(long now, String peerDataId, long peerIncarnation) {
+    void opened(long now, String peerDataId, long peerIncarnation, long peerMessageBytesMax) {
         ready = true;
         dataId = peerDataId;
         incarnation = peerIncarnation;
+        messageBytesMax = peerMessageBytesMax;
         lastReceivedAt = now;
     }
 
@@ -176,6 +178,11 @@ public final class Peer {
 
     public long incarnation() {
         return incarnation;
+    }
+
+    /** Returns the size of the largest request or reply that the peer's heap allows. */
+    long messageBytesMax() {
+        return messageBytesMax;
     }
 
     public long lastReceivedAt() {

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.cluster;
 
+import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.StatsSource;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,7 @@ public final class Peers implements DurableView.Listener, StatsSource {
     private final List<Listener> listeners = new ArrayList<>();
     private final Journal journal;
     private final RepeatedLogFilter logFilter = new RepeatedLogFilter();
+    private MessageLimit messageLimit = MessageLimit.NONE;
 
     public Peers(NodeConfig config, NodePorts ports, DurableView views) {
         this.journal = ports.journal();
@@ -117,6 +120,19 @@ public final class Peers implements DurableView.Listener, StatsSource {
             }
         }
         return ids.length() > UNCONNECTED_CHARS_MAX ? "*" : ids.toString();
+    }
+
+    /** Returns the lowest limit of all peers. Any of them may have to take a message, as the client's node or after a failover. */
+    public MessageLimit messageLimit() {
+        return messageLimit;
+    }
+
+    private void updateMessageLimit() {
+        messageLimit = peers.values().stream()
+                .filter(Peer::ready)
+                .map(peer -> new MessageLimit(Shards.nodeOf(peer.id()), peer.messageBytesMax()))
+                .min(Comparator.comparingLong(MessageLimit::bytes))
+                .orElse(MessageLimit.NONE);
     }
 
     public long epoch() {
@@ -204,7 +220,12 @@ public final class Peers implements DurableView.Listener, StatsSource {
             return;
         }
         String dataId = reply.field("data-id");
-        peer.opened(now, dataId == null ? "" : dataId, reply.longField("incarnation", 0));
+        peer.opened(
+                now,
+                dataId == null ? "" : dataId,
+                reply.longField("incarnation", 0),
+                reply.longField(MessageLimit.FIELD, Long.MAX_VALUE));
+        updateMessageLimit();
         listeners.forEach(listener -> listener.opened(now, peer));
     }
 
@@ -231,6 +252,7 @@ public final class Peers implements DurableView.Listener, StatsSource {
             peer.closed();
             retryAt.put(peer.id(), now + config.timing().reconnectNanos());
             if (wasReady) {
+                updateMessageLimit();
                 listeners.forEach(listener -> listener.lost(now, peer));
             }
         }

@@ -105,11 +105,18 @@ public record NodeBounds(
      * memory store, they must fit into its reserve.
      */
     public long rowBytes(boolean canStage) {
-        long inOneMessage = Math.min(limits.transactionReplyBytesMax(), limits.operationBytesMax());
+        long inOneMessage = Math.min(limits.messagesBytesMax(), limits.operationBytesMax());
         long bytes =
                 Math.min(inOneMessage, Math.max(commandBytes() / 2, 3L * limits.valueBytesMax()));
         long inStore = storeReserveBytes == 0 ? Long.MAX_VALUE : storeReserveBytes / 4 * 3;
         return canStage ? Math.max(bytes, Math.min(inStore, commandBytes() / 3)) : bytes;
+    }
+
+    /** Returns the size of the largest request or reply that this node can take from another one. */
+    public long messageBytes() {
+        return Math.max(
+                limits.commandBytesMax(),
+                Math.min(Limits.VALUE_BYTES_CEILING, commandBytes() / 4 * 3));
     }
 
     /** Returns how many rows a large operation writes in one turn. With the tiny pages of tests, small ones take several too. */
@@ -139,7 +146,7 @@ public record NodeBounds(
 
     /** Returns the size at which a list of keys ends. With its last key, it still fits into a reply. */
     public long keyListBytes() {
-        return Math.max(Limits.OPERATION_BYTES_MAX, limits.transactionReplyBytesMax() - (1 << 20));
+        return Math.max(Limits.OPERATION_BYTES_MAX, limits.messagesBytesMax() - (1 << 20));
     }
 
     /** @param format that of the cluster */

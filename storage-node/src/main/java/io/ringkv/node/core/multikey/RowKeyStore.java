@@ -209,7 +209,7 @@ public final class RowKeyStore implements OperationStore {
     public long publish(Message message) throws RespException {
         spend(rows.messages().matchCost(message) / COMPARED_BYTES_PER_STEP);
         rows.requireMemory(message.bytes());
-        return rows.messages().publish(message, limits.protocol().transactionReplyBytesMax());
+        return rows.messages().publish(message, limits.protocol().messagesBytesMax());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.request;
 
+import io.ringkv.node.core.cluster.MessageLimit;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.forward.FrameReceiver;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
 
 /**
  * Completes operations. Every reply passes through this class, so that each operation gets exactly one reply and is
@@ -64,6 +66,7 @@ public final class OperationReplies {
     private final Network network;
     private final FrameReceiver frames;
     private final Traces traces;
+    private final Supplier<MessageLimit> messageLimit;
     private final Reservation requestMemory;
     private final Reservation replyMemory;
     private @Nullable ObjLongConsumer<Reply> localReceiver;
@@ -72,8 +75,12 @@ public final class OperationReplies {
     private long inFlight;
 
     public OperationReplies(
-            Network network, FrameReceiver frames, Traces traces, MemoryAccount memory) {
-
+            Network network,
+            FrameReceiver frames,
+            Traces traces,
+            MemoryAccount memory,
+            Supplier<MessageLimit> messageLimit) {
+        this.messageLimit = messageLimit;
         this.requestMemory = memory.reservation(Purpose.REQUESTS);
         this.replyMemory = memory.reservation(Purpose.REPLIES);
 
@@ -94,14 +101,17 @@ public final class OperationReplies {
     /** Counts a new operation. Returns false if there is no memory for it, in which case it has been refused. */
     public boolean tryAdmit(Operation operation) {
         long bytes = bytesOf(operation.request());
-        boolean fits = requestMemory.admits(bytes);
+        Reply refusal = operation.isForwarded()
+                ? null
+                : messageLimit.get().refusalOf(operation.request().valueBytes());
+        refusal = refusal != null || requestMemory.admits(bytes) ? refusal : requestMemory.refuse();
         inFlight++;
         requestMemory.add(bytes);
         traces.received(operation);
-        if (!fits) {
-            complete(operation, requestMemory.refuse());
+        if (refusal != null) {
+            complete(operation, refusal);
         }
-        return fits;
+        return refusal == null;
     }
 
     private static long bytesOf(Request request) {
@@ -138,6 +148,15 @@ public final class OperationReplies {
             complete(operation, replyMemory.refuse());
         }
         return !fits;
+    }
+
+    /** Refuses an operation that has had no effect yet, if another node could not take its reply. */
+    public boolean refuseIfTooLong(Operation operation, long replyBytes) {
+        Reply refusal = messageLimit.get().refusalOf(replyBytes);
+        if (refusal != null) {
+            complete(operation, refusal);
+        }
+        return refusal != null;
     }
 
     /** Reserves the memory of a reply while it waits for the replicas. */

@@ -43,11 +43,13 @@ public final class StoredReply {
 
     /** Returns what to store for a reply; null if the request must be refused with {@link #TOO_LONG}. */
     public static byte @Nullable [] encodeIfShort(Request request, Reply reply) {
-        byte[] encoded = encode(request, reply);
         // The node of a blocked client acknowledges each id with its next pop, so those replies are
         // not kept for long.
-        if (encoded.length <= (request.has(Option.ID_OF_NODE) ? NODE_BYTES_MAX : BYTES_MAX)
-                || request.has(Option.WAITER)) {
+        long bytesMax = request.has(Option.WAITER)
+                ? Long.MAX_VALUE
+                : request.has(Option.ID_OF_NODE) ? NODE_BYTES_MAX : BYTES_MAX;
+        byte[] encoded = reply.blockBytes() <= bytesMax ? encode(request, reply) : null;
+        if (encoded != null && encoded.length <= bytesMax) {
             return encoded;
         }
         return request.has(Option.ID_OF_NODE) ? encode(request, ReplyCache.NOT_KEPT) : null;

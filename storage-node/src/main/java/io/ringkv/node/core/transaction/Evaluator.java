@@ -1,5 +1,6 @@
 package io.ringkv.node.core.transaction;
 
+import io.ringkv.node.core.cluster.MessageLimit;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.request.OperationReplies;
@@ -16,6 +17,7 @@ import io.ringkv.script.StoppedException;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Objects;
 
 /** Runs the transactions of one batch, each on top of those before it, and keeps their results. */
 final class Evaluator {
@@ -31,6 +33,7 @@ final class Evaluator {
     }
 
     private final ManagerServices services;
+    private final MessageLimit messageLimit;
     private final Reservation resultMemory;
 
     private long bytes;
@@ -39,6 +42,7 @@ final class Evaluator {
     Evaluator(ManagerServices services) {
         this.services = services;
 
+        this.messageLimit = services.peers().messageLimit();
         this.resultMemory = services.memory().reservation(Purpose.COMMANDS);
     }
 
@@ -141,7 +145,7 @@ final class Evaluator {
                             reply.isOk() && changedBytes <= run.slots.bytesMax()
                                     ? changedBytes
                                     : 0);
-            return reply;
+            return Objects.requireNonNullElse(messageLimit.refusalOf(reply.blockBytes()), reply);
         } catch (StoppedException | Background.WorkCancelledException e) {
             return run.needsNewerFormat ? OperationReplies.UNSUPPORTED_FORMAT : run.limitError();
         }

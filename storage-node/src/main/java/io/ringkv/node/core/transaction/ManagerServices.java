@@ -2,6 +2,7 @@ package io.ringkv.node.core.transaction;
 
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.scan.Scans;
 import io.ringkv.node.core.script.Scripts;
@@ -24,4 +25,5 @@ record ManagerServices(
         Scripts scripts,
         UncommittedMessages messages,
         DurableView views,
+        Peers peers,
         ClusterClock clock) {}

@@ -105,7 +105,7 @@ final class TransactionResult {
                 return slots.tooLarge();
             }
             // The messages of a slot are part of its intent, which is one row.
-            if (rows.messages().bytes() > run.limits.protocol().transactionReplyBytesMax()) {
+            if (rows.messages().bytes() > run.limits.protocol().messagesBytesMax()) {
                 return TOO_MANY_MESSAGES;
             }
         }

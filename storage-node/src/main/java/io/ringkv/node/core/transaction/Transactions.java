@@ -83,6 +83,7 @@ public final class Transactions implements StatsSource {
                         new Scripts(config.bounds(), ports.memory()),
                         requests.writes.messages,
                         views,
+                        peers,
                         clock),
                 this::isGone);
         this.sender = new TransactionSender(config, views, peers, requests, replies, manager);

@@ -280,13 +280,13 @@ public final class MultiKeyEvaluator {
             Reply reply = run(part);
             byte[] block = reply.block();
             replyBytes += block == null ? 0 : block.length;
-            if (replyBytes > store.limits().protocol().transactionReplyBytesMax()) {
+            if (replyBytes > store.limits().protocol().commandBytesMax()) {
                 return Reply.error(
                         ErrorCode.TOO_LARGE,
                         "the replies are longer than "
-                                + (store.limits().protocol().transactionReplyBytesMax() >> 20)
+                                + (store.limits().protocol().commandBytesMax() >> 20)
                                 + " MiB together; nothing was written. "
-                                + store.limits().protocol().adviceForLongReply());
+                                + Limits.READ_FEWER);
             }
             store.limits().memory().require(PART_REPLY_BYTES + reply.blockBytes());
             String commandError = part.verb() == Verb.CALL ? RespValue.errorIn(block) : null;

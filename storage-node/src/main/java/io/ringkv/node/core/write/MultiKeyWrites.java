@@ -187,8 +187,10 @@ public final class MultiKeyWrites {
         boolean isLargePop = replyBytes > MemoryBudget.SMALL_BYTES
                 && operation.isWrite()
                 && operation.request().has(Option.WAITER);
-        if (replies.refuseIfCannotHold(
-                operation, replyBytes + (isLargePop ? COPIES_PER_POP * replies.heldBytes() : 0))) {
+        if (replies.refuseIfTooLong(operation, replyBytes)
+                || replies.refuseIfCannotHold(
+                        operation,
+                        replyBytes + (isLargePop ? COPIES_PER_POP * replies.heldBytes() : 0))) {
             return;
         }
         decision.rows().keys().forEach(key -> accessTimes.recordAccess(now, key));

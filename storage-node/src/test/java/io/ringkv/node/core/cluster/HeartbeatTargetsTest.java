@@ -37,7 +37,7 @@ class HeartbeatTargetsTest {
                 new MemoryBudget(1 << 20).openAccount().reservation(Purpose.REPLICATION);
         for (int shard = 0; shard < SHARDS; shard++) {
             Peer peer = new Peer(new ScriptedNetwork(), Shards.id("n2", shard), memory);
-            peer.opened(now, "d2", 2);
+            peer.opened(now, "d2", 2, Long.MAX_VALUE);
             peers.put(peer.id(), peer);
         }
         targets.update(

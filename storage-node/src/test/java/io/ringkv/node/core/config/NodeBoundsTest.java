@@ -35,10 +35,10 @@ class NodeBoundsTest {
 
     @ParameterizedTest
     @CsvSource({"160, 16, 16", "448, 40, 40", "2048, 240, 64", "32000, 1024, 64"})
-    void transactions_grow_with_the_heap_but_replies_only_as_far_as_clients_accept(
-            long heapMib, int commandsMib, int replyMib) {
+    void transactions_grow_with_the_heap_but_their_messages_must_fit_into_one_row(
+            long heapMib, int commandsMib, int messagesMib) {
         Limits limits = Limits.DEFAULT.withTransactionsFor(heapMib << 20);
         assertThat(limits.transactionBytesMax()).isEqualTo(commandsMib << 20);
-        assertThat(limits.transactionReplyBytesMax()).isEqualTo(replyMib << 20);
+        assertThat(limits.messagesBytesMax()).isEqualTo(messagesMib << 20);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.ringkv.node.core.TestViews;
+import io.ringkv.node.core.cluster.MessageLimit;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.forward.FrameReceiver;
 import io.ringkv.node.core.multikey.WholeStrings;
@@ -50,7 +51,8 @@ class ChangeScanTest {
                     new ScriptedNetwork(),
                     new FrameReceiver(new ScriptedNetwork()),
                     new Traces(what -> {}),
-                    new MemoryBudget(1 << 20).openAccount()),
+                    new MemoryBudget(1 << 20).openAccount(),
+                    () -> MessageLimit.NONE),
             Rules.ALL,
             busy -> {});
 

@@ -29,12 +29,12 @@ public final class HeapLimits {
         print(
                 "A value that is read or written whole, or an element of a collection",
                 limits.valueBytesMax());
-        print("Arguments of one command in one slot", limits.operationBytesMax());
+        print(
+                "Arguments of one command in one slot; reply of `MGET` or `EXEC`",
+                limits.commandBytesMax());
         System.out.println("Number of arguments of one command\t"
                 + LimitTables.count(limits.commandArgumentsMax()));
-        print("Reply of `MGET`", limits.commandReplyBytesMax());
         print("Queued commands of a transaction", limits.transactionBytesMax());
-        print("Reply of `EXEC`", limits.transactionReplyBytesMax());
         print("Reply of `KEYS`", bounds.keyListBytes());
         print("Writes of one operation; reads of a cross-slot transaction", bounds.rowBytes(true));
         print("Working memory of one command", bounds.commandBytes());

@@ -127,8 +127,8 @@ public final class Cluster implements AutoCloseable {
 
     private static CallerLoop loop(@Nullable Tls tls) {
         return CallerLoop.create(
-                // A page of a scan may have the largest value and other entries in one block.
-                Limits.DEFAULT.withValueBytesMax(2 * Limits.VALUE_BYTES_CEILING),
+                // The heap of the servers limits their replies.
+                Limits.DEFAULT.withValueBytesMax(Limits.BLOCK_BYTES_CEILING),
                 tls == null ? null : tls.protection());
     }
 
