@@ -123,7 +123,7 @@ class ColocationScenarioTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void the_slots_leave_their_node_together_and_return_together(boolean isGraceful) {
+    void the_slots_leave_their_node_together_and_stay_away_while_colocated(boolean isGraceful) {
         script.colocate();
         if (isGraceful) {
             cluster.stop(preferred);
@@ -133,7 +133,13 @@ class ColocationScenarioTest {
         staysColocatedUntil(
                 () -> !preferred.running() && !manager().equals(preferred) && transfers > 50);
         cluster.startNode(preferred, StoreHealth.INTACT);
-        staysColocatedUntil(() -> manager().equals(preferred));
+        SimHost successor = manager();
+        double until = script.now() + 10;
+        staysColocatedUntil(() -> script.now() > until);
+        assertThat(manager()).isEqualTo(successor);
+
+        cluster.coordinators().colocate("off");
+        transferUntil(() -> manager().equals(preferred));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.move;
 
+import io.ringkv.hashing.Locations;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
@@ -134,7 +135,20 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
             return null;
         }
         String node = successor.voter().node();
-        return isUrgent() || canTakeAllColocated(node) ? node : null;
+        return isUrgent() || isBetterPlace(node) && canTakeAllColocated(node) ? node : null;
+    }
+
+    /**
+     * Colocated slots load one node wherever they are. Handing them back would pause the whole database, and put it on a
+     * process whose code is not compiled yet.
+     */
+    private boolean isBetterPlace(String preferred) {
+        Member other = views.view().member(preferred);
+        Member self = views.view().member(config.id());
+        return other == null
+                || self == null
+                || other.weight() > self.weight()
+                || !Locations.regionOf(other.zone()).equals(Locations.regionOf(self.zone()));
     }
 
     private boolean canTakeAllColocated(String node) {

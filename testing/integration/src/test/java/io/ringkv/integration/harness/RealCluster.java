@@ -3,6 +3,8 @@ package io.ringkv.integration.harness;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
+import io.ringkv.protocol.view.ColocatedSlots;
+import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 
@@ -361,7 +363,7 @@ public final class RealCluster implements AutoCloseable {
         }
     }
 
-    /** Repairs kills and pauses, and waits until each slot is back on its preferred primary. */
+    /** Repairs kills and pauses, and waits until each slot that is not colocated is back on its preferred primary. */
     public void restore() {
         if (faults.any()) {
             all().stream().filter(RealServer::isRunning).forEach(RealServer::resume);
@@ -375,15 +377,23 @@ public final class RealCluster implements AutoCloseable {
     }
 
     private boolean isSettled() throws IOException {
-        return assignments()
+        View view = view();
+        SlotSet colocated =
+                ColocatedSlots.isComplete(view) ? ColocatedSlots.of(view) : SlotSet.NONE;
+        return view.assignedSlots().stream()
+                .filter(each -> !each.slots().without(colocated).isEmpty())
+                .map(View.AssignedSlots::assignment)
                 .allMatch(one -> one.primary().equals(one.voters().get(0).node()));
     }
 
     /** Returns the primaries and replica sets in the coordinator's view. */
     public Stream<Assignment> assignments() throws IOException {
+        return view().assignedSlots().stream().map(View.AssignedSlots::assignment);
+    }
+
+    private View view() throws IOException {
         try (Wire wire = coordinator().wire()) {
-            return ViewCodec.decode(wire.call("GET_VIEW").block()).assignedSlots().stream()
-                    .map(View.AssignedSlots::assignment);
+            return ViewCodec.decode(wire.call("GET_VIEW").block());
         }
     }
 
