@@ -148,9 +148,7 @@ public record Limits(
         return keyBytesMax + 64;
     }
 
-    /**
-     * Returns the longest announced block that is still read; a longer one closes the connection.
-     */
+    /** Returns the longest announced block that is still read; a longer one closes the connection. */
     public int blockBytesMax() {
         return Math.max(Math.max(VALUE_BYTES_CEILING, valueBytesMax), transactionBytesMax);
     }

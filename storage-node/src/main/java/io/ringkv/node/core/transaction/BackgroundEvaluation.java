@@ -19,6 +19,7 @@ import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -56,6 +57,10 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
     private Background.@Nullable WorkHandle handle;
     private @Nullable Runnable resume;
     private Evaluator.Outcome outcome = Evaluator.Outcome.STOPPED;
+
+    /** The slots of a blocked run. Only the event loop may look up why one of them is unavailable. */
+    private Collection<LockedSlot> usedSlots = List.of();
+
     private @Nullable Reply scanError;
     private long advancedAt;
     private long nowMs;
@@ -145,6 +150,7 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
         if (isKilled) {
             transaction.reply = KILLED;
         } else if (outcome == Evaluator.Outcome.BLOCKED) {
+            transaction.waitFor(usedSlots, services.participants()::isLate);
             transaction.retryLater(now);
         } else if (scanError != null) {
             transaction.reply = scanError.errorClass() == ErrorClass.FATAL ? scanError : null;
@@ -166,10 +172,12 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
         do {
             evaluator.dropGuesses(slots);
             memory = WorkingMemory.reservedFrom(services.memory());
-            outcome = evaluator.evaluate(new SuspendingRun(
+            Run run = new SuspendingRun(
                     core,
                     OperationLimits.inBackground(services.config().bounds(), format, memory),
-                    suspensions));
+                    suspensions);
+            outcome = evaluator.evaluate(run);
+            usedSlots = outcome == Evaluator.Outcome.BLOCKED ? run.usedSlots() : List.of();
             suspensions *= 2;
         } while (outcome == Evaluator.Outcome.GUESSED && !core.isCancelled());
         if (outcome == Evaluator.Outcome.STOPPED) {

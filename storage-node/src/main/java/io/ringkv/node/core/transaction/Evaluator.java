@@ -90,10 +90,9 @@ final class Evaluator {
         return Outcome.DONE;
     }
 
-    private boolean isBlocked(Run run) {
+    private static boolean isBlocked(Run run) {
         for (LockedSlot slot : run.usedSlots()) {
             if (slot.isUnavailable) {
-                run.transaction.waitFor(run.usedSlots(), services.participants()::isLate);
                 return true;
             }
         }

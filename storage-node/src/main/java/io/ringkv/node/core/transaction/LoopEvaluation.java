@@ -106,6 +106,7 @@ final class LoopEvaluation implements Evaluation {
             case DONE -> evaluated.add(transaction);
             case GUESSED -> guessed.add(transaction);
             case BLOCKED -> {
+                transaction.waitFor(run.usedSlots(), services.participants()::isLate);
                 transaction.retryLater(run.now);
                 blocked.add(transaction.stream);
             }
