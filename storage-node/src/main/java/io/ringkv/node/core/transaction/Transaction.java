@@ -53,6 +53,9 @@ final class Transaction {
     /** Whether its last attempt has met a fault, so that its timeout runs. */
     boolean isStalled;
 
+    /** Whether its last attempt has lacked a slot whose primary had failed or was slow. */
+    boolean hasMissedSlot;
+
     /** The slots in which it has met a long operation. */
     final Set<Integer> busySlots = new LinkedHashSet<>(0);
 
@@ -115,9 +118,11 @@ final class Transaction {
     void waitFor(Collection<LockedSlot> needed, IntPredicate isLate) {
         isStalled = false;
         needed.stream().filter(slot -> slot.isBusy).forEach(slot -> busySlots.add(slot.number));
-        if (needed.stream()
-                .anyMatch(
-                        slot -> slot.isUnavailable && !slot.isBusy && !isLate.test(slot.number))) {
+        List<LockedSlot> missed = needed.stream()
+                .filter(slot -> slot.isUnavailable && !slot.isBusy)
+                .toList();
+        hasMissedSlot = !missed.isEmpty();
+        if (missed.stream().anyMatch(slot -> !isLate.test(slot.number))) {
             stall();
         }
     }

@@ -163,7 +163,7 @@ final class TransactionManager implements StatsSource {
     }
 
     private void checkTimeout(long now, Transaction transaction, boolean isStalled) {
-        Reply notApplied = isStalled ? TIMED_OUT : DELAYED;
+        Reply notApplied = isStalled || transaction.hasMissedSlot ? TIMED_OUT : DELAYED;
         if (transaction.isInBatch) {
             if (transaction.deadline <= now && awaitsCommit(transaction)) {
                 fail(transaction, transaction.reply == null ? notApplied : UNDECIDED);
