@@ -106,12 +106,14 @@ class CommitGroupScenarioTest {
         return row != null && Row.of(row).isPage();
     }
 
-    /** Returns with three acknowledged transfers that no disk has synced. */
+    /** Returns with three acknowledged transfers that no disk has synced, well before a tick closes their group. */
     private void openGroup() {
+        double closesAt;
         do {
             assertThat(transfers).isLessThan(100);
+            closesAt = manager.nextTickAt() / 1e9;
             transfer();
-        } while (!hasIntents(3));
+        } while (!hasIntents(3) || closesAt - script.now() < 0.01);
     }
 
     @Test
@@ -239,6 +241,17 @@ class CommitGroupScenarioTest {
         call("MULTI", "SET " + a + " " + "x".repeat(4_000), "GET " + others.get(0), "EXEC");
         assertThat(call("MULTI", "DEL " + others.get(0), "DEL " + others.get(1), "EXEC"))
                 .isEqualTo("[0, 0]");
+        replicas.forEach(node -> cluster.diskExhausted(node, false));
+    }
+
+    @Test
+    void a_transaction_that_no_replica_can_store_fails_before_the_queue_timeout() {
+        openGroup();
+        script.seconds(0.05);
+        List<SimHost> replicas = List.of(schedules.nodeOfA, schedules.nodeOfB);
+        replicas.forEach(node -> cluster.diskExhausted(node, true));
+        assertThat(call("MULTI", "SET " + a + " " + "x".repeat(4_000), "GET " + b, "EXEC"))
+                .contains("nothing was applied");
         replicas.forEach(node -> cluster.diskExhausted(node, false));
     }
 

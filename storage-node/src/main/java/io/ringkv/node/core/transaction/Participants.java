@@ -30,6 +30,10 @@ import java.util.function.Consumer;
 final class Participants {
     private static final long TIMEOUT_NANOS_MIN = 500_000_000L;
     private static final long TIMEOUT_NANOS_MAX = 16_000_000_000L;
+
+    /** A node whose timeout has grown this long has a fault, such as replicas with full disks, and is not merely slow. */
+    private static final long FAULTY_TIMEOUT_NANOS = 8_000_000_000L;
+
     private static final Reply UNREACHABLE =
             Reply.error(ErrorCode.UNAVAILABLE, "the node cannot be reached");
 
@@ -38,6 +42,10 @@ final class Participants {
 
         /** The requests that have timed out and still have no reply. */
         int overdue;
+
+        boolean isLate() {
+            return overdue > 0 && timeoutNanos < FAULTY_TIMEOUT_NANOS;
+        }
     }
 
     private static final class Awaited {
@@ -109,7 +117,7 @@ final class Participants {
         Assignment assignment = views.view().assignment(slot);
         return assignment != null
                 && isReachable(assignment.primary())
-                && linkTo(assignment.primary()).overdue > 0;
+                && linkTo(assignment.primary()).isLate();
     }
 
     private boolean isReachable(String node) {

@@ -33,6 +33,7 @@ public final class SimHost {
     };
     private boolean turnScheduled;
     private long turnEndedAt;
+    private long nextTickAt;
 
     /** @param driftPpm the largest error of the clock's rate, in parts per million */
     public SimHost(World world, String name, int port, int driftPpm) {
@@ -99,12 +100,18 @@ public final class SimHost {
 
     private void scheduleTick(long ofGeneration) {
         long jitter = world.network().nextLong(1_000_000);
+        nextTickAt = world.now() + Actor.TICK_NANOS - jitter;
         world.after(Actor.TICK_NANOS - jitter, () -> {
             if (generation == ofGeneration && actor != null) {
                 deliver(a -> a.tick(clock()));
                 scheduleTick(ofGeneration);
             }
         });
+    }
+
+    /** Returns the world's time of the next tick. */
+    public long nextTickAt() {
+        return nextTickAt;
     }
 
     /** Kills the process. Everything that it had not sent or written is lost. */
