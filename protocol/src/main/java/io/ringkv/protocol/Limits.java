@@ -176,7 +176,7 @@ public record Limits(
         return Math.max(COMMAND_ARGUMENTS_MIN, transactionBytesMax / ARGUMENT_BYTES);
     }
 
-    /** Returns the limit for the messages of one operation, which may have to be stored as one row. */
+    /** Returns how many bytes one command or transaction may publish. They may be stored as one row. */
     public int messagesBytesMax() {
         return Math.min(transactionBytesMax, VALUE_BYTES_CEILING);
     }

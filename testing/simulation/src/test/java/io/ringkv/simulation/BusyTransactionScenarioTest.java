@@ -234,6 +234,15 @@ class BusyTransactionScenarioTest {
     }
 
     @Test
+    void a_transaction_that_has_waited_for_a_failover_gets_a_new_timeout_for_its_decision() {
+        script.cluster().kill(cluster.nodeOfB);
+        RedisClient client = cluster.transfer(script.redis(manager));
+        script.cluster().disks().of(cluster.nodeOfA).delaySyncs(3_000_000_000L);
+
+        assertThat(cluster.replyOf(client)).isEqualTo("1");
+    }
+
+    @Test
     void requests_wait_for_a_transaction_that_runs_for_longer_than_their_timeout() {
         String slow =
                 "redis.call('INCR', KEYS[2]) for i = 1, 2500 do redis.call('KEYS', 'z*') end return 0";

@@ -272,14 +272,16 @@ final class BatchCommit {
     }
 
     private void decide(long now) {
-        if (!refused.isEmpty()) {
-            refused.forEach(slot -> slots.get(slot).isUnavailable = true);
-            for (Transaction each : transactions) {
-                if (each.slots.stream().anyMatch(slot -> slot.isUnavailable)) {
-                    each.waitFor(each.slots, services.participants()::isLate);
-                    each.retryLater(now);
-                }
+        refused.forEach(slot -> slots.get(slot).isUnavailable = true);
+        for (Transaction each : transactions) {
+            if (!refused.isEmpty() && each.slots.stream().anyMatch(slot -> slot.isUnavailable)) {
+                each.waitFor(each.slots, services.participants()::isLate);
+                each.retryLater(now);
+            } else {
+                each.slotsPrepared(now);
             }
+        }
+        if (!refused.isEmpty()) {
             abort(now);
         } else if (writes) {
             phase = Phase.DECIDING;

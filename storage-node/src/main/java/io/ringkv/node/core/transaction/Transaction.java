@@ -30,6 +30,16 @@ final class Transaction {
     /** The transactions of one client connection, which take effect in order. */
     record Stream(long connection, @Nullable String client) {}
 
+    /** Why a transaction has not committed yet. */
+    enum Wait {
+        /** Other transactions or long commands are ahead of it. */
+        TURN,
+        /** The primary of one of its slots is slow, but still replies. */
+        SLOW_PRIMARY,
+        /** One of its slots has failed. Only then does its timeout run. */
+        FAULT
+    }
+
     private static final long RETRY_NANOS = 20_000_000L;
 
     final Request request;
@@ -50,11 +60,7 @@ final class Transaction {
     /** Whether its flushes lock the empty slots too, because it uses undeclared keys after them. */
     boolean locksAllSlots;
 
-    /** Whether its last attempt has met a fault, so that its timeout runs. */
-    boolean isStalled;
-
-    /** Whether its last attempt has lacked a slot whose primary had failed or was slow. */
-    boolean hasMissedSlot;
+    Wait waitsFor = Wait.TURN;
 
     /** The slots in which it has met a long operation. */
     final Set<Integer> busySlots = new LinkedHashSet<>(0);
@@ -116,12 +122,11 @@ final class Transaction {
 
     /** Records why some of these slots could not be locked. */
     void waitFor(Collection<LockedSlot> needed, IntPredicate isLate) {
-        isStalled = false;
         needed.stream().filter(slot -> slot.isBusy).forEach(slot -> busySlots.add(slot.number));
         List<LockedSlot> missed = needed.stream()
                 .filter(slot -> slot.isUnavailable && !slot.isBusy)
                 .toList();
-        hasMissedSlot = !missed.isEmpty();
+        waitsFor = missed.isEmpty() ? Wait.TURN : Wait.SLOW_PRIMARY;
         if (missed.stream().anyMatch(slot -> !isLate.test(slot.number))) {
             stall();
         }
@@ -129,8 +134,18 @@ final class Transaction {
 
     /** A transaction that waits for a failover keeps no other slot reserved. */
     void stall() {
-        isStalled = true;
+        waitsFor = Wait.FAULT;
         busySlots.clear();
+    }
+
+    /** Locks alone do not end a fault, because a slot can be locked while its replicas refuse writes. */
+    void slotsPrepared(long now) {
+        waitsFor = Wait.TURN;
+        keepWaiting(now);
+    }
+
+    boolean isStalled() {
+        return waitsFor == Wait.FAULT;
     }
 
     void retryLater(long now) {

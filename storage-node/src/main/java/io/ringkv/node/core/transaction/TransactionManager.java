@@ -141,7 +141,7 @@ final class TransactionManager implements StatsSource {
         for (Transaction each : List.copyOf(queue)) {
             if (!canCommit
                     || each.epoch() > views.epoch()
-                    || !each.isInBatch && (each.isStalled || each.wantedBytes > 0)) {
+                    || !each.isInBatch && (each.isStalled() || each.wantedBytes > 0)) {
                 stalled.add(each.stream);
             }
             if (advancing.contains(each.stream)
@@ -155,7 +155,7 @@ final class TransactionManager implements StatsSource {
 
     /** Each step of a batch before its decision has a timeout of its own. */
     private boolean isProgressing(Transaction inBatch) {
-        return !inBatch.isStalled && !awaitsCommit(inBatch);
+        return !inBatch.isStalled() && !awaitsCommit(inBatch);
     }
 
     private boolean awaitsCommit(Transaction inBatch) {
@@ -163,7 +163,8 @@ final class TransactionManager implements StatsSource {
     }
 
     private void checkTimeout(long now, Transaction transaction, boolean isStalled) {
-        Reply notApplied = isStalled || transaction.hasMissedSlot ? TIMED_OUT : DELAYED;
+        Reply notApplied =
+                isStalled || transaction.waitsFor != Transaction.Wait.TURN ? TIMED_OUT : DELAYED;
         if (transaction.isInBatch) {
             if (transaction.deadline <= now && awaitsCommit(transaction)) {
                 fail(transaction, transaction.reply == null ? notApplied : UNDECIDED);

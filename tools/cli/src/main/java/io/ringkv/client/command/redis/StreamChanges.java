@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** What the replication streams of a live move have changed in RingKV. Thread-safe. */
 final class StreamChanges {
-    /** The commands on several keys whose effect does not depend on any of them. */
+    /** The multi-key commands that write without reading. */
     private static final Set<String> BLIND_WRITES = Set.of("del", "unlink", "mset");
 
     /** Redis logs the expiry of a key as one of these, so they continue after its clients have stopped. */
