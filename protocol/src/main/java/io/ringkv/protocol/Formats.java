@@ -13,7 +13,7 @@ public final class Formats {
      * The newest format that this build supports. Format 2 adds key expiry, counters, APPEND, key scans, multi-key
      * operations, databases and users. Format 3 adds collections, shards, cross-slot transactions and ACL rules that name
      * any Redis command, and forwards Redis commands unchanged to their primary. Format 4 adds ACL rules for databases,
-     * the reply cache, log tails, Sentinels, colocation and paged strings.
+     * the reply cache, log tails, Sentinels, colocation, paged strings and deltas.
      */
     public static final int NEWEST = 4;
 
@@ -70,6 +70,9 @@ public final class Formats {
 
     /** The first format that deletes all keys of a slot with one record. */
     public static final int FLUSH_MARKS = 4;
+
+    /** The first format whose members replicate and store a changed page as a delta. */
+    public static final int DELTAS = 4;
 
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 

@@ -21,7 +21,8 @@ public enum Purpose {
     SCRIPTS(1, "cached scripts"),
     REPLICATION(4, "replication"),
     ROW_CACHE(3, "cached rows"),
-    LOG_TAIL(1, "recently changed keys");
+    LOG_TAIL(1, "recently changed keys"),
+    DELTAS(1, "page deltas");
 
     private final int eighths;
     private final String description;

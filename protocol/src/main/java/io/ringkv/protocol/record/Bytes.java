@@ -25,6 +25,16 @@ public final class Bytes {
         return (int) INT.get(from, at);
     }
 
+    /** Reads two bytes as an unsigned number. */
+    public static int getShort(byte[] from, int at) {
+        return (from[at] & 0xff) << 8 | from[at + 1] & 0xff;
+    }
+
+    public static void putShort(byte[] to, int at, int value) {
+        to[at] = (byte) (value >>> 8);
+        to[at + 1] = (byte) value;
+    }
+
     public static void putInt(byte[] to, int at, int value) {
         INT.set(to, at, value);
     }

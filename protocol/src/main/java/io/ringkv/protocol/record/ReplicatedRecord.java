@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * One entry of the replication stream from a primary to a replica. The record names the version that it replaces, so
@@ -23,6 +24,8 @@ import java.util.List;
  * @param replacedBytes the length of the replaced row, so that the replica can track its stored bytes; {@link #UNKNOWN_LENGTH}
  *     while a member of the cluster does not support format 2
  * @param replies a block of {@link CachedReply}, for the reply cache; only the last record of an operation has any
+ * @param delta a {@link RowDelta} against the replaced row, which is sent instead of the row. A record that was received
+ *     with a delta has no row until it is {@linkplain #resolve resolved}.
  */
 public record ReplicatedRecord(
         int slot,
@@ -35,7 +38,8 @@ public record ReplicatedRecord(
         int replacedBytes,
         boolean joined,
         List<StoredRequestId> droppedIds,
-        byte[] replies) {
+        byte[] replies,
+        byte @Nullable [] delta) {
 
     /** The value of {@code replacedBytes} in a record that does not carry the length of the replaced row. */
     public static final int UNKNOWN_LENGTH = -1;
@@ -47,7 +51,9 @@ public record ReplicatedRecord(
     private static final int JOINED = 8;
     private static final int HAS_DROPPED_IDS = 16;
     private static final int HAS_REPLIES = 32;
+    private static final int IS_DELTA = 64;
     private static final byte[] NO_REPLIES = {};
+    private static final Row UNRESOLVED = Row.of(new byte[0]);
 
     /** The most request ids that a record can drop. */
     public static final int DROPPED_IDS_MAX = 8;
@@ -85,7 +91,8 @@ public record ReplicatedRecord(
                 replacedBytes,
                 false,
                 List.of(),
-                NO_REPLIES);
+                NO_REPLIES,
+                null);
     }
 
     /** Returns a copy that is marked as followed by another record of the same operation. */
@@ -101,7 +108,8 @@ public record ReplicatedRecord(
                 replacedBytes,
                 true,
                 droppedIds,
-                replies);
+                replies,
+                delta);
     }
 
     /** Returns a copy that also deletes these request ids of its key. */
@@ -117,7 +125,8 @@ public record ReplicatedRecord(
                 replacedBytes,
                 joined,
                 ids,
-                replies);
+                replies,
+                delta);
     }
 
     public ReplicatedRecord withReplies(List<CachedReply> cached) {
@@ -134,14 +143,47 @@ public record ReplicatedRecord(
                         replacedBytes,
                         joined,
                         droppedIds,
-                        CachedReply.join(cached));
+                        CachedReply.join(cached),
+                        delta);
+    }
+
+    /** @param newDelta null to send the row */
+    public ReplicatedRecord withDelta(byte @Nullable [] newDelta) {
+        return delta == null && newDelta == null ? this : with(row, newDelta);
+    }
+
+    /** Returns this record with the row that its delta makes of the replaced one; null if that is not an intact row. */
+    public @Nullable ReplicatedRecord resolve(Row replaced) {
+        byte[] bytes = RowDelta.apply(replaced.bytes(), Objects.requireNonNull(delta));
+        Row resolved = bytes == null ? UNRESOLVED : Row.of(bytes);
+        return resolved.intactFor(slot, key) ? with(resolved, delta) : null;
+    }
+
+    private ReplicatedRecord with(Row newRow, byte @Nullable [] newDelta) {
+        return new ReplicatedRecord(
+                slot,
+                term,
+                previous,
+                replacesLive,
+                key,
+                newRow,
+                storedId,
+                replacedBytes,
+                joined,
+                droppedIds,
+                replies,
+                newDelta);
+    }
+
+    private byte[] content() {
+        return delta == null ? row.bytes() : delta;
     }
 
     /** Returns the number of bytes on the wire. */
     public int wireBytes() {
         return FIXED_BYTES
                 + key.length
-                + row.bytes().length
+                + content().length
                 + (storedId == null ? 0 : storedId.bytes())
                 + (replacedBytes == UNKNOWN_LENGTH ? 0 : Integer.BYTES)
                 + droppedIdBytes()
@@ -159,26 +201,28 @@ public record ReplicatedRecord(
     /** Writes this record into a block, and returns the position after it. */
     public int encode(byte[] to, int at) {
         int p = at;
-        to[p++] = (byte) (slot >>> 8);
-        to[p++] = (byte) slot;
+        Bytes.putShort(to, p, slot);
+        p += Short.BYTES;
         Bytes.putLong(to, p, term);
         Bytes.putLong(to, p + 8, previous.term());
         Bytes.putLong(to, p + 16, previous.sequence());
         p += 24;
-        to[p++] = (byte) (key.length >>> 8);
-        to[p++] = (byte) key.length;
+        Bytes.putShort(to, p, key.length);
+        p += Short.BYTES;
         to[p++] = (byte) ((storedId == null ? 0 : HAS_STORED_ID)
                 | (replacesLive ? REPLACES_LIVE : 0)
                 | (replacedBytes == UNKNOWN_LENGTH ? 0 : HAS_REPLACED_BYTES)
                 | (joined ? JOINED : 0)
                 | (droppedIds.isEmpty() ? 0 : HAS_DROPPED_IDS)
-                | (replies.length == 0 ? 0 : HAS_REPLIES));
-        Bytes.putInt(to, p, row.bytes().length);
+                | (replies.length == 0 ? 0 : HAS_REPLIES)
+                | (delta == null ? 0 : IS_DELTA));
+        byte[] content = content();
+        Bytes.putInt(to, p, content.length);
         p += 4;
         System.arraycopy(key, 0, to, p, key.length);
         p += key.length;
-        System.arraycopy(row.bytes(), 0, to, p, row.bytes().length);
-        p += row.bytes().length;
+        System.arraycopy(content, 0, to, p, content.length);
+        p += content.length;
         if (storedId != null) {
             System.arraycopy(storedId.encode(), 0, to, p, storedId.bytes());
             p += storedId.bytes();
@@ -229,16 +273,18 @@ public record ReplicatedRecord(
 
         public ReplicatedRecord next() {
             requireBytes(FIXED_BYTES);
-            int slot = (block[at] & 0xff) << 8 | block[at + 1] & 0xff;
+            int slot = Bytes.getShort(block, at);
             long term = Bytes.getLong(block, at + 2);
             long previousTerm = Bytes.getLong(block, at + 10);
             long previousSequence = Bytes.getLong(block, at + 18);
-            int keyLength = (block[at + 26] & 0xff) << 8 | block[at + 27] & 0xff;
+            int keyLength = Bytes.getShort(block, at + 26);
             int flags = block[at + 28];
             int rowLength = Bytes.getInt(block, at + 29);
             at += FIXED_BYTES;
             byte[] key = take(keyLength);
-            Row row = Row.of(take(rowLength));
+            byte[] content = take(rowLength);
+            boolean isDelta = (flags & IS_DELTA) != 0;
+            Row row = isDelta ? UNRESOLVED : Row.of(content);
             StoredRequestId storedId = (flags & HAS_STORED_ID) == 0
                     ? null
                     : StoredRequestId.decode(take(StoredRequestId.length(block, at)));
@@ -254,7 +300,7 @@ public record ReplicatedRecord(
             Version previous = previousTerm == 0 && previousSequence == 0
                     ? Version.NONE
                     : new Version(previousTerm, previousSequence);
-            if (slot >= Slots.ALL || !row.intactFor(slot, key)) {
+            if (slot >= Slots.ALL || !isDelta && !row.intactFor(slot, key)) {
                 throw new IllegalArgumentException(
                         "a record of slot " + slot + " fails its checksum");
             }
@@ -269,7 +315,8 @@ public record ReplicatedRecord(
                     replacedBytes,
                     (flags & JOINED) != 0,
                     droppedIds,
-                    (flags & HAS_REPLIES) == 0 ? NO_REPLIES : take(takeInt()));
+                    (flags & HAS_REPLIES) == 0 ? NO_REPLIES : take(takeInt()),
+                    isDelta ? content : null);
         }
 
         private int takeInt() {

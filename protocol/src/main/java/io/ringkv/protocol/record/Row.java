@@ -144,6 +144,13 @@ public final class Row {
         return new Row(bytes);
     }
 
+    /** Returns a copy of these bytes that is not {@linkplain #intactFor intact} for any key. */
+    public static byte[] damaged(byte[] bytes) {
+        byte[] copy = Arrays.copyOf(bytes, Math.max(bytes.length, FIXED_BYTES + CHECKSUM_BYTES));
+        copy[16] = -1;
+        return copy;
+    }
+
     private static Row build(
             int slot,
             byte[] key,

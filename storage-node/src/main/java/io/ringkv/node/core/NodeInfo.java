@@ -100,6 +100,7 @@ final class NodeInfo {
                 .withItem(StatsSource.count("keys-primary", primaryKeys))
                 .withItem(StatsSource.count("flushed-keys", flushedKeys))
                 .withItem(StatsSource.count("pages", pages))
+                .withItem(StatsSource.count("page-deltas", rows.deltasWritten()))
                 .withItem(StatsSource.count("tombstones", tombstones))
                 .withItem(StatsSource.count("bytes-on-disk", rows.bytesOnDisk()))
                 .withItem(StatsSource.count("slots-held", heldInDatabase0))

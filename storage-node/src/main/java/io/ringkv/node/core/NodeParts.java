@@ -139,7 +139,11 @@ final class NodeParts {
         memory = ports.memory();
         views = new DurableView(
                 ports.disk(), config.clusterId(), config.savedEpoch(), config.rules());
-        rows = new Rows(ports.store(), config.bounds().rowCacheBytes(), memory);
+        rows = new Rows(
+                ports.store(),
+                config.bounds().rowCacheBytes(),
+                config.bounds().deltaLogBytes(),
+                memory);
         rows.useFlushMarks(table::flushMark);
         if (ports.store().writesSlotStatePerBatch()) {
             rows.beforeWriting(slots::addStatesTo);

@@ -11,5 +11,7 @@ public enum RowSpace {
     /** a tombstone's version -> its key, so that the oldest ones are found without reading the slot. */
     TOMBSTONE,
     /** a sequence number -> a staged chunk of a slot transfer, which is applied once all chunks are here. */
-    COPY
+    COPY,
+    /** a sequence number -> deltas of DATA rows. They belong to all slots, whichever slot stores them. */
+    DELTA
 }

@@ -105,14 +105,6 @@ class LogTailScenarioTest extends Scenario {
         return total.getAsLong() - before;
     }
 
-    private long stat(SimHost node, String name) {
-        return script.call(node, Request.of(Verb.STATS)).items().stream()
-                .filter(item -> item.word(0).equals(name))
-                .mapToLong(item -> Long.parseLong(item.word(1)))
-                .findFirst()
-                .orElseThrow();
-    }
-
     private void assertSameRows(SimHost one, SimHost other) {
         for (RowSpace space : List.of(RowSpace.DATA, RowSpace.REQUEST, RowSpace.TOMBSTONE)) {
             assertThat(script.cluster().disks().rows(one, space))

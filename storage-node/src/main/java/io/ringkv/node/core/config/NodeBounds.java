@@ -49,6 +49,7 @@ public record NodeBounds(
 
     private static final int SINGLE_CHUNK_FACTOR = 64;
     private static final long LOG_TAIL_CHUNKS = 128;
+    private static final long DELTA_LOG_BYTES_MAX = 8L << 20;
 
     public static final NodeBounds DEFAULT = of(Limits.DEFAULT, 256L << 20);
 
@@ -137,6 +138,12 @@ public record NodeBounds(
     /** Returns the size to which a shard's log tail may grow; at most 32 MiB with the default chunks. */
     public long logTailBytes() {
         return Math.min(LOG_TAIL_CHUNKS * transferChunkBytes, memoryBytes / 32);
+    }
+
+    /** Returns the size to which a shard's delta log may grow. In a memory store, deltas would save nothing. */
+    public long deltaLogBytes() {
+        long bytes = pageBytes < PAGE_BYTES ? 16L * pageBytes : DELTA_LOG_BYTES_MAX;
+        return storeReserveBytes > 0 ? 0 : Math.min(bytes, memoryBytes / 32);
     }
 
     /** Returns the limit for the keys that one scan collects. */

@@ -33,8 +33,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The receiving end of a primary's replication stream. It applies records in order, without reading old rows, and
- * acknowledges them cumulatively once they are durable here. A slot that is not in sync in the record's term is refused
+ * The receiving end of a primary's replication stream. It applies records in order, reading old rows only for
+ * deltas, and acknowledges them cumulatively once they are durable here. A slot that is not in sync in the record's term is refused
  * individually. The refusal comes before the acknowledgement that covers its position (rule W0).
  */
 public final class ReplicaStream implements StatsSource {
@@ -119,19 +119,12 @@ public final class ReplicaStream implements StatsSource {
         }
         prefetch(records);
         for (int i = 0; i < records.size(); ) {
-            ReplicatedRecord record = records.get(i);
-            long position = from.nextPosition() + i;
-            if (record.joined() && rules.isEnabled(Rule.G1)) {
-                i += applyOperation(from, operationRecords(records, i), position, refusals);
-                continue;
+            ReplicatedRecord first = records.get(i);
+            int end = rules.isEnabled(Rule.G1) ? endOfOperation(records, i) : i + 1;
+            if (!tryApply(from, records.subList(i, end))) {
+                refusals.add(refuse(first.slot(), first.term(), from.nextPosition() + i));
             }
-            if (accepts(from, record, permanentBytes(record))) {
-                apply(slots.get(record.slot()), record);
-                applied++;
-            } else {
-                refusals.add(refuse(record.slot(), record.term(), position));
-            }
-            i++;
+            i = end;
         }
         from.advance(records.size());
         acknowledge(from, sequence, refusals);
@@ -144,45 +137,58 @@ public final class ReplicaStream implements StatsSource {
         }
     }
 
-    /** Returns the records of the multi-key operation that starts at this index. */
-    private static List<ReplicatedRecord> operationRecords(
-            List<ReplicatedRecord> records, int first) {
+    /** Returns the index after the records of the operation that starts at this index. */
+    private static int endOfOperation(List<ReplicatedRecord> records, int first) {
         int last = first;
         while (records.get(last).joined()) {
             last++;
         }
-        return records.subList(first, last + 1);
+        return last + 1;
     }
 
-    /**
-     * Applies the records of one multi-key operation, or refuses all of them. Returns their number. Whether they can be
-     * applied is decided before the first one is (rule G1).
-     */
-    private int applyOperation(
-            InboundPeer from,
-            List<ReplicatedRecord> operationRecords,
-            long position,
-            List<Item> refusals) {
-        ReplicatedRecord first = operationRecords.get(0);
+    /** Applies all records of one operation, or none. That is decided before the first one is applied (rule G1). */
+    private boolean tryApply(InboundPeer from, List<ReplicatedRecord> received) {
+        ReplicatedRecord[] records = new ReplicatedRecord[received.size()];
         long bytes = 0;
-        for (int i = 0; i < operationRecords.size(); i++) {
-            ReplicatedRecord record = operationRecords.get(i);
+        boolean hasDeltas = false;
+        for (int i = 0; i < records.length; i++) {
+            ReplicatedRecord record = resolve(received.get(i));
+            if (record == null) {
+                return false;
+            }
+            records[i] = record;
             bytes += permanentBytes(record);
-            if (record.slot() != first.slot()
-                    || record.term() != first.term()
-                    || record.row().sequence() != first.row().sequence() + i) {
+            hasDeltas |= record.delta() != null;
+            if (record.slot() != records[0].slot()
+                    || record.term() != records[0].term()
+                    || record.row().sequence() != records[0].row().sequence() + i) {
                 throw new IllegalArgumentException(
                         "the records of one operation are not consecutive");
             }
         }
-        if (accepts(from, first, bytes)) {
-            Slot slot = slots.get(first.slot());
-            operationRecords.forEach(record -> apply(slot, record));
-            applied += operationRecords.size();
-        } else {
-            refusals.add(refuse(first.slot(), first.term(), position));
+        if (!accepts(from, records[0], bytes)) {
+            return false;
         }
-        return operationRecords.size();
+        for (ReplicatedRecord record : records) {
+            apply(slots.get(record.slot()), record);
+        }
+        applied += records.length;
+        if (hasDeltas) {
+            // The size of the message does not bound the rows that its deltas produce.
+            rows.flushIfLarge();
+        }
+        return true;
+    }
+
+    /** Returns the record with its row; null if this replica lacks the row that its delta applies to. */
+    private @Nullable ReplicatedRecord resolve(ReplicatedRecord record) {
+        if (record.delta() == null) {
+            return record;
+        }
+        Row base = rows.findBase(record.slot(), new Key(record.slot(), record.key()));
+        return base == null || !base.version().equals(record.previous())
+                ? null
+                : record.resolve(base);
     }
 
     private void apply(Slot slot, ReplicatedRecord record) {

@@ -12,6 +12,7 @@ import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.RowDelta;
 import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
@@ -38,9 +39,14 @@ public final class Rows {
 
     private static final int BATCH_BYTES_MAX = 2 << 20;
 
+    /** After about a second without a new delta, the delta log is written back. */
+    private static final int IDLE_TICKS = 25;
+
     private final KeyValueStore store;
     private final StoreBatch batch;
     private final RowCache cache;
+    private final DeltaLog deltas;
+
     /**
      * The slots that may have rows in the cache. A replica caches nothing of most slots, and a lookup would cost a CPU
      * cache miss.
@@ -58,15 +64,21 @@ public final class Rows {
     private long batches;
     private boolean isAtomic;
 
-    /** For use outside a running node, with a cache that no other memory competes with. */
+    /** The size of the rows that the batch has only as deltas. */
+    private long bytesOfChangedRows;
+
+    private int ticksSinceDelta;
+
+    /** For use outside a running node, with a cache that no other memory competes with. It writes no deltas. */
     public Rows(KeyValueStore store, long cacheBytesMax) {
-        this(store, cacheBytesMax, new MemoryBudget(Long.MAX_VALUE).openAccount());
+        this(store, cacheBytesMax, 0, new MemoryBudget(Long.MAX_VALUE).openAccount());
     }
 
-    public Rows(KeyValueStore store, long cacheBytesMax, MemoryAccount memory) {
+    public Rows(KeyValueStore store, long cacheBytesMax, long deltaBytesMax, MemoryAccount memory) {
         this.store = store;
         this.batch = store.newBatch();
         this.cache = new RowCache(cacheBytesMax, memory);
+        this.deltas = new DeltaLog(store, deltaBytesMax, memory);
     }
 
     /** Gives memory of the cache back if the budget needs it. */
@@ -149,12 +161,12 @@ public final class Rows {
         if (onlyInBatch.contains(key)) {
             flush();
         }
-        return store.get(RowSpace.DATA, slot, key.bytes());
+        return deltas.read(slot, key);
     }
 
     /** Returns the bytes of a row that this turn has not written, without verifying its checksum. */
     byte @Nullable [] rawStored(int slot, byte[] key) {
-        return store.get(RowSpace.DATA, slot, key);
+        return deltas.read(slot, new Key(slot, key));
     }
 
     /** Verifies the checksum of a stored row. Throws a StoreException if it is corrupt. */
@@ -182,6 +194,41 @@ public final class Rows {
         addToCache(slot, key, row);
     }
 
+    /** Returns the delta from the key's current row to this one; null unless it is a hot page or head that changes little. */
+    public byte @Nullable [] deltaTo(Key key, Row row) {
+        Row current = isPageOrHead(row) && deltas.isHot(key, row) ? inMemory(key) : null;
+        return current != null && isPageOrHead(current)
+                ? RowDelta.between(current.bytes(), row.bytes())
+                : null;
+    }
+
+    private static boolean isPageOrHead(Row row) {
+        return row.isPage() || row.holdsCollection();
+    }
+
+    /** Returns the row that a replicated delta applies to; null if the key has none. */
+    public @Nullable Row findBase(int slot, Key key) {
+        Row recent = inMemory(key);
+        return recent != null ? recent : stored(slot, key);
+    }
+
+    /** Writes a row that has a delta. Replicas cache it too, as the base of the next one. */
+    public void change(int slot, Key key, Row row, byte[] delta) {
+        if (deltas.tryAppend(batch, slot, key, row, delta)) {
+            writtenThisTurn.add(key, row);
+            bytesOfChangedRows += row.length();
+            ticksSinceDelta = 0;
+        } else {
+            write(slot, key, row);
+        }
+        addToCache(slot, key, row);
+    }
+
+    /** Returns how many rows this process has stored as deltas. */
+    public long deltasWritten() {
+        return deltas.deltasWritten();
+    }
+
     /** Writes a row of another primary. It goes into the cache only if the older row is there. */
     public void apply(int slot, Key key, Row row) {
         write(slot, key, row);
@@ -191,6 +238,7 @@ public final class Rows {
     }
 
     private void write(int slot, Key key, Row row) {
+        deltas.endChain(batch, slot, key);
         batch.put(RowSpace.DATA, slot, key.bytes(), row.bytes());
         writtenThisTurn.add(key, row);
     }
@@ -263,8 +311,9 @@ public final class Rows {
         return batch;
     }
 
-    /** Drops the cached row of a key whose new state is only in the batch. */
-    public void invalidate(Key key) {
+    /** Drops the cached row and the deltas of a key whose new state is only in the batch. */
+    public void invalidate(int slot, Key key) {
+        deltas.endChain(batch, slot, key);
         writtenThisTurn.remove(key);
         cache.remove(key);
         onlyInBatch.add(key);
@@ -277,19 +326,25 @@ public final class Rows {
     /** Returns the stored rows, this turn's included. */
     public RowCursor scan(RowSpace space, int slot, byte @Nullable [] afterKey) {
         flush();
-        return store.scan(space, slot, afterKey);
+        RowCursor stored = store.scan(space, slot, afterKey);
+        return space == RowSpace.DATA && deltas.hasChains(slot)
+                ? new DeltaCursor(stored, deltas.view())
+                : stored;
     }
 
     /** Returns the stored rows of all slots, this turn's included. */
     public RowCursor scanAll(RowSpace space) {
         flush();
-        return store.scanAll(space);
+        RowCursor stored = store.scanAll(space);
+        return space == RowSpace.DATA && !deltas.isEmpty()
+                ? new DeltaCursor(stored, deltas.view())
+                : stored;
     }
 
     /** Takes a snapshot of these slots' rows, this turn's included; see {@link KeyValueStore#snapshot}. */
     public RowSnapshot snapshot(SlotSet slots) {
         flush();
-        return store.snapshot(slots);
+        return new DeltaCursor.Snapshot(store.snapshot(slots), deltas.view());
     }
 
     /** Returns the keys that have a value, this turn's included; see {@link KeyValueStore#scanKeyList}. */
@@ -299,22 +354,36 @@ public final class Rows {
     }
 
     boolean hasUnwritten() {
-        return !batch.isEmpty();
+        return !batch.isEmpty() || deltas.hasUnsaved();
     }
 
     /** Writes this turn's changes to the store as one batch. Returns the number of the newest batch. */
     public long flush() {
-        if (!batch.isEmpty()) {
-            InvariantViolation.require(!isAtomic, "atomic writes are stored in one batch");
-            beforeWriting.accept(batch);
-            store.write(batch);
-            batch.clear();
-            batches++;
-            writtenThisTurn.clear();
-            requestIdsThisTurn.clear();
-            onlyInBatch.clear();
+        if (hasUnwritten()) {
+            writeBatch();
+            while (deltas.mustShrink()) {
+                shrinkDeltaLog();
+            }
         }
         return batches;
+    }
+
+    private void writeBatch() {
+        InvariantViolation.require(!isAtomic, "atomic writes are stored in one batch");
+        deltas.save(batch);
+        beforeWriting.accept(batch);
+        store.write(batch);
+        batch.clear();
+        batches++;
+        bytesOfChangedRows = 0;
+        writtenThisTurn.clear();
+        requestIdsThisTurn.clear();
+        onlyInBatch.clear();
+    }
+
+    private void shrinkDeltaLog() {
+        deltas.shrink(batch, cache::find);
+        writeBatch();
     }
 
     /** Runs writes that a crash must not separate. They may read rows, but not scan them. */
@@ -329,13 +398,20 @@ public final class Rows {
 
     /** Bounds the batch, since many short commands can each write a long row. Call it only between operations. */
     public void flushIfLarge() {
-        if (batch.bytes() > BATCH_BYTES_MAX) {
+        if (batch.bytes() + bytesOfChangedRows > BATCH_BYTES_MAX) {
             flush();
         }
     }
 
-    /** Lets the store do a small step of maintenance. */
+    /** Does a small step of maintenance. Call it in every tick. */
     public void runMaintenance(boolean diskIsFull) {
+        ticksSinceDelta = Math.min(IDLE_TICKS, ticksSinceDelta + 1);
+        if (ticksSinceDelta == IDLE_TICKS && !diskIsFull && !deltas.isEmpty()) {
+            flush();
+            if (!deltas.isEmpty()) {
+                shrinkDeltaLog();
+            }
+        }
         store.runMaintenance(diskIsFull);
     }
 

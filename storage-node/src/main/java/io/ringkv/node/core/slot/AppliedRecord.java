@@ -54,7 +54,10 @@ public final class AppliedRecord {
     private static void applyRow(
             Rows rows, Slot slot, Key key, ReplicatedRecord record, boolean isPrimary) {
         Row row = record.row();
-        if (isPrimary) {
+        byte[] delta = record.delta();
+        if (delta != null) {
+            rows.change(slot.number(), key, row, delta);
+        } else if (isPrimary) {
             rows.put(slot.number(), key, row);
         } else {
             rows.apply(slot.number(), key, row);

@@ -58,7 +58,7 @@ public final class SlotTable {
         }
         KeyListCheck keyList = new KeyListCheck(store);
         TombstoneIndex tombstones = new TombstoneIndex(store);
-        try (RowCursor rows = store.scanAll(RowSpace.DATA)) {
+        try (RowCursor rows = new Rows(store, 0).scanAll(RowSpace.DATA)) {
             while (rows.next()) {
                 Key key = new Key(rows.slot(), rows.key());
                 Row row = Row.of(rows.row());

@@ -104,7 +104,7 @@ public final class WatermarkCleanup {
         slot.changeDigest(SlotDigest.of(key, tombstone.version()), 0);
         slot.changeBytes(-(key.bytes().length + tombstone.bytes().length));
         rows.batch().delete(RowSpace.DATA, slot.number(), key.bytes());
-        rows.invalidate(key);
+        rows.invalidate(slot.number(), key);
         rows.indexTombstone(slot.number(), key, tombstone.version(), false);
     }
 }

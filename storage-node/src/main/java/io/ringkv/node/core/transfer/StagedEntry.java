@@ -36,9 +36,10 @@ record StagedEntry(
     }
 
     static byte[] encode(long term, ReplicatedRecord record, boolean isAfterLastChunk) {
+        ReplicatedRecord whole = record.withDelta(null);
         byte[] row = newRow(
-                term, isAfterLastChunk ? RECORD_AFTER_LAST_CHUNK : RECORD, record.wireBytes());
-        record.encode(row, CONTENT_AT);
+                term, isAfterLastChunk ? RECORD_AFTER_LAST_CHUNK : RECORD, whole.wireBytes());
+        whole.encode(row, CONTENT_AT);
         return row;
     }
 

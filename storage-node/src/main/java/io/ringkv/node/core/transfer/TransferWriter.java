@@ -240,7 +240,7 @@ public final class TransferWriter {
         } else if (local.row() != null) {
             rows.batch().delete(RowSpace.DATA, slot.number(), local.key());
             rows.setListed(slot.number(), key, false);
-            rows.invalidate(key);
+            rows.invalidate(slot.number(), key);
             orphanRowsDropped++;
         }
         for (byte[] id : local.ids()) {
@@ -264,7 +264,7 @@ public final class TransferWriter {
     private void put(Slot slot, StoredKey incomingKey) {
         Key key = new Key(slot.number(), incomingKey.key());
         if (incomingKey.row() != null) {
-            rows.invalidate(key);
+            rows.invalidate(slot.number(), key);
             rows.batch().put(RowSpace.DATA, slot.number(), incomingKey.key(), incomingKey.row());
             Row row = Row.of(incomingKey.row());
             rows.setListed(slot.number(), key, row.holdsKey());

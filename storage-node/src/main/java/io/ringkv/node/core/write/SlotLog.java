@@ -115,21 +115,31 @@ public final class SlotLog {
         for (int i = 0; i <= last; i++) {
             Key key = entry.keyOf(i);
             ReplicatedRecord record = withAcknowledgedIdsDropped(role, key, records.get(i));
+            record = i < last ? record.joinedToNext() : record.withReplies(entry.replies());
+            bytes += record.wireBytes();
+            if (record.replacesLive() && views.view().format() >= Formats.DELTAS) {
+                record = record.withDelta(rows.deltaTo(key, record.row()));
+            }
             apply(role, key, record);
-            records.set(i, i < last ? record.joinedToNext() : record.withReplies(entry.replies()));
-            bytes += records.get(i).wireBytes();
+            records.set(i, record);
         }
         long sequence = records.get(last).row().sequence();
         for (Follower follower : role.followers()) {
             if (follower.receivesRecords()) {
                 follower.peer().flushIfNoSpaceFor(bytes);
                 for (int i = 0; i < last; i++) {
-                    follower.peer().stream(records.get(i), NON_FINAL_RECORD);
+                    follower.peer().stream(recordFor(follower, records.get(i)), NON_FINAL_RECORD);
                 }
-                follower.peer().stream(records.get(last), new WriteEntry(follower, sequence));
+                follower.peer().stream(
+                        recordFor(follower, records.get(last)), new WriteEntry(follower, sequence));
             }
         }
         writtenThisTurn.add(new LocalWrite(role, sequence));
+    }
+
+    /** During a transfer, the replica may lack the row that a delta applies to. */
+    private static ReplicatedRecord recordFor(Follower follower, ReplicatedRecord record) {
+        return follower.state() == Follower.State.IN_SYNC ? record : record.withDelta(null);
     }
 
     /** Appends changes of internal rows as one entry. */

@@ -49,7 +49,7 @@ class RowsTest {
         rows.put(SLOT, KEY, Row.tombstone(SLOT, KEY.bytes(), new Version(5, 1), null));
         endTurn();
         rows.batch().delete(RowSpace.DATA, SLOT, KEY.bytes());
-        rows.invalidate(KEY);
+        rows.invalidate(SLOT, KEY);
         assertThat(rows.find(SLOT, KEY)).isNull();
         endTurn();
         assertThat(rows.find(SLOT, KEY)).isNull();

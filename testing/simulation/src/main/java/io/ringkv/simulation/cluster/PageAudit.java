@@ -38,7 +38,7 @@ public final class PageAudit {
     }
 
     private List<String> audit(SimCluster cluster, SimHost node) {
-        try (RowCursor rows = cluster.disks().of(node).store().scanAll(RowSpace.DATA)) {
+        try (RowCursor rows = cluster.disks().of(node).scan(RowSpace.DATA)) {
             while (rows.next()) {
                 Assignment assignment = cluster.view().assignment(rows.slot());
                 if (assignment != null && assignment.voter(node.name()) != null) {

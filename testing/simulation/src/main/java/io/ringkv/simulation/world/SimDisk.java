@@ -2,9 +2,11 @@ package io.ringkv.simulation.world;
 
 import io.ringkv.node.core.StoredStates;
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.port.DiskEvents;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.NodeDisk;
+import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
@@ -69,6 +71,11 @@ public final class SimDisk implements NodeDisk {
             StoredStates.requireMatchesRows(store);
         }
         return store;
+    }
+
+    /** Returns the rows that the next process on this disk would read, with their deltas applied. */
+    public RowCursor scan(RowSpace space) {
+        return new Rows(store(), 0).scanAll(space);
     }
 
     boolean used() {

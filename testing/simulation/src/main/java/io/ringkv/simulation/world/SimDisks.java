@@ -76,7 +76,7 @@ public final class SimDisks {
     /** Returns the disk's rows of one kind, by slot and key. */
     public Map<String, String> rows(SimHost node, RowSpace space) {
         Map<String, String> rows = new TreeMap<>();
-        try (RowCursor cursor = of(node).store().scanAll(space)) {
+        try (RowCursor cursor = of(node).scan(space)) {
             while (cursor.next()) {
                 rows.put(
                         cursor.slot() + " " + HexFormat.of().formatHex(cursor.key()),

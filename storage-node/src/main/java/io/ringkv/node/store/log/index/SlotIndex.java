@@ -15,7 +15,7 @@ import java.util.Arrays;
  */
 public final class SlotIndex {
     /** The number of row spaces (kinds of rows). */
-    public static final int SPACES = 5;
+    public static final int SPACES = 6;
 
     private static final int SPLIT_FROM_BYTES = 2 << 10;
 
