@@ -1,7 +1,6 @@
 package io.ringkv.node.core.rows;
 
 import io.ringkv.node.port.KeyValueStore;
-import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.protocol.record.Bytes;
 
@@ -13,7 +12,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * The entries of the {@link DeltaLog}: in memory as a queue of blocks, and in the store as numbered rows, one for the
+ * The entries of the {@link DeltaLog}: in memory as a queue of blocks, and in the store as a {@link RowQueue}, with a row for the
  * new entries of each batch. An address is the number of a block, followed by a 16-bit offset.
  *
  * <p>An entry is {@code distance to the key's previous entry 4 | slot 2 | key length 2 | delta length 2 | key | delta}.
@@ -31,12 +30,6 @@ final class DeltaBlocks {
     private static final int KEY_LENGTH_AT = 6;
     private static final int DELTA_LENGTH_AT = 8;
 
-    /** The rows are spread over a few slots, because a store keeps the keys of a large slot sorted. */
-    private static final int ROW_SLOTS = 64;
-
-    /** In {@code RowSpace.SLOT} of slot 0: the number of the oldest row. */
-    private static final byte[] OLDEST_ROW_KEY = {'d'};
-
     private static final class Block {
         final byte[] bytes;
         int filled;
@@ -48,6 +41,7 @@ final class DeltaBlocks {
     }
 
     private final int blockBytes;
+    private final RowQueue stored = new RowQueue('d');
     private final List<Block> blocks = new ArrayList<>();
     private long oldestBlock = 1;
     private long bytes;
@@ -61,22 +55,13 @@ final class DeltaBlocks {
     /** The bytes of the open block that are in rows already. */
     private int saved;
 
-    private long oldestRow;
-    private long nextRow;
-
     DeltaBlocks(long blockBytes) {
         this.blockBytes = (int) Math.min(BLOCK_BYTES_MAX, blockBytes);
     }
 
     /** Reads the stored entries, and passes on their addresses in order. */
     void load(KeyValueStore store, LongConsumer action) {
-        byte[] oldest = store.get(RowSpace.SLOT, 0, OLDEST_ROW_KEY);
-        oldestRow = oldest == null ? 0 : Bytes.getLong(oldest, 0);
-        for (nextRow = oldestRow; ; nextRow++) {
-            byte[] row = store.get(RowSpace.DELTA, slotOf(nextRow), encode(nextRow));
-            if (row == null) {
-                return;
-            }
+        stored.load(store, row -> {
             Block block = open == null || !fits(open, row.length) ? addBlock(row.length) : open;
             long first = end();
             System.arraycopy(row, 0, block.bytes, block.filled, row.length);
@@ -84,7 +69,7 @@ final class DeltaBlocks {
             block.rows++;
             saved = block.filled;
             forEach(first, action);
-        }
+        });
     }
 
     boolean isEmpty() {
@@ -97,7 +82,7 @@ final class DeltaBlocks {
     }
 
     long storedRows() {
-        return nextRow - oldestRow;
+        return stored.next() - stored.oldest();
     }
 
     /** Returns an address above those of all entries so far, and not above that of the next one. */
@@ -154,9 +139,7 @@ final class DeltaBlocks {
     void save(StoreBatch batch) {
         Block block = open;
         if (block != null && block.filled > saved) {
-            byte[] row = Arrays.copyOfRange(block.bytes, saved, block.filled);
-            batch.put(RowSpace.DELTA, slotOf(nextRow), encode(nextRow), row);
-            nextRow++;
+            stored.add(batch, Arrays.copyOfRange(block.bytes, saved, block.filled));
             block.rows++;
             saved = block.filled;
         }
@@ -176,10 +159,7 @@ final class DeltaBlocks {
         oldestBlock++;
         bytes -= block.bytes.length;
         spare = block.bytes;
-        for (int i = 0; i < block.rows; i++, oldestRow++) {
-            batch.delete(RowSpace.DELTA, slotOf(oldestRow), encode(oldestRow));
-        }
-        batch.put(RowSpace.SLOT, 0, OLDEST_ROW_KEY, encode(oldestRow));
+        stored.dropOldest(batch, block.rows);
     }
 
     /** Passes on the entries from this one to the end of its block. */
@@ -242,15 +222,5 @@ final class DeltaBlocks {
 
     private static int offset(long entry) {
         return (int) entry & BLOCK_BYTES_MAX - 1;
-    }
-
-    private static int slotOf(long row) {
-        return (int) (row % ROW_SLOTS);
-    }
-
-    private static byte[] encode(long row) {
-        byte[] number = new byte[Long.BYTES];
-        Bytes.putLong(number, 0, row);
-        return number;
     }
 }

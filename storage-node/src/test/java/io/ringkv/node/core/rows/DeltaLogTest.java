@@ -191,6 +191,6 @@ class DeltaLogTest {
         }
 
         assertHas(store.scanAll(RowSpace.DATA), expected);
-        assertHas(store.scanAll(RowSpace.DELTA), Map.of());
+        assertThat(new DeltaLog(store, LOG_BYTES, memory).isEmpty()).isTrue();
     }
 }
