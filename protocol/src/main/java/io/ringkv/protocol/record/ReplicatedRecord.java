@@ -152,7 +152,7 @@ public record ReplicatedRecord(
         return delta == null && newDelta == null ? this : with(row, newDelta);
     }
 
-    /** Returns this record with the row that its delta makes of the replaced one; null if that is not an intact row. */
+    /** Returns this record with the result of applying its delta; null if that is not an intact row. */
     public @Nullable ReplicatedRecord resolve(Row replaced) {
         byte[] bytes = RowDelta.apply(replaced.bytes(), Objects.requireNonNull(delta));
         Row resolved = bytes == null ? UNRESOLVED : Row.of(bytes);

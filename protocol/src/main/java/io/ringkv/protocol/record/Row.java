@@ -145,7 +145,7 @@ public final class Row {
     }
 
     /** Returns a copy of these bytes that is not {@linkplain #intactFor intact} for any key. */
-    public static byte[] damaged(byte[] bytes) {
+    public static byte[] corruptedCopy(byte[] bytes) {
         byte[] copy = Arrays.copyOf(bytes, Math.max(bytes.length, FIXED_BYTES + CHECKSUM_BYTES));
         copy[16] = -1;
         return copy;

@@ -96,7 +96,12 @@ final class NodeMetrics implements MetricSource {
                     "pages",
                     false,
                     "pages",
-                    "Pages of large collections on this node, including those that are yet to be freed."));
+                    "Pages of large collections on this node, including those that are yet to be freed."),
+            new StatMetric(
+                    "page-deltas",
+                    true,
+                    "page_deltas",
+                    "Changes of pages that were stored as deltas."));
 
     private final ServerLoop loop;
     private final OpenStore store;

@@ -12,6 +12,8 @@ import io.ringkv.simulation.world.SimHost;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -74,14 +76,19 @@ class DeltaScenarioTest extends Scenario {
         }
     }
 
-    @Test
-    void a_replica_that_has_lost_the_row_refuses_its_delta_and_gets_the_row() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_replica_with_a_lost_or_damaged_row_refuses_its_delta_and_gets_the_row(boolean isLost) {
         script.seconds(2);
         byte[] key = KEY.getBytes(StandardCharsets.UTF_8);
         script.cluster().kill(replica);
         script.cluster().startNode(replica, StoreHealth.INTACT);
         script.seconds(2);
-        script.cluster().disks().of(replica).loseRow(Slots.of(key), key);
+        if (isLost) {
+            script.cluster().disks().of(replica).loseRow(Slots.of(key), key);
+        } else {
+            script.cluster().disks().of(replica).flipBit(Slots.of(key), key, 400);
+        }
 
         increment(1);
         script.seconds(0.1);

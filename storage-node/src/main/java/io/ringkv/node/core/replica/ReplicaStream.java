@@ -18,6 +18,7 @@ import io.ringkv.node.core.transfer.TransferChunk;
 import io.ringkv.node.core.transfer.TransferInstaller;
 import io.ringkv.node.core.transfer.TransferWriter;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -158,7 +159,7 @@ public final class ReplicaStream implements StatsSource {
             }
             records[i] = record;
             bytes += permanentBytes(record);
-            hasDeltas |= record.delta() != null;
+            hasDeltas |= received.get(i).delta() != null;
             if (record.slot() != records[0].slot()
                     || record.term() != records[0].term()
                     || record.row().sequence() != records[0].row().sequence() + i) {
@@ -186,9 +187,13 @@ public final class ReplicaStream implements StatsSource {
             return record;
         }
         Row base = rows.findBase(record.slot(), new Key(record.slot(), record.key()));
-        return base == null || !base.version().equals(record.previous())
-                ? null
-                : record.resolve(base);
+        ReplicatedRecord resolved = base != null && base.version().equals(record.previous())
+                ? record.resolve(base)
+                : null;
+        // Until this node has saved the new format, an older release may open its store.
+        return resolved == null || fence.format() >= Formats.DELTAS
+                ? resolved
+                : resolved.withDelta(null);
     }
 
     private void apply(Slot slot, ReplicatedRecord record) {

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 
 /**
  * The changes of hot pages that the store has only as deltas. The current row of such a key is its stored row with a
@@ -31,7 +32,7 @@ final class DeltaLog {
     private static final int BLOCKS_MIN = 4;
     private static final int BYTES_PER_BUCKET = 128;
 
-    /** A delta of a shorter row saves too little. */
+    /** A delta of a shorter row saves too little. The tiny logs of tests have a lower threshold. */
     private static final int ROW_BYTES_MIN = 256;
 
     /** Startup reads these rows one by one. */
@@ -49,9 +50,13 @@ final class DeltaLog {
     private final List<View> views = new ArrayList<>();
     private final int[] chainsBySlot = new int[Slots.ALL];
     private int chains;
+
+    /** Set while shrinking does not keep up, and if the log may have no size at all. */
+    private boolean isFull;
+
     private long deltasWritten;
 
-    /** Loads the log from the store. If it is larger than the limit, it shrinks with the next write. */
+    /** Loads the log from the store. If it is larger than the limit, it shrinks in the next ticks. */
     DeltaLog(KeyValueStore store, long bytesMax, MemoryAccount account) {
         this.store = store;
         this.bytesMax = bytesMax;
@@ -60,6 +65,7 @@ final class DeltaLog {
         this.blocks = new DeltaBlocks(bytesMax / BLOCKS_MIN);
         this.index = new DeltaIndex(blocks, bytesMax / BYTES_PER_BUCKET);
         blocks.load(store, this::replay);
+        reserveMemory();
     }
 
     /** The log may begin in the middle of a chain, but then it also has that chain's end. */
@@ -100,10 +106,10 @@ final class DeltaLog {
     }
 
     /**
-     * Counts a write of this row, and returns whether its key was written recently too. For a cold row, a delta would only
+     * Returns whether the key was written recently too. For a cold row, a delta would only
      * postpone the write, and add a read.
      */
-    boolean isHot(Key key, Row row) {
+    boolean recordWrite(Key key, Row row) {
         if (bytesMax == 0 || row.length() < Math.min(ROW_BYTES_MIN, bytesMax / 32)) {
             return false;
         }
@@ -116,7 +122,7 @@ final class DeltaLog {
 
     /** Returns false if the whole row must be written instead. */
     boolean tryAppend(StoreBatch batch, int slot, Key key, Row row, byte[] delta) {
-        int bucket = bytesMax == 0 ? DeltaIndex.NO_BUCKET : findOrAdd(key);
+        int bucket = isFull ? DeltaIndex.NO_BUCKET : findOrAdd(key);
         int size = DeltaBlocks.HEADER_BYTES + key.bytes().length + delta.length;
         if (bucket == DeltaIndex.NO_BUCKET || index.chainBytes(bucket) + size > row.length()) {
             return false;
@@ -131,7 +137,7 @@ final class DeltaLog {
         int bucket = hasChains(slot) ? index.find(key) : DeltaIndex.NO_BUCKET;
         long newest = index.newest(bucket);
         if (newest != DeltaBlocks.NONE) {
-            views.forEach(view -> view.keep(key, newest));
+            views.forEach(view -> view.keep(slot, key, newest));
             blocks.append(batch, slot, key.bytes(), NO_DELTA);
             removeChain(bucket);
         }
@@ -156,7 +162,12 @@ final class DeltaLog {
     /** Call this method before the batch is written. */
     void save(StoreBatch batch) {
         blocks.save(batch);
+        reserveMemory();
+    }
+
+    private void reserveMemory() {
         memory.resize(blocks.bytes() + index.bytes());
+        isFull = blocks.bytes() >= bytesMax + bytesMax / 16 || memory.mustShrink();
     }
 
     boolean mustShrink() {
@@ -224,28 +235,33 @@ final class DeltaLog {
         for (byte[] delta : deltas) {
             row = RowDelta.apply(row, delta);
             if (row == null) {
-                return Row.damaged(stored);
+                return Row.corruptedCopy(stored);
             }
         }
         return row;
     }
 
     /** Opens a view of the chains as they are now, for a cursor that must not see later writes. */
-    View view() {
-        View view = new View();
+    View view(IntPredicate slots) {
+        View view = new View(slots);
         views.add(view);
         return view;
     }
 
     final class View {
         private final long end = blocks.end();
-        private final Reservation keptMemory = account.reservation(Purpose.DELTAS);
+        private final IntPredicate slots;
+        private final Reservation keptMemory = account.reservation(Purpose.SCANS);
 
         /** The chains that have ended since the view was opened, but had begun before. */
         private final Map<Key, List<byte[]>> kept = new LinkedHashMap<>();
 
-        private void keep(Key key, long newest) {
-            List<byte[]> deltas = deltasBefore(end, newest);
+        private View(IntPredicate slots) {
+            this.slots = slots;
+        }
+
+        private void keep(int slot, Key key, long newest) {
+            List<byte[]> deltas = slots.test(slot) ? deltasBefore(end, newest) : List.of();
             if (!deltas.isEmpty()) {
                 kept.put(key, deltas);
                 keptMemory.add(KEPT_CHAIN_BYTES

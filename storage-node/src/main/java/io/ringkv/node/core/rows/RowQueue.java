@@ -3,6 +3,7 @@ package io.ringkv.node.core.rows;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
+import io.ringkv.node.port.StoreException;
 import io.ringkv.protocol.record.Bytes;
 
 import java.util.function.Consumer;
@@ -12,23 +13,32 @@ public final class RowQueue {
     /** The rows are spread over a few slots, because a store keeps the keys of a large slot sorted. */
     private static final int SLOTS = 64;
 
-    private final byte name;
+    private final byte[] name;
     private long oldest;
     private long next;
 
-    /** @param name starts the keys of the rows. It is also the key of the oldest row's number. */
+    /** @param name starts the keys of the rows. It is also the key of a row with the range of their numbers. */
     public RowQueue(char name) {
-        this.name = (byte) name;
+        this.name = new byte[] {(byte) name};
     }
 
-    /** Passes on the stored rows, the oldest first. Meanwhile, {@link #next} is the number of the current one. */
+    /**
+     * Passes on the stored rows, the oldest first. Meanwhile, {@link #next} is the number of the current one. Throws a
+     * StoreException if one is missing.
+     */
     public void load(KeyValueStore store, Consumer<byte[]> action) {
-        byte[] stored = store.get(RowSpace.QUEUE, 0, new byte[] {name});
-        oldest = stored == null ? 0 : Bytes.getLong(stored, 0);
-        for (next = oldest; ; next++) {
+        byte[] range = store.get(RowSpace.QUEUE, 0, name);
+        if (range == null) {
+            return;
+        }
+        oldest = Bytes.getLong(range, 0);
+        for (next = oldest; next < Bytes.getLong(range, Long.BYTES); next++) {
             byte[] row = store.get(RowSpace.QUEUE, slotOf(next), keyOf(next));
             if (row == null) {
-                return;
+                throw new StoreException(
+                        StoreException.Kind.CORRUPT,
+                        "the store has lost a row with recent changes",
+                        null);
             }
             action.accept(row);
         }
@@ -46,15 +56,21 @@ public final class RowQueue {
     public void add(StoreBatch batch, byte[] row) {
         batch.put(RowSpace.QUEUE, slotOf(next), keyOf(next), row);
         next++;
+        saveRange(batch);
     }
 
     public void dropOldest(StoreBatch batch, long count) {
         for (long end = oldest + count; oldest < end; oldest++) {
             batch.delete(RowSpace.QUEUE, slotOf(oldest), keyOf(oldest));
         }
-        byte[] number = new byte[Long.BYTES];
-        Bytes.putLong(number, 0, oldest);
-        batch.put(RowSpace.QUEUE, 0, new byte[] {name}, number);
+        saveRange(batch);
+    }
+
+    private void saveRange(StoreBatch batch) {
+        byte[] range = new byte[2 * Long.BYTES];
+        Bytes.putLong(range, 0, oldest);
+        Bytes.putLong(range, Long.BYTES, next);
+        batch.put(RowSpace.QUEUE, 0, name, range);
     }
 
     private static int slotOf(long number) {
@@ -63,7 +79,7 @@ public final class RowQueue {
 
     private byte[] keyOf(long number) {
         byte[] key = new byte[1 + Long.BYTES];
-        key[0] = name;
+        key[0] = name[0];
         Bytes.putLong(key, 1, number);
         return key;
     }

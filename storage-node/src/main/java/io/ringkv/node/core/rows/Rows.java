@@ -42,6 +42,9 @@ public final class Rows {
     /** After about a second without a new delta, the delta log is written back. */
     private static final int IDLE_TICKS = 25;
 
+    /** Each writes up to about a thousand pages. */
+    private static final int SHRINKS_PER_FLUSH = 2;
+
     private final KeyValueStore store;
     private final StoreBatch batch;
     private final RowCache cache;
@@ -196,7 +199,7 @@ public final class Rows {
 
     /** Returns the delta from the key's current row to this one; null unless it is a hot page or head that changes little. */
     public byte @Nullable [] deltaTo(Key key, Row row) {
-        Row current = isPageOrHead(row) && deltas.isHot(key, row) ? inMemory(key) : null;
+        Row current = isPageOrHead(row) && deltas.recordWrite(key, row) ? inMemory(key) : null;
         return current != null && isPageOrHead(current)
                 ? RowDelta.between(current.bytes(), row.bytes())
                 : null;
@@ -206,10 +209,13 @@ public final class Rows {
         return row.isPage() || row.holdsCollection();
     }
 
-    /** Returns the row that a replicated delta applies to; null if the key has none. */
+    /** Returns the row that a replicated delta applies to; null if the key has none that is intact. */
     public @Nullable Row findBase(int slot, Key key) {
         Row recent = inMemory(key);
-        return recent != null ? recent : stored(slot, key);
+        byte[] stored = recent == null ? inStore(slot, key) : null;
+        return stored != null && Row.of(stored).intactFor(slot, key.bytes())
+                ? Row.of(stored)
+                : recent;
     }
 
     /** Writes a row that has a delta. Replicas cache it too, as the base of the next one. */
@@ -328,7 +334,7 @@ public final class Rows {
         flush();
         RowCursor stored = store.scan(space, slot, afterKey);
         return space == RowSpace.DATA && deltas.hasChains(slot)
-                ? new DeltaCursor(stored, deltas.view())
+                ? new DeltaCursor(stored, deltas.view(each -> each == slot))
                 : stored;
     }
 
@@ -337,14 +343,14 @@ public final class Rows {
         flush();
         RowCursor stored = store.scanAll(space);
         return space == RowSpace.DATA && !deltas.isEmpty()
-                ? new DeltaCursor(stored, deltas.view())
+                ? new DeltaCursor(stored, deltas.view(any -> true))
                 : stored;
     }
 
     /** Takes a snapshot of these slots' rows, this turn's included; see {@link KeyValueStore#snapshot}. */
     public RowSnapshot snapshot(SlotSet slots) {
         flush();
-        return new DeltaCursor.Snapshot(store.snapshot(slots), deltas.view());
+        return new DeltaCursor.Snapshot(store.snapshot(slots), deltas.view(slots::contains));
     }
 
     /** Returns the keys that have a value, this turn's included; see {@link KeyValueStore#scanKeyList}. */
@@ -361,7 +367,7 @@ public final class Rows {
     public long flush() {
         if (hasUnwritten()) {
             writeBatch();
-            while (deltas.mustShrink()) {
+            for (int i = 0; i < SHRINKS_PER_FLUSH && deltas.mustShrink(); i++) {
                 shrinkDeltaLog();
             }
         }
@@ -406,11 +412,12 @@ public final class Rows {
     /** Does a small step of maintenance. Call it in every tick. */
     public void runMaintenance(boolean diskIsFull) {
         ticksSinceDelta = Math.min(IDLE_TICKS, ticksSinceDelta + 1);
-        if (ticksSinceDelta == IDLE_TICKS && !diskIsFull && !deltas.isEmpty()) {
-            flush();
-            if (!deltas.isEmpty()) {
-                shrinkDeltaLog();
+        boolean isIdle = ticksSinceDelta == IDLE_TICKS && !diskIsFull && !deltas.isEmpty();
+        if (isIdle || deltas.mustShrink()) {
+            if (hasUnwritten()) {
+                writeBatch();
             }
+            shrinkDeltaLog();
         }
         store.runMaintenance(diskIsFull);
     }

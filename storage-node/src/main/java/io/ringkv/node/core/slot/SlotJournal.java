@@ -13,8 +13,8 @@ import java.util.BitSet;
 import java.util.function.IntConsumer;
 
 /**
- * Stores the states of all slots that a batch changes in one row, which costs much less than a row for each. A sweep
- * gives these slots rows of their own again, a few with each batch. When it ends, the journal's rows from before its
+ * Stores the states of all slots that a batch changes in one row, which costs much less than a row for each. A checkpoint
+ * writes a separate row for each of these slots, a few with each batch. When it ends, the journal's rows from before its
  * start can be dropped.
  *
  * <p>A row has entries of the form {@code slot 2 | length 1 | state}.
@@ -22,8 +22,8 @@ import java.util.function.IntConsumer;
 final class SlotJournal {
     private static final int HEADER_BYTES = 3;
 
-    /** A sweep saves one slot for this many entries, so the journal has at most twice that many for each slot. */
-    private static final int ENTRIES_PER_SWEPT_SLOT = 8;
+    /** A checkpoint saves one slot for this many entries, which limits the journal to about twice that many for each slot. */
+    private static final int ENTRIES_PER_SAVED_SLOT = 8;
 
     private static final int DROPS_PER_BATCH = 16;
 
@@ -33,8 +33,8 @@ final class SlotJournal {
     private final BitSet journaled = new BitSet(SlotSet.SLOTS);
 
     private byte[] buffer = {};
-    private int sweptSlots;
-    private long sweepStart;
+    private int nextSlot;
+    private long checkpointStart;
 
     /** The rows below this number are no longer needed. */
     private long obsoleteEnd;
@@ -54,6 +54,7 @@ final class SlotJournal {
                 at = end;
             }
         });
+        checkpointStart = rows.next();
     }
 
     /** Returns the {@link SlotState#journalRow} for a state that is saved now. */
@@ -75,23 +76,23 @@ final class SlotJournal {
             journaled.set(slot);
         }
         rows.add(batch, Arrays.copyOf(buffer, end));
-        for (int i = 0; i < changed.length; i += ENTRIES_PER_SWEPT_SLOT) {
-            sweepNext(save);
+        for (int i = 0; i < changed.length; i += ENTRIES_PER_SAVED_SLOT) {
+            saveNext(save);
         }
         if (obsoleteEnd > rows.oldest()) {
             rows.dropOldest(batch, Math.min(DROPS_PER_BATCH, obsoleteEnd - rows.oldest()));
         }
     }
 
-    private void sweepNext(IntConsumer save) {
-        int slot = journaled.nextSetBit(sweptSlots);
+    private void saveNext(IntConsumer save) {
+        int slot = journaled.nextSetBit(nextSlot);
         if (slot >= 0) {
             save.accept(slot);
             journaled.clear(slot);
         } else {
-            obsoleteEnd = sweepStart;
-            sweepStart = rows.next();
+            obsoleteEnd = checkpointStart;
+            checkpointStart = rows.next();
         }
-        sweptSlots = slot + 1;
+        nextSlot = slot + 1;
     }
 }

@@ -179,6 +179,38 @@ class DeltaLogTest {
         }
     }
 
+    /** Otherwise the store would silently go back to an older row. */
+    @Test
+    void a_lost_row_of_the_log_is_reported_as_corrupt() {
+        changeAndFlush(1, 4);
+        try (RowCursor stored = store.scan(RowSpace.QUEUE, 2, null)) {
+            assertThat(stored.next()).isTrue();
+            StoreBatch batch = store.newBatch();
+            batch.delete(RowSpace.QUEUE, 2, stored.key());
+            store.write(batch);
+        }
+
+        assertThatThrownBy(() -> open(LOG_BYTES))
+                .isInstanceOf(StoreException.class)
+                .hasMessageContaining("lost");
+    }
+
+    @Test
+    void a_log_above_its_limit_shrinks_in_steps_and_takes_no_deltas_meanwhile() {
+        for (int i = 0; i < 1_000; i++) {
+            changeAndFlush(i % 50, 1);
+        }
+        rows = open(LOG_BYTES / 16);
+
+        changeAndFlush(1, 2);
+
+        assertThat(rows.deltasWritten()).isZero();
+        assertThat(new DeltaLog(store, 0, memory).mustShrink()).isTrue();
+        changeAndFlush(1, 30);
+        assertThat(rows.deltasWritten()).isPositive();
+        assertHas(rows.scanAll(RowSpace.DATA), expected);
+    }
+
     @Test
     void the_log_is_bounded_and_an_idle_node_empties_it() {
         for (int i = 0; i < 5_000; i++) {
