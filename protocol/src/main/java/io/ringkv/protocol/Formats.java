@@ -71,7 +71,7 @@ public final class Formats {
     /** The first format that deletes all keys of a slot with one record. */
     public static final int FLUSH_MARKS = 4;
 
-    /** The first format whose members replicate and store a changed page as a delta, and keep a journal of slot states. */
+    /** The first format whose members replicate and store a changed page as a delta. */
     public static final int DELTAS = 4;
 
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;

@@ -146,7 +146,7 @@ final class NodeParts {
                 memory);
         rows.useFlushMarks(table::flushMark);
         if (ports.store().writesSlotStatePerBatch()) {
-            rows.beforeWriting(batch -> slots.addStatesTo(batch, views.view().format()));
+            rows.beforeWriting(slots::addStatesTo);
         }
         durableEffects = new DurableEffects(rows, ports.disk(), config);
         peers = new Peers(config, ports, views);

@@ -108,7 +108,7 @@ public final class RowKeys {
             case SLOT -> 3;
             case TOMBSTONE -> 6;
             case COPY -> 7;
-            case QUEUE -> 8;
+            case DELTA -> 8;
         };
     }
 }

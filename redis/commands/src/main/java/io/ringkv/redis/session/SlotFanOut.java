@@ -32,11 +32,18 @@ final class SlotFanOut {
     /** For each key, the index of the request that has it. */
     private final int[] requestOfKey;
 
+    /** For each request, its slot. Hashing its key again would miss the CPU cache. */
+    private final int[] slotOfRequest;
+
     SlotFanOut(Args args, Declaration.Merge merge, Session session) throws RespException {
         this.merge = merge;
         this.session = session;
         this.requestOfKey = new int[args.keys().size()];
-        int[] nextInSlot = linkBySlot(args.keys());
+        this.slotOfRequest = new int[requestOfKey.length];
+        int[] slotOfKey = new int[requestOfKey.length];
+        List<byte[]> keys = args.keys();
+        Arrays.setAll(slotOfKey, key -> Slots.of(keys.get(key)));
+        int[] nextInSlot = linkBySlot(slotOfKey);
         Arrays.fill(requestOfKey, NONE);
         int step = args.command().keySpecs().get(0).positions().step();
         for (int first = 0; first < requestOfKey.length; first++) {
@@ -51,15 +58,16 @@ final class SlotFanOut {
                     words.add(args.bytes(key * step + i));
                 }
             }
+            slotOfRequest[requests.size()] = slotOfKey[first];
             requests.add(DataCommands.request(args.command(), words, session));
         }
     }
 
     /** Returns, for each key, the index of the next key in the same slot. */
-    private static int[] linkBySlot(List<byte[]> keys) {
-        long[] sorted = new long[keys.size()];
+    private static int[] linkBySlot(int[] slots) {
+        long[] sorted = new long[slots.length];
         for (int key = 0; key < sorted.length; key++) {
-            sorted[key] = (long) Slots.of(keys.get(key)) << Integer.SIZE | key;
+            sorted[key] = (long) slots[key] << Integer.SIZE | key;
         }
         Arrays.sort(sorted);
         int[] next = new int[sorted.length];
@@ -73,6 +81,10 @@ final class SlotFanOut {
 
     List<Request> requests() {
         return requests;
+    }
+
+    int slotOf(int request) {
+        return slotOfRequest[request];
     }
 
     /** Whether the rows of some slot may need more than this much memory. */

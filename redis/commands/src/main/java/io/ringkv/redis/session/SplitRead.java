@@ -61,7 +61,7 @@ final class SplitRead {
     List<Request> begin() {
         boolean asTransaction = ++attempts > SPLIT_ATTEMPTS;
         for (int i = 0; i < knownBefore.length; i++) {
-            knownBefore[i] = commits.of(parts.get(i).slot());
+            knownBefore[i] = commits.of(fanOut.slotOf(i));
         }
         sent = asTransaction
                 ? List.of(whole.toBuilder().option(Option.CROSS_SLOT).build())
@@ -75,7 +75,7 @@ final class SplitRead {
 
     /** Takes the reply to the next request of this attempt. Returns whether that was the last one. */
     boolean observe(Reply reply) {
-        Version reported = commits.learn(sent.get(received).slot(), reply);
+        Version reported = commits.learn(fanOut.slotOf(received), reply);
         mayBeTorn |= reported != null && !reported.equals(knownBefore[received]);
         hasFailed |= reported == null && reply.isError();
         return ++received == sent.size();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * The entries of the {@link DeltaLog}: in memory as a queue of blocks, and in the store as a {@link RowQueue}, with a row for the
+ * The entries of the {@link DeltaLog}: in memory as a queue of blocks, and in the store as {@link DeltaRows}, with a row for the
  * new entries of each batch. An address is the number of a block, followed by a 16-bit offset.
  *
  * <p>An entry is {@code distance to the key's previous entry 4 | slot 2 | key length 2 | delta length 2 | key | delta}.
@@ -41,7 +41,7 @@ final class DeltaBlocks {
     }
 
     private final int blockBytes;
-    private final RowQueue stored = new RowQueue('d');
+    private final DeltaRows stored = new DeltaRows();
     private final List<Block> blocks = new ArrayList<>();
     private long oldestBlock = 1;
     private long bytes;
@@ -82,7 +82,7 @@ final class DeltaBlocks {
     }
 
     long storedRows() {
-        return stored.next() - stored.oldest();
+        return stored.size();
     }
 
     /** Returns an address above those of all entries so far, and not above that of the next one. */

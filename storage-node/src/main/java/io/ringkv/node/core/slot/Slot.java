@@ -393,7 +393,7 @@ public final class Slot {
     }
 
     /** Returns everything that {@link #encodeMetadata} leaves out. */
-    SlotState state(long journalRow) {
+    SlotState state() {
         StoredSessions storedSessions = sessions == null ? NO_SESSIONS : sessions;
         boolean hasIds = storedSessions.oldestMs() != Long.MAX_VALUE;
         return new SlotState(
@@ -410,8 +410,7 @@ public final class Slot {
                 hasIds ? storedSessions.newestMs() + 1 : 0,
                 counts.pages(),
                 counts.garbageLists(),
-                counts.flushedKeys(),
-                journalRow);
+                counts.flushedKeys());
     }
 
     /** Restores the state. Call it after {@link #restoreMetadata}. */

@@ -2,6 +2,8 @@ package io.ringkv.node.core.slot;
 
 import io.ringkv.protocol.record.Bytes;
 
+import java.util.Arrays;
+
 /**
  * The row that persists a slot's state other than its metadata (synced term, position and watermarks). Most numbers are
  * small, so all but the digest are encoded as varints.
@@ -11,7 +13,6 @@ import io.ringkv.protocol.record.Bytes;
  * @param firstExpiryMs 0 if no value expires
  * @param oldestSessionMs when the oldest session with a stored request id started
  * @param sessionsEndMs 1 ms after the newest of these sessions started; 0 if no request id is stored
- * @param journalRow the first row of the {@link SlotJournal} that can have a newer state
  */
 record SlotState(
         long term,
@@ -27,16 +28,15 @@ record SlotState(
         long sessionsEndMs,
         long pages,
         long garbageLists,
-        long flushedKeys,
-        long journalRow) {
-    private static final int NUMBERS = 14;
+        long flushedKeys) {
+    private static final int NUMBERS = 13;
     private static final int NUMBER_BYTES_MAX = 10;
     static final int BYTES_MAX = Long.BYTES + NUMBERS * NUMBER_BYTES_MAX;
 
-    /** Returns the position after the state. */
-    int encode(byte[] buffer, int at) {
-        Bytes.putLong(buffer, at, digest);
-        int end = at + Long.BYTES;
+    /** @param buffer a scratch buffer of {@link #BYTES_MAX} bytes */
+    byte[] encode(byte[] buffer) {
+        Bytes.putLong(buffer, 0, digest);
+        int end = Long.BYTES;
         end = put(buffer, end, term);
         end = put(buffer, end, position);
         end = put(buffer, end, bytes);
@@ -47,16 +47,13 @@ record SlotState(
         end = put(buffer, end, ids);
         end = put(buffer, end, oldestSessionMs);
         end = put(buffer, end, sessionsEndMs);
-        // The other numbers are left out while they are 0.
-        int endMin = end;
-        end = put(buffer, end, pages);
-        end = put(buffer, end, garbageLists);
-        end = put(buffer, end, flushedKeys);
-        end = put(buffer, end, journalRow);
-        while (end > endMin && buffer[end - 1] == 0) {
-            end--;
+        if (pages > 0 || flushedKeys > 0) {
+            end = put(buffer, put(buffer, end, pages), garbageLists);
         }
-        return end;
+        if (flushedKeys > 0) {
+            end = put(buffer, end, flushedKeys);
+        }
+        return Arrays.copyOf(buffer, end);
     }
 
     private static int put(byte[] to, int at, long number) {
@@ -95,7 +92,6 @@ record SlotState(
                 numbers[9],
                 numbers[10],
                 numbers[11],
-                numbers[12],
-                numbers[13]);
+                numbers[12]);
     }
 }

@@ -5,10 +5,6 @@ import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 
-import org.jspecify.annotations.Nullable;
-
-import java.util.Arrays;
-
 /**
  * Persists the states of slots, in stores where a small row is cheap. Each batch includes the states of all slots that
  * it changes, so startup reads only these and no data rows.
@@ -21,12 +17,8 @@ final class SlotStates {
 
     private static final byte[] NO_ROW = {};
 
-    /** For fewer slots, adding and dropping a row of the journal costs as much as it saves. */
-    private static final int JOURNALED_SLOTS_MIN = 8;
-
     private final Slot[] slots;
     private final DirtySlots changes;
-    private final SlotJournal journal = new SlotJournal();
     private final byte[] buffer = new byte[SlotState.BYTES_MAX];
     private boolean isComplete;
 
@@ -51,22 +43,14 @@ final class SlotStates {
             }
             isComplete = false;
         }
-        @Nullable SlotState[] states = new SlotState[slots.length];
         for (int i = 0; isComplete && i < slots.length; i++) {
             byte[] metadata = store.get(RowSpace.SLOT, i, Rows.metadataKey());
             if (metadata != null) {
                 slots[i].restoreMetadata(metadata);
             }
             byte[] state = store.get(RowSpace.SLOT, i, STATE_KEY);
-            states[i] = state == null ? null : SlotState.decode(state);
-        }
-        if (isComplete) {
-            journal.replay(store, states);
-        }
-        for (int i = 0; i < slots.length; i++) {
-            SlotState state = states[i];
             if (state != null) {
-                slots[i].restore(state);
+                slots[i].restore(SlotState.decode(state));
             }
         }
         return isComplete;
@@ -75,42 +59,27 @@ final class SlotStates {
     /** Makes the next batch store the states of all slots, because the stored ones may be wrong. */
     void markAllUnsaved(KeyValueStore store) {
         isComplete = false;
-        // The new states must be newer than all of the journal.
-        journal.replay(store, new SlotState[slots.length]);
         for (int i = 0; store.writesSlotStatePerBatch() && i < slots.length; i++) {
             changes.changed(i);
         }
     }
 
-    /**
-     * Adds the states of all slots that have changed since the last batch.
-     *
-     * @param mayUseJournal false while the node may still be downgraded to a release without it
-     */
-    void addTo(StoreBatch batch, boolean mayUseJournal) {
+    /** Adds the states of all slots that have changed since the last batch. */
+    void addTo(StoreBatch batch) {
         int[] unsaved = changes.takeUnsaved();
         for (int i : unsaved) {
             prefetchSink += slots[i].prefetch();
         }
-        if (mayUseJournal && isComplete && unsaved.length >= JOURNALED_SLOTS_MIN) {
-            journal.add(batch, slots, unsaved, slot -> save(batch, slot));
-        } else {
-            for (int slot : unsaved) {
-                save(batch, slot);
+        for (int i : unsaved) {
+            if (slots[i].isEmpty()) {
+                batch.delete(RowSpace.SLOT, i, STATE_KEY);
+            } else {
+                batch.put(RowSpace.SLOT, i, STATE_KEY, slots[i].state().encode(buffer));
             }
         }
         if (!isComplete) {
             isComplete = true;
             batch.put(RowSpace.SLOT, 0, COMPLETE_KEY, NO_ROW);
-        }
-    }
-
-    private void save(StoreBatch batch, int slot) {
-        if (slots[slot].isEmpty() && journal.nextRow() == 0) {
-            batch.delete(RowSpace.SLOT, slot, STATE_KEY);
-        } else {
-            int length = slots[slot].state(journal.nextRow()).encode(buffer, 0);
-            batch.put(RowSpace.SLOT, slot, STATE_KEY, Arrays.copyOf(buffer, length));
         }
     }
 }

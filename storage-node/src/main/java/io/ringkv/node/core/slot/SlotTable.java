@@ -10,7 +10,6 @@ import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
@@ -153,7 +152,7 @@ public final class SlotTable {
     }
 
     /** Adds the states of changed slots to a batch, for a store that persists them. */
-    public void addStatesTo(StoreBatch batch, int format) {
-        states.addTo(batch, format >= Formats.DELTAS);
+    public void addStatesTo(StoreBatch batch) {
+        states.addTo(batch);
     }
 }

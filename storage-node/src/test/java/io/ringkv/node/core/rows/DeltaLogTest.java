@@ -183,10 +183,10 @@ class DeltaLogTest {
     @Test
     void a_lost_row_of_the_log_is_reported_as_corrupt() {
         changeAndFlush(1, 4);
-        try (RowCursor stored = store.scan(RowSpace.QUEUE, 2, null)) {
+        try (RowCursor stored = store.scan(RowSpace.DELTA, 2, null)) {
             assertThat(stored.next()).isTrue();
             StoreBatch batch = store.newBatch();
-            batch.delete(RowSpace.QUEUE, 2, stored.key());
+            batch.delete(RowSpace.DELTA, 2, stored.key());
             store.write(batch);
         }
 

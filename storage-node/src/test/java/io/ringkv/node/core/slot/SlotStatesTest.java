@@ -3,7 +3,6 @@ package io.ringkv.node.core.slot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.rows.Key;
-import io.ringkv.node.core.rows.RowQueue;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.KeyValueStore;
@@ -13,7 +12,6 @@ import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.store.MemoryStore;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
@@ -28,15 +26,11 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
 
 /** A process may crash between any two batches, so each batch must leave saved slot states that match the rows. */
 class SlotStatesTest {
     private static final int TERM = 5;
-    private static final List<Integer> SLOTS = IntStream.concat(
-                    IntStream.range(0, 20), IntStream.of(16_384))
-            .boxed()
-            .toList();
+    private static final List<Integer> SLOTS = List.of(0, 7, 16_384);
 
     private final MemoryStore memory = new MemoryStore();
     private final Store store = new Store();
@@ -113,7 +107,7 @@ class SlotStatesTest {
 
     private Rows newRows() {
         Rows created = new Rows(store, 1 << 20);
-        created.beforeWriting(batch -> slots.addStatesTo(batch, Formats.NEWEST));
+        created.beforeWriting(slots::addStatesTo);
         return created;
     }
 
@@ -142,13 +136,13 @@ class SlotStatesTest {
     /** Writes random records, with request ids and watermarks, as a primary would. */
     private final class Writer {
         final SplittableRandom random = new SplittableRandom(11);
-        final long[] sequences = new long[SLOTS.size()];
+        final long[] sequences = new long[3];
 
         void write() {
             int index = random.nextInt(SLOTS.size());
             Slot slot = slots.get(SLOTS.get(index));
             Version version = new Version(TERM, ++sequences[index]);
-            int kind = random.nextInt(40);
+            int kind = random.nextInt(12);
             if (kind < 2) {
                 byte[] none = {};
                 long floor = slot.watermarks().floorMs() + random.nextInt(3);
@@ -166,11 +160,11 @@ class SlotStatesTest {
             byte[] name = {(byte) index, (byte) random.nextInt(9)};
             Key key = new Key(slot.number(), name);
             RequestId id = new RequestId(slot.watermarks().floorMs(), 3, version.sequence());
-            Row row = kind < 12
-                    ? Row.tombstone(slot.number(), key.bytes(), version, kind < 7 ? id : null)
+            Row row = kind < 6
+                    ? Row.tombstone(slot.number(), key.bytes(), version, kind < 4 ? id : null)
                     : Row.put(slot.number(), key.bytes(), version, null, new byte[kind]);
             StoredRequestId storedRequestId =
-                    kind > 32 ? new StoredRequestId(id, version, RequestResult.WRITTEN) : null;
+                    kind > 9 ? new StoredRequestId(id, version, RequestResult.WRITTEN) : null;
             apply(slot, key, row, storedRequestId);
         }
 
@@ -198,9 +192,9 @@ class SlotStatesTest {
             rows.putSlotMetadata(number, slots.get(number).encodeMetadata());
         }
         Writer writer = new Writer();
-        for (int i = 0; i < 1_500; i++) {
+        for (int i = 0; i < 600; i++) {
             writer.write();
-            if (writer.random.nextInt(20) == 0) {
+            if (i % 7 == 0) {
                 rows.flush();
             }
         }
@@ -223,17 +217,6 @@ class SlotStatesTest {
         assertThat(fullScans).isZero();
         SLOTS.forEach(number ->
                 assertThat(stateOf(restored.get(number))).isEqualTo(stateOf(slots.get(number))));
-    }
-
-    @Test
-    void the_journal_is_used_and_stays_short() {
-        writeRandomRecords();
-        RowQueue journal = new RowQueue('j');
-
-        journal.load(store, row -> {});
-
-        assertThat(journal.oldest()).isGreaterThan(10);
-        assertThat(journal.next() - journal.oldest()).isLessThan(SLOTS.size());
     }
 
     /** Otherwise the slot would have the same digest as the other replicas, and never get the lost row back. */

@@ -40,7 +40,7 @@ public final class Records {
             case SLOT -> 2;
             case TOMBSTONE -> 3;
             case COPY -> 4;
-            case QUEUE -> 5;
+            case DELTA -> 5;
         };
     }
 
