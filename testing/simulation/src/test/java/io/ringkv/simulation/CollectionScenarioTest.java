@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Collections meet the features that existed for strings. After each scenario, no page is lost or leaked. */
 class CollectionScenarioTest {
@@ -89,6 +90,40 @@ class CollectionScenarioTest {
                                 verb(Verb.WATCH).option(Option.SINCE, position).build())
                         .status())
                 .isEqualTo(Status.CONFLICT);
+    }
+
+    /** Copies would pile up as garbage, which is not collected while such commands keep the slot locked. */
+    @Test
+    void a_long_command_changes_existing_pages_in_place() {
+        start(StoreLimit.NONE);
+        assertThat(run("SADD " + KEY, 50)).isEqualTo(":50");
+
+        assertThat(run("SADD " + KEY, 5_000)).isEqualTo(":4950");
+        script.seconds(1);
+
+        assertThat(script.stat(script.primaryOf(KEY), "pages-freed")).isZero();
+        assertThat(run("SCARD " + KEY, 0)).isEqualTo(":5000");
+    }
+
+    @Test
+    void it_copies_them_if_they_grow_too_large_for_one_entry() {
+        start(StoreLimit.NONE);
+        for (int field = 0; field < 1_000; field++) {
+            script.redis(node, "HSET " + KEY + " " + field + " small");
+        }
+        long pages = script.stat(node, "pages");
+        long freed = script.stat(script.primaryOf(KEY), "pages-freed");
+        String large = "x".repeat(6_000);
+        String[] fields = IntStream.range(0, 1_000)
+                .mapToObj(field -> List.of(String.valueOf(field), large))
+                .flatMap(List::stream)
+                .toArray(String[]::new);
+
+        assertThat(script.redis(node, "HSET " + KEY, fields)).isEqualTo("0");
+        script.seconds(1);
+
+        assertThat(script.stat(script.primaryOf(KEY), "pages-freed")).isEqualTo(freed + pages);
+        assertThat(script.redis(node, "HGET " + KEY + " 7")).isEqualTo(large);
     }
 
     @Test

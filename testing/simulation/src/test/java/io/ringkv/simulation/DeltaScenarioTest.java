@@ -58,8 +58,8 @@ class DeltaScenarioTest extends Scenario {
     @Test
     void replicas_store_deltas_and_continue_from_them_after_a_failover() {
         assertThat(replicas)
-                .allSatisfy(node -> assertThat(stat(node, "page-deltas")).isGreaterThan(9));
-        assertThat(stat(replica, "records-refused")).isZero();
+                .allSatisfy(node -> assertThat(script.stat(node, "page-deltas")).isGreaterThan(9));
+        assertThat(script.stat(replica, "records-refused")).isZero();
 
         script.cluster().kill(primary);
         increment(20);
@@ -93,6 +93,6 @@ class DeltaScenarioTest extends Scenario {
         increment(1);
         script.seconds(0.1);
 
-        assertThat(stat(replica, "records-refused")).isPositive();
+        assertThat(script.stat(replica, "records-refused")).isPositive();
     }
 }

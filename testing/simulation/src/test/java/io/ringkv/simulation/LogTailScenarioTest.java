@@ -110,7 +110,8 @@ class LogTailScenarioTest extends Scenario {
             assertThat(script.cluster().disks().rows(one, space))
                     .isEqualTo(script.cluster().disks().rows(other, space));
         }
-        assertThat(stat(one, "memory-scans") + stat(other, "memory-scans")).isZero();
+        assertThat(script.stat(one, "memory-scans") + script.stat(other, "memory-scans"))
+                .isZero();
     }
 
     /** The primary overwrites, deletes and creates keys, and no replica hears of it. */
@@ -148,7 +149,7 @@ class LogTailScenarioTest extends Scenario {
         overflowTail();
         assertThat(rowsRead(() -> failOver(first), second, third))
                 .isBetween((long) KEYS, 2L * KEYS);
-        assertThat(stat(replicas.get(3 - behind), "log-tail-misses")).isOne();
+        assertThat(script.stat(replicas.get(3 - behind), "log-tail-misses")).isOne();
         assertSameRows(second, third);
     }
 
@@ -190,8 +191,8 @@ class LogTailScenarioTest extends Scenario {
         writeSome(100);
         script.cluster().startNode(third, StoreHealth.INTACT);
         long read = rowsRead(() -> write(10_000, i -> putOf(key(i % 20 == 0 ? i : 0))), third);
-        assertThat(stat(first, "copies-sent")).isOne();
-        assertThat(stat(first, "log-tail-misses")).isZero();
+        assertThat(script.stat(first, "copies-sent")).isOne();
+        assertThat(script.stat(first, "log-tail-misses")).isZero();
         assertThat(read).isLessThan(KEYS);
         assertSameRows(first, third);
     }
@@ -207,7 +208,7 @@ class LogTailScenarioTest extends Scenario {
         writeSome(5);
         script.heal();
         assertThat(rowsRead(this::awaitSync, first, second, third)).isLessThan(FEW_ROWS);
-        assertThat(stat(first, "leftovers-dropped")).isEqualTo(3);
+        assertThat(script.stat(first, "leftovers-dropped")).isEqualTo(3);
         assertSameRows(first, third);
     }
 
@@ -221,8 +222,8 @@ class LogTailScenarioTest extends Scenario {
             overflowTail();
         }
         assertThat(rowsRead(() -> restart(first), second) > FEW_ROWS).isEqualTo(overflows);
-        assertThat(stat(second, "copy-bytes-sent")).isLessThan(SLOT_BYTES / 10);
-        assertThat(stat(first, "leftovers-dropped")).isEqualTo(3);
+        assertThat(script.stat(second, "copy-bytes-sent")).isLessThan(SLOT_BYTES / 10);
+        assertThat(script.stat(first, "leftovers-dropped")).isEqualTo(3);
         assertSameRows(first, third);
     }
 
@@ -250,7 +251,7 @@ class LogTailScenarioTest extends Scenario {
         missTwoTerms();
         overflowTail();
         restart(third);
-        assertThat(stat(first, "copy-bytes-sent")).isGreaterThan(SLOT_BYTES);
+        assertThat(script.stat(first, "copy-bytes-sent")).isGreaterThan(SLOT_BYTES);
         assertSameRows(first, third);
     }
 }

@@ -52,14 +52,6 @@ abstract class Scenario {
         return script.call(replicas.get(0), request.build());
     }
 
-    long stat(SimHost node, String name) {
-        return script.call(node, Request.of(Verb.STATS)).items().stream()
-                .filter(item -> item.word(0).equals(name))
-                .mapToLong(item -> Long.parseLong(item.word(1)))
-                .findFirst()
-                .orElseThrow();
-    }
-
     String value() {
         Reply reply = script.get(replicas.get(1), KEY);
         byte[] block = reply.block();

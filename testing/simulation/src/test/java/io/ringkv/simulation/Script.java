@@ -323,6 +323,14 @@ final class Script {
         return connection;
     }
 
+    long stat(SimHost node, String name) {
+        return call(node, Request.of(Verb.STATS)).items().stream()
+                .filter(item -> item.word(0).equals(name))
+                .mapToLong(item -> Long.parseLong(item.word(1)))
+                .findFirst()
+                .orElseThrow();
+    }
+
     RedisClient redis(SimHost node) {
         return new RedisClient(world, network, "script" + ++clients, node);
     }

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.multikey;
 
 import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.redis.collection.StringLimits;
@@ -56,6 +57,16 @@ public record OperationLimits(
     /** This is 256, and less with the tiny pages of tests, so that their small collections take several turns too. */
     public int pagesPerTurn() {
         return pageBytes() / 4;
+    }
+
+    /** Returns the size of the pages that an operation in the background may change in place: about 1 MiB. */
+    public long overwritableBytes() {
+        return format >= Formats.LARGE_OPERATIONS ? 4L * pagesPerTurn() * pageBytes() : 0;
+    }
+
+    /** Returns the size to which those pages may grow. */
+    long overwrittenBytesMax() {
+        return 4 * overwritableBytes();
     }
 
     public Limits protocol() {

@@ -15,8 +15,9 @@ import java.util.Map;
 /**
  * The pages that one operation writes, and the garbage that it leaves.
  *
- * <p>An operation on the event loop changes pages in place. One in the background uses copy-on-write: it changes no
- * existing page, so its new pages are invisible until the heads are written, and can be appended a few at a time.
+ * <p>An operation on the event loop changes pages in place. One in the background uses copy-on-write, so its new pages
+ * are invisible until the heads are written, and can be appended a few at a time. It may change as many existing pages in
+ * place as fit into the entry of the heads.
  */
 public final class OperationPages {
     private static final int PAGE_OVERHEAD_BYTES = 150;
@@ -27,7 +28,7 @@ public final class OperationPages {
     private final PageId base;
     private final boolean copiesOnWrite;
 
-    /** The rows that were read, if they may be replaced. The time slice bounds their number. */
+    /** The rows that were read, if they may be replaced. The time slice or {@link #overwritableBytes} bounds their number. */
     private final Map<PageId, Row> read = new LinkedHashMap<>();
 
     /** A null content deletes the page. */
@@ -37,12 +38,28 @@ public final class OperationPages {
     private long allocated;
     private long bytes;
 
+    /** With copy-on-write, how many more bytes of pages may be changed in place once they are read. */
+    private long overwritableBytes;
+
+    /** With copy-on-write, the new size of the pages that were changed in place. */
+    private long overwrittenBytes;
+
     OperationPages(NewestRows rows, SlotLogPosition position, boolean copiesOnWrite) {
         this.rows = rows;
         this.slot = position.slot();
         this.base = position.pageId();
         this.allocated = base.number();
         this.copiesOnWrite = copiesOnWrite;
+    }
+
+    /** Lets an operation in the background change the first pages that it reads in place, which leaves no garbage. */
+    public void allowOverwriting(long bytesMax) {
+        overwritableBytes = bytesMax;
+    }
+
+    /** Returns the part of {@link #bytes} that cannot be staged, because these pages were changed in place. */
+    long overwrittenBytes() {
+        return overwrittenBytes;
     }
 
     /** Returns the memory that the changes take. */
@@ -84,18 +101,20 @@ public final class OperationPages {
         if (row == null || !row.isPage()) {
             return null;
         }
-        if (!copiesOnWrite) {
+        if (!copiesOnWrite || overwritableBytes > 0) {
+            overwritableBytes -= PAGE_OVERHEAD_BYTES + row.length();
             read.put(id, row.withoutValue());
         }
         return row.value();
     }
 
     List<byte[]> readAhead(List<PageId> ids) {
-        if (!copiesOnWrite || isOwn(ids.get(0))) {
+        if (mayOverwrite(ids.get(0))) {
             byte[] first = read(ids.get(0));
             return first == null ? List.of() : List.of(first);
         }
-        List<Key> keys = ids.stream().takeWhile(id -> !isOwn(id)).map(this::key).toList();
+        List<Key> keys =
+                ids.stream().takeWhile(id -> !mayOverwrite(id)).map(this::key).toList();
         return rows.findFirst(keys).stream()
                 .takeWhile(Row::isPage)
                 .map(Row::value)
@@ -112,12 +131,14 @@ public final class OperationPages {
     }
 
     boolean mayOverwrite(PageId id) {
-        return !copiesOnWrite || isOwn(id);
+        return !copiesOnWrite || isOwn(id) || read.containsKey(id);
     }
 
     void write(PageId id, byte @Nullable [] content) {
         byte[] old = content == null && isOwn(id) ? written.remove(id) : written.put(id, content);
-        bytes += (content == null ? 0 : content.length) - (old == null ? 0 : old.length);
+        int growth = (content == null ? 0 : content.length) - (old == null ? 0 : old.length);
+        bytes += growth;
+        overwrittenBytes += copiesOnWrite && !isOwn(id) ? growth : 0;
     }
 
     void free(PageId id) {
@@ -159,6 +180,17 @@ public final class OperationPages {
         if (!garbage.isEmpty()) {
             writes.addAll(takeGarbageLists());
         }
+        return writes;
+    }
+
+    /** Removes and returns the changes of existing pages. */
+    List<PageWrite> takeOverwritten() {
+        List<PageWrite> writes = new ArrayList<>();
+        read.forEach((id, before) -> {
+            if (written.containsKey(id)) {
+                writes.add(new PageWrite(key(id), before, written.remove(id)));
+            }
+        });
         return writes;
     }
 

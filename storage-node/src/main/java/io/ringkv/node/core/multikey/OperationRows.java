@@ -152,7 +152,10 @@ public final class OperationRows {
     }
 
     public WriteSize size() {
-        long pageBytes = needsStaging() ? pages.garbageBytes() : pages.bytes();
+        long pageBytes = needsStaging()
+                ? pages.garbageBytes()
+                        + Math.min(pages.overwrittenBytes(), limits.overwrittenBytesMax())
+                : pages.bytes();
         return new WriteSize(count(), pages.garbageLists(), bytes + pageBytes, bytesProduced);
     }
 

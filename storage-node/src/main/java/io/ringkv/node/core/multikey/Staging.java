@@ -34,6 +34,7 @@ public final class Staging {
     private final List<PageWrite> lastPages;
     private final boolean defersRows;
     private final boolean needsSpace;
+    private final boolean overwritesPages;
     private @Nullable PageWrite garbage;
 
     private Staging(OperationRows rows, boolean defersRows) {
@@ -41,7 +42,9 @@ public final class Staging {
         this.rows = rows;
         this.defersRows = defersRows;
         this.needsSpace = rows.needsSpace();
-        this.lastPages = rows.pages().takeGarbageLists();
+        this.lastPages = rows.pages().takeOverwritten();
+        this.overwritesPages = !lastPages.isEmpty();
+        lastPages.addAll(rows.pages().takeGarbageLists());
         if (defersRows) {
             List<OperationRows.Written> all = rows.written();
             lastPages.forEach(list -> all.add(
@@ -87,6 +90,15 @@ public final class Staging {
 
     public boolean needsSpace() {
         return needsSpace;
+    }
+
+    /**
+     * Whether the operation must be evaluated again, without changing pages in place: they would be visible before their
+     * deferred heads, or have grown too large for one entry.
+     */
+    public boolean mustCopyPages() {
+        return defersRows && overwritesPages
+                || rows.pages().overwrittenBytes() > rows.limits().overwrittenBytesMax();
     }
 
     public boolean defersRows() {

@@ -3,7 +3,6 @@ package io.ringkv.node.core.write;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodePorts;
-import io.ringkv.node.core.multikey.NewestRows;
 import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.multikey.SlotLogPosition;
@@ -19,6 +18,7 @@ import io.ringkv.node.core.script.Scripts;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.message.KeyEvents;
@@ -165,13 +165,13 @@ public final class LongOperations {
         private final Scripts scripts;
         private final boolean mayLeaveSlot;
         private final int format = views.view().format();
-        private final WorkingMemory memory = WorkingMemory.reservedFrom(account);
         private final KeyEvents keyEvents =
                 Objects.requireNonNull(writes).audience().keyEvents();
 
         /** The expired values that must be deleted although the operation writes nothing (rule G6). */
         private final Deque<Map.Entry<Key, Row>> expired = new ArrayDeque<>(0);
 
+        private WorkingMemory memory = WorkingMemory.reservedFrom(account);
         private Background.@Nullable WorkHandle handle;
         private MultiKeyEvaluator.@Nullable Decision decision;
         private boolean isFinished;
@@ -198,31 +198,52 @@ public final class LongOperations {
 
         @Override
         public void run(Background.CoreAccess core) {
-            NewestRows reader = new BackgroundRowReader(rows, slotLock.role.slot(), core);
-            OperationRows operationRows = new OperationRows(
-                    reader,
-                    slotLock.position,
-                    slotLock.nowMs,
-                    OperationLimits.inBackground(bounds, format, memory),
-                    new BackgroundAudience(
-                            keyEvents, Objects.requireNonNull(writes).audience(), core));
+            Request request = slotLock.operation.request();
             try {
-                decision = MultiKeyEvaluator.evaluate(
-                                slotLock.operation,
-                                mayLeaveSlot,
-                                operationRows,
-                                scripts,
-                                new BackgroundBudget(core))
-                        .staged(slotLock.operation.request());
+                // The rows of few keys are rarely deferred, which would take a second evaluation.
+                decision = evaluate(
+                        core,
+                        request.writes()
+                                && !request.hasScript()
+                                && request.keyCount() <= bounds.rowsPerTurn());
+                Staging staging = decision.staging();
+                if (staging != null && staging.mustCopyPages()) {
+                    decision = null;
+                    memory.release();
+                    memory = WorkingMemory.reservedFrom(account);
+                    decision = evaluate(core, false);
+                }
                 if (!decision.hasLeftSlot()
                         && (decision.isRefused() || !slotLock.operation.isWrite())) {
-                    expired.addAll(operationRows.expired().entrySet());
+                    expired.addAll(decision.rows().expired().entrySet());
                     expired.removeIf(each -> each.getValue().isFlushed());
                 }
             } catch (StoppedException | Background.WorkCancelledException e) {
                 // There is no result; the client gets an error that says why.
                 decision = null;
             }
+        }
+
+        private MultiKeyEvaluator.Decision evaluate(
+                Background.CoreAccess core, boolean overwritesPages) {
+            OperationLimits limits = OperationLimits.inBackground(bounds, format, memory);
+            OperationRows operationRows = new OperationRows(
+                    new BackgroundRowReader(rows, slotLock.role.slot(), core),
+                    slotLock.position,
+                    slotLock.nowMs,
+                    limits,
+                    new BackgroundAudience(
+                            keyEvents, Objects.requireNonNull(writes).audience(), core));
+            operationRows
+                    .pages()
+                    .allowOverwriting(overwritesPages ? limits.overwritableBytes() : 0);
+            return MultiKeyEvaluator.evaluate(
+                            slotLock.operation,
+                            mayLeaveSlot,
+                            operationRows,
+                            scripts,
+                            new BackgroundBudget(core))
+                    .staged(slotLock.operation.request());
         }
 
         @Override
