@@ -155,7 +155,7 @@ class DeltaLogTest {
         rows.flush();
 
         assertHas(open(LOG_BYTES).scanAll(RowSpace.DATA), expected);
-        assertThat(expected.get(1).sequence()).isOne();
+        assertThat(Row.of(storedRow(1)).sequence()).isOne();
     }
 
     @Test
