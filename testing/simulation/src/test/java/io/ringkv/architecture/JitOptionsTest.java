@@ -2,6 +2,7 @@ package io.ringkv.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
+@Tag("slow")
 class JitOptionsTest {
     /** The JVM ignores a method that has been renamed or moved. */
     @Test
