@@ -28,7 +28,7 @@ public final class OperationPages {
     private final PageId base;
     private final boolean copiesOnWrite;
 
-    /** The rows that were read, if they may be replaced. The time slice or {@link #overwritableBytes} bounds their number. */
+    /** The rows that were read, if they may be replaced. The time slice or {@link #overwritableBytes} bounds them. */
     private final Map<PageId, Row> read = new LinkedHashMap<>();
 
     /** A null content deletes the page. */

@@ -35,8 +35,8 @@ import java.util.List;
 
 /**
  * The receiving end of a primary's replication stream. It applies records in order, reading old rows only for
- * deltas, and acknowledges them cumulatively once they are durable here. A slot that is not in sync in the record's term is refused
- * individually. The refusal comes before the acknowledgement that covers its position (rule W0).
+ * deltas, and acknowledges them cumulatively once they are durable here. A slot that is not in sync in the record's
+ * term is refused individually. The refusal comes before the acknowledgement that covers its position (rule W0).
  */
 public final class ReplicaStream implements StatsSource {
     private static final int SMALL_INTENT_BYTES = 4 << 10;

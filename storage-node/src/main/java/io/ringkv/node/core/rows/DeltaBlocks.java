@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * The entries of the {@link DeltaLog}: in memory as a queue of blocks, and in the store as {@link DeltaRows}, with a row for the
- * new entries of each batch. An address is the number of a block, followed by a 16-bit offset.
+ * The entries of the {@link DeltaLog}: in memory as a queue of blocks, and in the store as {@link DeltaRows},
+ * with a row for the new entries of each batch. An address is the number of a block, followed by a 16-bit offset.
  *
  * <p>An entry is {@code distance to the key's previous entry 4 | slot 2 | key length 2 | delta length 2 | key | delta}.
  * An entry without a delta ends its key's chain. Stored distances are ignored, because addresses change with a restart.

@@ -51,7 +51,7 @@ final class DeltaLog {
     private final int[] chainsBySlot = new int[Slots.ALL];
     private int chains;
 
-    /** Set while shrinking does not keep up, and if the log may have no size at all. */
+    /** Set while the log is well above its limit or memory is short, and always if the limit is 0. */
     private boolean isFull;
 
     private long deltasWritten;
@@ -105,10 +105,7 @@ final class DeltaLog {
         }
     }
 
-    /**
-     * Returns whether the key was written recently too. For a cold row, a delta would only
-     * postpone the write, and add a read.
-     */
+    /** Returns whether the key was written recently too. For a cold row, a delta would only add a read. */
     boolean recordWrite(Key key, Row row) {
         if (bytesMax == 0 || row.length() < Math.min(ROW_BYTES_MIN, bytesMax / 32)) {
             return false;

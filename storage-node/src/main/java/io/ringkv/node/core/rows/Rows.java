@@ -197,7 +197,7 @@ public final class Rows {
         addToCache(slot, key, row);
     }
 
-    /** Returns the delta from the key's current row to this one; null unless it is a hot page or head that changes little. */
+    /** Returns the delta from the key's current row; null unless that is a hot page or head, and changes little. */
     public byte @Nullable [] deltaTo(Key key, Row row) {
         Row current = isPageOrHead(row) && deltas.recordWrite(key, row) ? inMemory(key) : null;
         return current != null && isPageOrHead(current)
