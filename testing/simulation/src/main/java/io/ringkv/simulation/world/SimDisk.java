@@ -1,8 +1,8 @@
 package io.ringkv.simulation.world;
 
+import io.ringkv.node.core.StoredRows;
 import io.ringkv.node.core.StoredStates;
 import io.ringkv.node.core.config.Rule;
-import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.port.DiskEvents;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.NodeDisk;
@@ -75,7 +75,7 @@ public final class SimDisk implements NodeDisk {
 
     /** Returns the rows that the next process on this disk would read, with their deltas applied. */
     public RowCursor scan(RowSpace space) {
-        return new Rows(store(), 0).scanAll(space);
+        return StoredRows.scanAll(store(), space);
     }
 
     boolean used() {
