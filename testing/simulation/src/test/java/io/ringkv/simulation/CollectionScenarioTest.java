@@ -96,9 +96,10 @@ class CollectionScenarioTest {
     @Test
     void a_long_command_changes_existing_pages_in_place() {
         start(StoreLimit.NONE);
-        assertThat(run("SADD " + KEY, 50)).isEqualTo(":50");
+        assertThat(run("SADD " + KEY, 70)).isEqualTo(":70");
+        assertThat(script.stat(script.primaryOf(KEY), "pages")).isPositive();
 
-        assertThat(run("SADD " + KEY, 5_000)).isEqualTo(":4950");
+        assertThat(run("SADD " + KEY, 5_000)).isEqualTo(":4930");
         script.seconds(1);
 
         assertThat(script.stat(script.primaryOf(KEY), "pages-freed")).isZero();
