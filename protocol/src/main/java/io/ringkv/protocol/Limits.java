@@ -176,7 +176,7 @@ public record Limits(
         return Math.max(COMMAND_ARGUMENTS_MIN, transactionBytesMax / ARGUMENT_BYTES);
     }
 
-    /** Returns how many bytes one command or transaction may publish. They may be stored as one row. */
+    /** Returns the maximum total size of the pub/sub messages of an operation, which must fit into a single row. */
     public int messagesBytesMax() {
         return Math.min(transactionBytesMax, VALUE_BYTES_CEILING);
     }
