@@ -347,6 +347,9 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.evictions.endTurn(now);
         parts.expiries.endTurn(now);
         parts.flushedKeys.endTurn(now);
+        if (parts.pageCollector.collectLockedSlots()) {
+            parts.data.retryWaiting(now);
+        }
         parts.pageCollector.endTurn(now);
         parts.requests.writes.log.endTurn(parts.durableEffects);
         parts.peers.endTurn(now);

@@ -1,5 +1,7 @@
 package io.ringkv.simulation;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Eviction;
@@ -92,7 +94,30 @@ class CollectionScenarioTest {
                 .isEqualTo(Status.CONFLICT);
     }
 
-    /** Copies would pile up as garbage, which is not collected while such commands keep the slot locked. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void garbage_does_not_pile_up_while_long_scripts_keep_the_slot_locked(boolean isCrossSlot) {
+        start(StoreLimit.NONE);
+        String otherKey = isCrossSlot ? script.keyOf(node) : KEY;
+        String rewrite = "for i = 1, 300 do redis.call('HSET', KEYS[1], i, ARGV[1]:rep(8)) end"
+                + " return redis.call('INCR', KEYS[2])";
+        String counter = "{" + otherKey + "}count";
+        assertThat(script.redis(node, "EVAL", rewrite, "2", KEY, counter, "first")).isEqualTo("1");
+        script.seconds(1);
+        SimHost primary = script.primaryOf(KEY);
+        long livePages = script.stat(primary, "pages");
+
+        RedisClient client = script.redis(primary);
+        for (int i = 10; i < 22; i++) {
+            client.send("EVAL", rewrite, "2", KEY, counter, "val" + i);
+        }
+        while (client.received().size() < 12) {
+            assertThat(script.stat(primary, "pages")).isLessThan(5 * livePages);
+        }
+
+        assertThat(client.received()).last().isEqualTo("13");
+    }
+
     @Test
     void a_long_command_changes_existing_pages_in_place() {
         start(StoreLimit.NONE);

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.maintenance;
 
+import io.ringkv.node.core.write.GarbageLimit;
+import java.util.stream.Stream;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.multikey.GarbageList;
@@ -97,13 +99,52 @@ public final class PageCollector implements StatsSource {
 
     /** Whether there is more to delete in the next turn. */
     public boolean hasPendingWork() {
-        return !tasks.isEmpty() && pace.mayContinue();
+        return !tasks.isEmpty() && pace.mayContinue()
+                || writes.garbageLimit.lockedSlots().stream().anyMatch(this::isReady);
     }
 
     /** Deletes at full speed until the next tick. Returns whether there is anything to delete. */
     boolean hurry() {
         pace.hurry();
         return hasPendingWork();
+    }
+
+    /** Works on the slots that wait for their {@link GarbageLimit}. Returns whether that has unlocked one. */
+    public boolean collectLockedSlots() {
+        boolean hasUnlocked = false;
+        long budget = ROWS_PER_TURN_MAX / 4;
+        for (PrimaryRole role : writes.garbageLimit.lockedSlots()) {
+            while (budget > 0 && mustCollect(role) && isReady(role)) {
+                budget -= run(removeTaskOf(role));
+            }
+            if (!mustCollect(role)) {
+                writes.garbageLimit.unlock(role);
+                hasUnlocked = true;
+            }
+        }
+        return hasUnlocked;
+    }
+
+    private boolean mustCollect(PrimaryRole role) {
+        return writes.garbageLimit.isExceeded(role)
+                && taskCounts.containsKey(role)
+                && role.active()
+                && !role.switchingTerm();
+    }
+
+    private boolean isReady(PrimaryRole role) {
+        return !writes.deferred.isPending(role.slotNumber()) && role.followersKeepUp(backlogBytesMax);
+    }
+
+    private Task removeTaskOf(PrimaryRole role) {
+        Task task = Stream.concat(postponed.stream(), tasks.stream())
+                .filter(each -> each.role.equals(role))
+                .findFirst()
+                .orElseThrow();
+        if (!postponed.remove(task)) {
+            tasks.remove(task);
+        }
+        return task;
     }
 
     public void endTurn(long now) {
@@ -125,10 +166,15 @@ public final class PageCollector implements StatsSource {
                 budget--;
                 continue;
             }
-            taskCounts.computeIfPresent(role, (any, count) -> count == 1 ? null : count - 1);
-            budget -= 1 + (role.hasEnded() ? 0 : task.isScan ? scan(task) : step(task));
+            budget -= run(task);
         }
         return budget;
+    }
+
+    /** Returns the work done, in rows. */
+    private int run(Task task) {
+        taskCounts.computeIfPresent(task.role, (any, count) -> count == 1 ? null : count - 1);
+        return 1 + (task.role.hasEnded() ? 0 : task.isScan ? scan(task) : step(task));
     }
 
     /** A locked slot may have staged pages, whose garbage list must not be collected yet (rule C2). */

@@ -103,7 +103,7 @@ public final class RequestPath implements StatsSource {
                 new ReplicaReads(config, storage, localReads, views, peers, replies, held::restart),
                 redirects,
                 new WaitTimeouts(
-                        views, storage.roles(), writes.longOperations, intents, reads, replies),
+                        views, storage.roles(), writes, intents, reads, replies),
                 load);
         writes.longOperations.setListener(data);
         peers.listen(numbers);

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.serving;
 
+import io.ringkv.node.core.write.WritePath;
+import io.ringkv.node.core.write.GarbageLimit;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
@@ -14,6 +16,7 @@ final class WaitTimeouts {
     private final DurableView views;
     private final RoleTable roles;
     private final LongOperations longOperations;
+    private final GarbageLimit garbageLimit;
     private final PendingIntents intents;
     private final ReadConfirmation reads;
     private final OperationReplies replies;
@@ -21,13 +24,14 @@ final class WaitTimeouts {
     WaitTimeouts(
             DurableView views,
             RoleTable roles,
-            LongOperations longOperations,
+            WritePath writes,
             PendingIntents intents,
             ReadConfirmation reads,
             OperationReplies replies) {
         this.views = views;
         this.roles = roles;
-        this.longOperations = longOperations;
+        this.longOperations = writes.longOperations;
+        this.garbageLimit = writes.garbageLimit;
         this.intents = intents;
         this.reads = reads;
         this.replies = replies;
@@ -37,6 +41,7 @@ final class WaitTimeouts {
     boolean isEvaluating(int slot) {
         PrimaryRole role = roles.of(slot);
         return longOperations.isLocked(slot)
+                || garbageLimit.isLocked(slot)
                 || role != null && role.isInTransaction() && intents.count() == 0;
     }
 

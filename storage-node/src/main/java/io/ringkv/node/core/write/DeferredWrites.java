@@ -45,7 +45,7 @@ public final class DeferredWrites {
         return pending.size();
     }
 
-    boolean isPending(int slot) {
+    public boolean isPending(int slot) {
         return !pending.isEmpty() && pending.containsKey(slot);
     }
 

@@ -77,6 +77,8 @@ public final class LongOperations {
     private final DurableView views;
     private final OperationReplies replies;
     private final Committer committer;
+    private final GarbageLimit garbageLimit;
+
     /** The locked slots, in the order in which they were locked. */
     private final Map<Integer, SlotLock> locks = new LinkedHashMap<>();
 
@@ -96,7 +98,8 @@ public final class LongOperations {
             Rows rows,
             DurableView views,
             OperationReplies replies,
-            Committer committer) {
+            Committer committer,
+ GarbageLimit garbageLimit) {
         this.background = ports.background();
         this.account = ports.memory();
         this.bounds = bounds;
@@ -104,6 +107,7 @@ public final class LongOperations {
         this.views = views;
         this.replies = replies;
         this.committer = committer;
+        this.garbageLimit = garbageLimit;
     }
 
     /** An operation that has locked its slot. Its attempt is delayed while too many others are running, or memory is short. */
@@ -348,6 +352,7 @@ public final class LongOperations {
         } else {
             Objects.requireNonNull(writes)
                     .writeIfPossible(now, lock.operation, lock.role, decision);
+            garbageLimit.check(lock.role);
         }
         Objects.requireNonNull(listener).slotUnlocked(now);
     }

@@ -27,6 +27,7 @@ public final class WritePath {
     public final Committer committer;
     public final Scripts scripts;
     public final LargeReplies largeReplies;
+    public final GarbageLimit garbageLimit;
     public final LongOperations longOperations;
     public final MultiKeyWrites multiKey;
     public final WriteGroups groups;
@@ -55,7 +56,8 @@ public final class WritePath {
                 log, admission, requestIds, replyCache, messages, internal, reads, replies);
         scripts = new Scripts(bounds, ports.memory());
         largeReplies = new LargeReplies(ports.memory(), ports.journal());
-        longOperations = new LongOperations(ports, bounds, rows, views, replies, committer);
+        garbageLimit = new GarbageLimit(bounds.rowsPerTurn());
+        longOperations = new LongOperations(ports, bounds, rows, views, replies, committer, garbageLimit);
         multiKey = new MultiKeyWrites(
                 rows,
                 committer,
@@ -81,14 +83,15 @@ public final class WritePath {
         return role.isInTransaction() || isBusy(role.slotNumber());
     }
 
-    /** Whether a long operation is evaluated or written in the slot. */
+    /** Whether a long operation is evaluated or written in the slot, or its garbage is deleted. */
     public boolean isBusy(int slot) {
-        return longOperations.isLocked(slot) || deferred.isPending(slot);
+        return longOperations.isLocked(slot) || deferred.isPending(slot) || garbageLimit.isLocked(slot);
     }
 
     public void tick(long now) {
         scripts.shrinkCache();
         largeReplies.tick(now);
+        garbageLimit.tick();
         longOperations.checkPending(now);
     }
 }
