@@ -115,6 +115,7 @@ final class OptionSet {
             Option.STORE_ID,
             Option.QUEUE_TIMEOUT,
             Option.LAST_COMMIT,
+            Option.PER_PRIMARY,
             Option.WAITER,
             Option.TICKET,
             Option.SINCE,

@@ -101,7 +101,7 @@ public final class Call {
 
     /** Returns the request with which this node, and not a primary, executes the command. */
     public Request toNode() {
-        return DataCommands.inClientProtocol(args, client());
+        return DataCommands.inClientProtocol(args, client().resp3());
     }
 
     /** Returns a handler that calls the writer once with the replies to all these requests, unless one is an error. */

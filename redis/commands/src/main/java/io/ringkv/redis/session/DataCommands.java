@@ -36,7 +36,7 @@ final class DataCommands {
             return;
         }
         if (!inOneSlot && merge != null && !session.isPreparingExec()) {
-            sendSplit(args, new SlotFanOut(args, merge, session), session);
+            sendSplit(args, merge, session);
             return;
         }
         Request verb = merge == null && !session.isPreparingExec()
@@ -59,21 +59,27 @@ final class DataCommands {
                 });
     }
 
-    private static void sendSplit(Args args, SlotFanOut fanOut, Session session)
+    private static void sendSplit(Args args, Declaration.Merge merge, Session session)
             throws RespException {
         ClientState client = session.client();
-        if (args.writes() && fanOut.hasPartAbove(session.limits().operationBytesMax())) {
-            // Its slot may refuse so much, after the other slots have applied their parts.
-            session.send(KeyRouting.acrossSlots(call(args, session), client), ReplyHandlers.RAW);
-            return;
-        }
+        boolean resp3 = client.resp3();
         LastCommits commits = client.lastCommits();
         boolean mayBeTorn =
                 args.writes() || client.clusterMode() || KeyRouting.readsFromReplicas(client);
-        if (commits == null || mayBeTorn) {
+        // Tracking and the options of the text protocol apply to each request.
+        if (commits != null && !mayBeTorn && PerPrimaryMget.accepts(args) && client.tracking() == null && !client.usesText()) {
+            session.send(SplitRead.perPrimary(commits, () -> new SlotFanOut(args, merge, session, resp3), inClientProtocol(args, resp3)));
+            return;
+        }
+        SlotFanOut fanOut = new SlotFanOut(args, merge, session, resp3);
+        fanOut.requireWithinOperationLimits();
+        if (args.writes() && fanOut.hasPartAbove(session.limits().operationBytesMax())) {
+            // Its slot may refuse so much, after the other slots have applied their parts.
+            session.send(KeyRouting.acrossSlots(call(args, session), client), ReplyHandlers.RAW);
+        } else if (commits == null || mayBeTorn) {
             session.send(fanOut.requests(), fanOut.newMerger());
         } else {
-            session.send(new SplitRead(commits, fanOut, inClientProtocol(args, client)));
+            session.send(SplitRead.perSlot(commits, fanOut, inClientProtocol(args, resp3)));
         }
     }
 
@@ -97,10 +103,9 @@ final class DataCommands {
     }
 
     /** Returns the request for the part of a command that is in one slot. */
-    static Request request(Command command, List<byte[]> words, Session session)
-            throws RespException {
+    static Request request(Command command, List<byte[]> words, boolean resp3) {
         Request verb = asVerb(command, words);
-        return verb != null ? verb : call(new Args(command, words), session);
+        return verb != null ? verb : inClientProtocol(new Args(command, words), resp3);
     }
 
     /**
@@ -119,11 +124,11 @@ final class DataCommands {
 
     private static Request call(Args args, Session session) throws RespException {
         args.requireWithinOperationLimits(session.limits());
-        return inClientProtocol(args, session.client());
+        return inClientProtocol(args, session.client().resp3());
     }
 
-    static Request inClientProtocol(Args args, ClientState client) {
+    static Request inClientProtocol(Args args, boolean resp3) {
         Request call = Request.call(args);
-        return client.resp3() ? call.withOptionsOf(RESP3_OPTIONS) : call;
+        return resp3 ? call.withOptionsOf(RESP3_OPTIONS) : call;
     }
 }

@@ -22,9 +22,13 @@ public final class LastCommits {
     public @Nullable Version learn(int slot, Lined reply) {
         Version reported = reply.fields().version(Option.LAST_COMMIT.wireName());
         if (reported != null && !reported.equals(of(slot))) {
-            bySlot = bySlot.length == 0 ? new Version[Slots.ALL] : bySlot;
-            bySlot[slot] = reported;
+            learn(slot, reported);
         }
         return reported;
+    }
+
+    public void learn(int slot, Version reported) {
+        bySlot = bySlot.length == 0 ? new Version[Slots.ALL] : bySlot;
+        bySlot[slot] = reported;
     }
 }

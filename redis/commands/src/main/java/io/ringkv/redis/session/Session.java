@@ -240,7 +240,7 @@ public final class Session {
                 part.handler(),
                 client.database(),
                 keyless != null && joinsBatch
-                        ? DataCommands.inClientProtocol(keyless, client)
+                        ? DataCommands.inClientProtocol(keyless, client.resp3())
                         : null);
     }
 

@@ -35,7 +35,7 @@ final class SlotFanOut {
     /** For each request, its slot. Hashing its key again would miss the CPU cache. */
     private final int[] slotOfRequest;
 
-    SlotFanOut(Args args, Declaration.Merge merge, Session session) throws RespException {
+    SlotFanOut(Args args, Declaration.Merge merge, Session session, boolean resp3) {
         this.merge = merge;
         this.session = session;
         this.requestOfKey = new int[args.keys().size()];
@@ -59,7 +59,7 @@ final class SlotFanOut {
                 }
             }
             slotOfRequest[requests.size()] = slotOfKey[first];
-            requests.add(DataCommands.request(args.command(), words, session));
+            requests.add(DataCommands.request(args.command(), words, resp3));
         }
     }
 
@@ -77,6 +77,14 @@ final class SlotFanOut {
             next[(int) sorted[i]] = continues ? (int) sorted[i + 1] : NONE;
         }
         return next;
+    }
+
+    void requireWithinOperationLimits() throws RespException {
+        for (Request part : requests) {
+            if (part.invocation() instanceof Args args) {
+                args.requireWithinOperationLimits(session.limits());
+            }
+        }
     }
 
     List<Request> requests() {
@@ -129,9 +137,7 @@ final class SlotFanOut {
                 cursor.enterArray();
                 cursors[part] = cursor;
             }
-            int from = cursor.position();
-            cursor.read();
-            out.raw(block, from, cursor.position());
+            cursor.copyStringTo(out);
         }
     }
 

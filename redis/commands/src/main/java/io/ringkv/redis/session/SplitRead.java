@@ -1,5 +1,8 @@
 package io.ringkv.redis.session;
 
+import io.ringkv.protocol.Status;
+import java.util.function.Supplier;
+import java.util.ArrayList;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -12,9 +15,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * An {@code MGET} or {@code EXISTS} with one request per slot, which must not see half of a cross-slot transaction
- * (rule X10). A slot with an intent serves no read, so a transaction that was decided before the command began is seen
- * whole. Each reply names its slot's last transaction; unless all of those were known before, the command is repeated.
+ * An {@code MGET} or {@code EXISTS} of several slots, which must not see half of a cross-slot transaction (rule X10). A slot
+ * with an intent serves no read, so a transaction that was decided before the command began is seen whole. Each reply names
+ * its slot's last transaction; unless all of those were known before, the command is repeated.
+ *
+ * <p>The first attempts of a small {@code MGET} leave the splitting and this check to the node, which sends one request per
+ * primary. The next ones send one request per slot, and the last is a cross-slot transaction, which cannot conflict.
  */
 final class SplitRead {
     enum Progress {
@@ -25,17 +31,19 @@ final class SplitRead {
         CONFLICT
     }
 
-    /** Further attempts are cross-slot transactions, which cannot conflict. */
-    private static final int SPLIT_ATTEMPTS = 2;
+    /** Of each kind. The first one conflicts whenever it learns of a transaction. */
+    private static final int ATTEMPTS = 2;
 
     private static final Request OPTIONS =
             Request.builder(Verb.CALL).option(Option.LAST_COMMIT).build();
 
     private final LastCommits commits;
-    private final SlotFanOut fanOut;
-    private final List<Request> parts;
+    private final Supplier<SlotFanOut> split;
     private final Request whole;
-    private final @Nullable Version[] knownBefore;
+    private final List<@Nullable Version> knownBefore = new ArrayList<>(0);
+
+    /** Null while the attempts are per primary. */
+    private @Nullable SlotFanOut fanOut;
 
     private ReplyHandler merger = ReplyHandlers.RAW;
     private List<Request> sent = List.of();
@@ -44,40 +52,73 @@ final class SplitRead {
     private boolean mayBeTorn;
     private boolean hasFailed;
 
-    /** @param whole the command as one request */
-    SplitRead(LastCommits commits, SlotFanOut fanOut, Request whole) {
+    private SplitRead(LastCommits commits, Supplier<SlotFanOut> split, Request whole) {
         this.commits = commits;
-        this.fanOut = fanOut;
-        this.parts = fanOut.requests().stream()
-                .map(part -> part.optionCount() == 0
-                        ? part.withOptionsOf(OPTIONS)
-                        : part.toBuilder().option(Option.LAST_COMMIT).build())
-                .toList();
+        this.split = split;
         this.whole = whole;
-        this.knownBefore = new Version[parts.size()];
+    }
+
+    /** @param whole the command as one request */
+    static SplitRead perPrimary(LastCommits commits, Supplier<SlotFanOut> split, Request whole) {
+        return new SplitRead(commits, split, whole);
+    }
+
+    static SplitRead perSlot(LastCommits commits, SlotFanOut fanOut, Request whole) {
+        SplitRead read = new SplitRead(commits, () -> fanOut, whole);
+        read.splitBySlot();
+        return read;
+    }
+
+    boolean isPerPrimary() {
+        return fanOut == null;
+    }
+
+    /** Skips the remaining attempts per primary. */
+    void splitBySlot() {
+        fanOut = split.get();
+        attempts = 0;
     }
 
     /** Starts an attempt, and returns its requests. */
     List<Request> begin() {
-        boolean asTransaction = ++attempts > SPLIT_ATTEMPTS;
-        for (int i = 0; i < knownBefore.length; i++) {
-            knownBefore[i] = commits.of(fanOut.slotOf(i));
+        if (fanOut == null && attempts == ATTEMPTS) {
+            splitBySlot();
         }
-        sent = asTransaction
-                ? List.of(whole.toBuilder().option(Option.CROSS_SLOT).build())
-                : parts;
-        merger = asTransaction ? ReplyHandlers.RAW : fanOut.newMerger();
+        attempts++;
         received = 0;
         mayBeTorn = false;
         hasFailed = false;
+        merger = ReplyHandlers.RAW;
+        knownBefore.clear();
+        if (fanOut == null) {
+            sent = List.of(PerPrimaryMget.of(whole));
+        } else if (attempts > ATTEMPTS) {
+            sent = List.of(whole.toBuilder().option(Option.CROSS_SLOT).build());
+        } else {
+            sent = fanOut.requests().stream().map(SplitRead::withLastCommit).toList();
+            merger = fanOut.newMerger();
+            for (int i = 0; i < sent.size(); i++) {
+                knownBefore.add(commits.of(fanOut.slotOf(i)));
+            }
+        }
         return sent;
+    }
+
+    private static Request withLastCommit(Request part) {
+        return part.optionCount() == 0
+                ? part.withOptionsOf(OPTIONS)
+                : part.toBuilder().option(Option.LAST_COMMIT).build();
     }
 
     /** Takes the reply to the next request of this attempt. Returns whether that was the last one. */
     boolean observe(Reply reply) {
-        Version reported = commits.learn(fanOut.slotOf(received), reply);
-        mayBeTorn |= reported != null && !reported.equals(knownBefore[received]);
-        hasFailed |= reported == null && reply.isError();
+        if (fanOut == null) {
+            mayBeTorn = reply.status() == Status.CONFLICT;
+        } else if (!knownBefore.isEmpty()) {
+            Version reported = commits.learn(fanOut.slotOf(received), reply);
+            mayBeTorn |= reported != null && !reported.equals(knownBefore.get(received));
+            hasFailed |= reported == null && reply.isError();
+        }
         return ++received == sent.size();
     }
 

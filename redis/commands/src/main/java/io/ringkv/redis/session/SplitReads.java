@@ -18,6 +18,9 @@ final class SplitReads {
     private static final String NOT_REPEATED =
             "TRYAGAIN the connection is closing, and the keys may have changed while they were read";
 
+    /** What has made one read give up its attempts per primary, such as large values, probably affects the next ones too. */
+    private static final int READS_PER_SLOT = 32;
+
     private final Deque<Inbound> outbox;
     private final PendingReplies pending;
     private final Deque<SplitRead> inFlight = new ArrayDeque<>(0);
@@ -30,6 +33,7 @@ final class SplitReads {
     private @Nullable SplitRead waitingRead;
 
     private int unorderedInFlight;
+    private int readsPerSlotLeft;
     private boolean isRepeating;
     private boolean mayRepeat = true;
 
@@ -44,6 +48,10 @@ final class SplitReads {
     }
 
     void sendInOrder(SplitRead read) {
+        if (read.isPerPrimary() && readsPerSlotLeft > 0) {
+            readsPerSlotLeft--;
+            read.splitBySlot();
+        }
         pending.add((reply, out) -> acceptInOrder(read, reply, out));
         begin(read);
     }
@@ -116,7 +124,11 @@ final class SplitReads {
 
     private void repeatIfReady() {
         if (superseded.isEmpty()) {
-            inFlight.forEach(read -> outbox.addAll(read.begin()));
+            for (SplitRead read : inFlight) {
+                boolean wasPerPrimary = read.isPerPrimary();
+                outbox.addAll(read.begin());
+                readsPerSlotLeft = wasPerPrimary && !read.isPerPrimary() ? READS_PER_SLOT : readsPerSlotLeft;
+            }
         }
     }
 

@@ -32,6 +32,20 @@ public final class RespCursor {
         line();
     }
 
+    /** Copies the next value, which must be a bulk string or nil. */
+    public void copyStringTo(RespWriter out) {
+        int from = at;
+        require(at < bytes.length);
+        if (bytes[at++] == '$') {
+            int length = length();
+            at += length < 0 ? 0 : length + 2;
+        } else {
+            line();
+        }
+        require(at <= bytes.length);
+        out.raw(bytes, from, at);
+    }
+
     public RespValue read() {
         return read(0);
     }

@@ -1,5 +1,7 @@
 package io.ringkv.runtime.stats;
 
+import java.util.List;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -77,7 +79,13 @@ public final class HotKeys {
     }
 
     void sample(long now, Request request) {
-        if (ThreadLocalRandom.current().nextInt(sampleOneIn) == 0 && request.hasKey()) {
+        int first = ThreadLocalRandom.current().nextInt(sampleOneIn);
+        if (request.has(Option.PER_PRIMARY)) {
+            List<byte[]> keys = request.keys();
+            for (int i = first; i < keys.size(); i += sampleOneIn) {
+                count(now, request.database(), keys.get(i));
+            }
+        } else if (first == 0 && request.hasKey()) {
             count(now, request.database(), request.key());
         }
     }

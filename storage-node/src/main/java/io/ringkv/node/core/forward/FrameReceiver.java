@@ -41,6 +41,8 @@ public final class FrameReceiver {
         final List<Long> frames = new ArrayList<>();
     }
 
+    private static final int OPTION_FLAGS = Frames.WANTS_LAST_COMMIT | Frames.IS_PER_PRIMARY;
+
     private final Network network;
     private final BinaryReplies codec = new BinaryReplies();
     private final Map<Long, Outbox> outboxes = new LinkedHashMap<>();
@@ -65,7 +67,7 @@ public final class FrameReceiver {
                 in.isReadable();
                 id++) {
             byte first = in.readByte();
-            byte kind = (byte) (first & ~(Frames.WANTS_LAST_COMMIT | Frames.HAS_ATTEMPT));
+            byte kind = (byte) (first & ~(OPTION_FLAGS | Frames.HAS_ATTEMPT));
             int database = in.readUnsignedByte();
             Forwarded forwarded = new Forwarded(
                     epoch,
@@ -73,10 +75,10 @@ public final class FrameReceiver {
                     (first & Frames.HAS_ATTEMPT) == 0 ? null : Attempt.read(in));
             int header = database << 8
                     | (kind == Frames.CALL_RESP3 ? 1 : 0)
-                    | (first & Frames.WANTS_LAST_COMMIT);
+                    | (first & OPTION_FLAGS);
             if (header != lastHeader) {
                 lastHeader = header;
-                options = options(kind, database, (first & Frames.WANTS_LAST_COMMIT) != 0);
+                options = options(kind, database, first);
             }
             executor.admit(
                     now,
@@ -87,10 +89,13 @@ public final class FrameReceiver {
         }
     }
 
-    private static Request options(byte kind, int database, boolean wantsLastCommit) {
+    private static Request options(byte kind, int database, byte flags) {
         Request.Builder options = Request.builder(Verb.CALL);
-        if (wantsLastCommit) {
+        if ((flags & Frames.WANTS_LAST_COMMIT) != 0) {
             options.option(Option.LAST_COMMIT);
+        }
+        if ((flags & Frames.IS_PER_PRIMARY) != 0) {
+            options.option(Option.PER_PRIMARY);
         }
         return (kind == Frames.CALL_RESP3 ? options.option(Option.RESP, 3) : options)
                 .build()

@@ -34,6 +34,7 @@ final class Frames {
     // Flags in the kind
     static final byte WANTS_LAST_COMMIT = 4;
     static final byte HAS_ATTEMPT = 8;
+    static final byte IS_PER_PRIMARY = 16;
 
     private Frames() {}
 
@@ -53,6 +54,7 @@ final class Frames {
         Attempt attempt = forwarded.attempt();
         out.writeByte(kind
                 | (request.has(Option.LAST_COMMIT) ? WANTS_LAST_COMMIT : 0)
+                | (request.has(Option.PER_PRIMARY) ? IS_PER_PRIMARY : 0)
                 | (attempt == null ? 0 : HAS_ATTEMPT));
         out.writeByte(request.database()).writeInt(forwarded.timeoutMs());
         if (attempt != null) {

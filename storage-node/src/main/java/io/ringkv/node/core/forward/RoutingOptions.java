@@ -10,7 +10,7 @@ public final class RoutingOptions {
     public static boolean areAllOf(Request request) {
         for (int i = 0; i < request.optionCount(); i++) {
             switch (request.optionAt(i)) {
-                case DB, RESP, TIMEOUT, EPOCH, FORWARDED, LAST_COMMIT, ATTEMPT -> {}
+                case DB, RESP, TIMEOUT, EPOCH, FORWARDED, LAST_COMMIT, PER_PRIMARY, ATTEMPT -> {}
                 default -> {
                     return false;
                 }

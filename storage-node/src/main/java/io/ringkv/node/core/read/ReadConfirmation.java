@@ -257,12 +257,14 @@ public final class ReadConfirmation {
 
     private boolean restartIfTermEnded(Read read) {
         boolean termEnded = checksOwnTerm && read.hasTermEnded();
-        // A numbered read returns to its node, and gets its reply from the cache if its client's
-        // write has overtaken it.
-        if (termEnded && read.overtaken() && read.operation.attempt() == null) {
+        if (termEnded && read.operation.request().has(Option.PER_PRIMARY)) {
+            replies.complete(read.operation, Reply.conflict());
+        } else if (termEnded && read.overtaken() && read.operation.attempt() == null) {
             replies.complete(
                     read.operation, ReplyCache.OVERTAKEN.with("slot", read.operation.slot()));
         } else if (termEnded) {
+            // A numbered read returns to its node, and gets its reply from the cache if its client's
+            // write has overtaken it.
             restart.accept(read.operation);
         }
         return termEnded;

@@ -39,6 +39,7 @@ public final class DataRequests implements LongOperations.Listener {
     private final Forwarder forwarder;
     private final PrimaryExecutor executor;
     private final ReplicaReads replicaReads;
+    private final MgetSplitter mgets;
     private final Redirects redirects;
     private final WaitTimeouts waitTimeouts;
     private final LoadMeter load;
@@ -57,6 +58,7 @@ public final class DataRequests implements LongOperations.Listener {
             Forwarder forwarder,
             PrimaryExecutor executor,
             ReplicaReads replicaReads,
+            MgetSplitter mgets,
             Redirects redirects,
             WaitTimeouts waitTimeouts,
             LoadMeter load) {
@@ -70,6 +72,7 @@ public final class DataRequests implements LongOperations.Listener {
         this.forwarder = forwarder;
         this.executor = executor;
         this.replicaReads = replicaReads;
+        this.mgets = mgets;
         this.redirects = redirects;
         this.waitTimeouts = waitTimeouts;
         this.load = load;
@@ -95,6 +98,11 @@ public final class DataRequests implements LongOperations.Listener {
         if (request.has(Option.CROSS_SLOT)) {
             routeArrivals(now);
             crossSlot.accept(operation);
+            return;
+        }
+        if (request.has(Option.PER_PRIMARY)) {
+            routeArrivals(now);
+            mgets.execute(now, operation);
             return;
         }
         // Only simple requests are batched. Others may take long or get an immediate reply, which

@@ -89,6 +89,12 @@ final class Forwarder {
         return forwards.isClosed;
     }
 
+    /** Whether a request of this client may still be retried, and so take effect after one that is sent now. */
+    boolean mayBeOvertaken(int slot, long connection) {
+        SlotForwards forwards = inFlightOf(slot);
+        return forwards == null ? awaitsTransaction(slot) : forwards.isClosed || forwards.hasRequestsOf(connection);
+    }
+
     boolean awaitsTransaction(int slot) {
         return !transactions.isEmpty() && transactions.containsKey(slot);
     }
@@ -113,6 +119,12 @@ final class Forwarder {
                 primary);
         sent.format = views.view().format();
         frames.send(primary, sent.operation.request(), sent.header, sent.format, sent);
+    }
+
+    /** Sends a part of a read, and does not retry it. */
+    void sendOnce(long now, Operation read, Request part, Peer primary, Peer.ReplyHandler handler) {
+        remoteCount++;
+        frames.send(primary, part, new Forwarded(views.epoch(), read.deadline() - now, null), views.view().format(), handler);
     }
 
     /** Returns the operation that this node must execute as the primary. */

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.serving;
 
+import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.multikey.ReadReply;
@@ -87,13 +88,10 @@ final class LocalReads {
 
     /** Reads the newest state. The reply waits for its read confirmation, because this node may have been replaced. */
     void readAsPrimary(long now, Operation operation, PrimaryRole role) {
-        Row row = writes.internal.expireIfDue(
-                now, role, operation.key(), rows.find(operation.slot(), operation.key()));
-        count++;
+        Row row = readRow(now, role, operation.key());
         if (operation.level() == Operation.Level.ALL) {
             readRepairQueue.request(operation.slot());
         }
-        hits += row != null && row.holdsKey() ? 1 : 0;
         if (operation.verb() == Verb.WATCH) {
             watch(operation, role, row);
         } else if (needsEvaluator(operation, row)) {
@@ -104,6 +102,14 @@ final class LocalReads {
                 reads.add(operation, role, Committer.sequenceToAwait(role, row), reply);
             }
         }
+    }
+
+    @Nullable
+    Row readRow(long now, PrimaryRole role, Key key) {
+        Row row = writes.internal.expireIfDue(now, role, key, rows.find(role.slotNumber(), key));
+        count++;
+        hits += row != null && row.holdsKey() ? 1 : 0;
+        return row;
     }
 
     /** Replies with the slot's last log position, once that position is committed (rule G7). */

@@ -1,5 +1,8 @@
 package io.ringkv.node.core.serving;
 
+import org.jspecify.annotations.Nullable;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
@@ -119,6 +122,12 @@ final class PrimaryExecutor {
         }
         rows.flushIfLarge();
         return writes.groups.execute(now, group.subList(0, end), role);
+    }
+
+    @Nullable
+    Row readRow(long now, PrimaryRole role, Key key) {
+        accessTimes.recordAccess(now, key);
+        return localReads.readRow(now, role, key);
     }
 
     void readChunk(long now, Operation operation) {

@@ -1,5 +1,8 @@
 package io.ringkv.node.core.serving;
 
+import io.ringkv.node.core.forward.RoutingOptions;
+import io.ringkv.redis.session.PerPrimaryMget;
+import io.ringkv.redis.command.Args;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodeTiming;
@@ -31,6 +34,9 @@ final class RequestAdmission {
 
     private static final Reply RESERVED_KEY =
             Reply.error(ErrorCode.BAD_KEY, PageKeys.RESERVED + "; nothing was applied");
+
+    private static final Reply NOT_PER_PRIMARY = Reply.error(
+            ErrorCode.BAD_ARGUMENT, Option.PER_PRIMARY + " is only for a small MGET without other options; nothing was applied");
 
     private final NodeConfig config;
     private final DurableView views;
@@ -78,6 +84,10 @@ final class RequestAdmission {
             replies.reject(connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
             return null;
         }
+        if (request.has(Option.PER_PRIMARY) && !isPerPrimaryRead(request)) {
+            replies.reject(connection, sequence, NOT_PER_PRIMARY);
+            return null;
+        }
         int slot = request.slot();
         if (request.has(Option.CROSS_SLOT) && !allowsCrossSlot(request)) {
             request = request.toBuilder().without(Option.CROSS_SLOT).build();
@@ -111,6 +121,7 @@ final class RequestAdmission {
         }
         if (Operation.isMultiKey(request)
                 && !request.has(Option.CROSS_SLOT)
+                && !request.has(Option.PER_PRIMARY)
                 && !request.isIn(slot)) {
             if (!allowsCrossSlot(request)) {
                 replies.complete(operation, OperationReplies.CROSS_SLOT);
@@ -135,6 +146,10 @@ final class RequestAdmission {
             return null;
         }
         return operation;
+    }
+
+    private static boolean isPerPrimaryRead(Request request) {
+        return request.invocation() instanceof Args args && PerPrimaryMget.accepts(args) && RoutingOptions.areAllOf(request);
     }
 
     private long defaultTimeoutNanos(Request request) {

@@ -85,6 +85,9 @@ public final class RequestPath implements StatsSource {
                 replies,
                 storage.readRepairQueue(),
                 cluster.clock());
+        PrimaryExecutor executor = new PrimaryExecutor(
+                storage.rows(), storage.accessTimes(), views, writes, localReads, reads, gate);
+        MgetReader mgetReader = new MgetReader(views, storage, held, executor, reads, replies, load);
         data = new DataRequests(
                 config.id(),
                 storage,
@@ -92,15 +95,9 @@ public final class RequestPath implements StatsSource {
                 admission,
                 held,
                 forwarder,
-                new PrimaryExecutor(
-                        storage.rows(),
-                        storage.accessTimes(),
-                        views,
-                        writes,
-                        localReads,
-                        reads,
-                        gate),
+                executor,
                 new ReplicaReads(config, storage, localReads, views, peers, replies, held::restart),
+                new MgetSplitter(config.id(), cluster, held, forwarder, mgetReader, replies),
                 redirects,
                 new WaitTimeouts(
                         views, storage.roles(), writes, intents, reads, replies),

@@ -36,6 +36,7 @@ public final class Vocabulary {
             Option.FLUSH,
             Option.PINNED,
             Option.READ_KEYS,
+            Option.PER_PRIMARY,
             Option.LAST_COMMIT);
 
     private final Map<String, List<String>> commands = new LinkedHashMap<>();
