@@ -149,7 +149,7 @@ public enum Option {
     QUEUE_TIMEOUT(OptionKind.DURATION),
     /** The reply to a read names the log position of its slot's last cross-slot transaction, in the field of this name. */
     LAST_COMMIT(OptionKind.FLAG),
-    /** An {@code MGET} is sent as one request per primary, and ends with a conflict if any of them would have to wait. */
+    /** The node splits this {@code MSET} or {@code MGET} of several slots. The latter ends with a conflict in place of waiting. */
     PER_PRIMARY(OptionKind.FLAG),
     /** Identifies a forwarded request that its node may retry. */
     ATTEMPT(OptionKind.TEXT),

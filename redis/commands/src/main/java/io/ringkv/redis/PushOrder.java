@@ -29,6 +29,7 @@ public final class PushOrder {
 
     private static final int REQUEST_BYTES = 256;
     private static final int COMPACT_AFTER = 1_024;
+    private static final int SEVERAL_SLOTS = Integer.MAX_VALUE;
 
     /** A request waits for the earlier writes of the lower kinds. */
     private enum Kind {
@@ -54,7 +55,9 @@ public final class PushOrder {
 
         /** Most pipelines have no push, and never need this. */
         int slot() {
-            slot = slot < 0 ? request.slot() : slot;
+            if (slot < 0) {
+                slot = request.has(Option.PER_PRIMARY) ? SEVERAL_SLOTS : request.slot();
+            }
             return slot;
         }
 

@@ -71,10 +71,7 @@ final class GatheredReplies implements ReplyHandler {
             out.reserve(bytes + (long) HEADER_BYTES * replies.size());
             writer.accept(replies, out);
         } else if (mayBeApplied && !error.startsWith("UNKNOWN")) {
-            out.error(
-                    "UNKNOWN the command may have been applied to some of its keys, and was refused for"
-                            + " others (" + error.split(" ", 2)[0]
-                            + "); read its keys before you retry it");
+            out.error(ReplyHandlers.partlyApplied(error));
         } else {
             out.error(error);
         }

@@ -87,7 +87,8 @@ public final class ReplyHandlers {
         // translated already.
         if (reply.isError(ErrorCode.COMMAND_FAILED)
                 || reply.text().startsWith("CLUSTERDOWN ")
-                || reply.text().startsWith("TRYAGAIN ")) {
+                || reply.text().startsWith("TRYAGAIN ")
+                || reply.text().startsWith("UNKNOWN ")) {
             return reply.text();
         }
         if ("coordinator".equals(reply.field("role"))) {
@@ -119,5 +120,11 @@ public final class ReplyHandlers {
         ByteBuf bytes = Unpooled.buffer();
         writer.accept(new RespWriter().to(bytes, request.longOption(Option.RESP, 2) == 3));
         return Reply.ok().withBlock(ByteBufUtil.getBytes(bytes));
+    }
+
+    /** Returns the error of a command whose other parts may have been applied. */
+    public static String partlyApplied(String error) {
+        return "UNKNOWN the command may have been applied to some of its keys, and was refused for others ("
+                + error.split(" ", 2)[0] + "); read its keys before you retry it";
     }
 }

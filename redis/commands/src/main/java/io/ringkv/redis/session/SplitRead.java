@@ -91,7 +91,7 @@ final class SplitRead {
         merger = ReplyHandlers.RAW;
         knownBefore.clear();
         if (fanOut == null) {
-            sent = List.of(PerPrimaryMget.of(whole));
+            sent = List.of(PerPrimaryRequests.of(whole));
         } else if (attempts > ATTEMPTS) {
             sent = List.of(whole.toBuilder().option(Option.CROSS_SLOT).build());
         } else {

@@ -21,6 +21,7 @@ public final class Pipeline {
     private final Consumer<Reply> out;
     private long parkedBytes;
     private long countedReplyBytes;
+    private int countedRequests;
     private int waiting;
     private boolean released;
 
@@ -33,29 +34,31 @@ public final class Pipeline {
 
     /** Returns the sequence number for the request's reply. */
     public long arrived(Request request) {
-        long sequence = next(request.tag());
+        long sequence = order.register(request.tag());
         budget.arrived(sequence, request);
+        countRequests();
         countReplyBytes();
         return sequence;
     }
 
     /** Returns the sequence number for the error reply to input that is not a valid request. */
     public long refused(@Nullable String tag) {
-        long sequence = next(tag);
+        long sequence = order.register(tag);
         budget.arrived(sequence, 0);
+        countRequests();
         return sequence;
     }
 
-    private long next(@Nullable String tag) {
-        inFlightLimit.add(released ? 0 : 1);
-        return order.register(tag);
+    private void countRequests() {
+        int requests = released ? 0 : budget.count() - waiting;
+        inFlightLimit.add(requests - countedRequests);
+        countedRequests = requests;
     }
 
     /** Takes a request out of the global limit while it waits for data, or counts it again. */
     public void waitsForData(boolean waits) {
-        int change = waits ? 1 : -1;
-        waiting += change;
-        inFlightLimit.add(released ? 0 : -change);
+        waiting += waits ? 1 : -1;
+        countRequests();
     }
 
     public void complete(long sequence, Reply reply) {
@@ -75,7 +78,7 @@ public final class Pipeline {
 
     private void send(long sequence, Reply reply) {
         budget.sent(sequence);
-        inFlightLimit.add(released ? 0 : -1);
+        countRequests();
         parkedBytes -= reply.blockBytes();
         out.accept(reply);
     }
@@ -116,14 +119,14 @@ public final class Pipeline {
     public boolean isFull(boolean wasFull) {
         return (wasFull ? !budget.halfEmpty() : budget.full())
                 || !order.allowsOutOfOrder()
-                        && (inFlightLimit.throttles(wasFull ? 2 * order.pending() : order.pending())
+                        && (inFlightLimit.throttles(wasFull ? 2 * budget.count() : budget.count())
                                 || inFlightLimit.throttlesReplies(budget.awaitedBytes()));
     }
 
     /** Removes this pipeline's requests from the global count, because the connection is closed. */
     public void release() {
-        inFlightLimit.add(released ? 0 : waiting - order.pending());
         released = true;
+        countRequests();
         countReplyBytes();
     }
 }

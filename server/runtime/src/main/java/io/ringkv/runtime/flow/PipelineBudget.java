@@ -1,5 +1,6 @@
 package io.ringkv.runtime.flow;
 
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -15,11 +16,16 @@ final class PipelineBudget {
     /** The first replies are assumed to take 1/16 of the limit each, so 16 requests can be in flight at first. */
     private static final int FIRST_REPLIES = 16;
 
+    private static final int READ_KEYS_PER_REQUEST = 4;
     private static final int SENT = 1 << 31;
 
     private final int countMax;
     private final int bytesMax;
     private int[] costs = new int[16];
+
+    /** How many requests each one counts for. */
+    private int[] weights = new int[costs.length];
+
     private long first;
     private long next;
     private int awaitingReply;
@@ -39,6 +45,10 @@ final class PipelineBudget {
 
     boolean halfEmpty() {
         return count <= countMax / 2 && estimatedBytes() <= bytesMax / 2;
+    }
+
+    int count() {
+        return count;
     }
 
     long bytes() {
@@ -63,10 +73,19 @@ final class PipelineBudget {
         for (int i = 0; i < request.argumentCount(); i++) {
             size += request.argumentBytes(i);
         }
-        arrived(sequence, (int) Math.min(size, Integer.MAX_VALUE));
+        add(sequence, (int) Math.min(size, Integer.MAX_VALUE), weightOf(request));
+    }
+
+    /** The node splits such a write into an operation per key. A read takes far less for each. */
+    private static int weightOf(Request request) {
+        return !request.has(Option.PER_PRIMARY) ? 1 : request.writes() ? request.keyCount() : 1 + request.keyCount() / READ_KEYS_PER_REQUEST;
     }
 
     void arrived(long sequence, int cost) {
+        add(sequence, cost, 1);
+    }
+
+    private void add(long sequence, int cost, int weight) {
         next = sequence + 1;
         if (next - first > costs.length) {
             grow();
@@ -74,7 +93,8 @@ final class PipelineBudget {
         costs[indexOf(sequence)] = cost;
         bytes += cost;
         awaitingReply++;
-        count++;
+        weights[indexOf(sequence)] = weight;
+        count += weight;
     }
 
     /** Records the request's reply, which has been sent or waits for the replies to earlier requests. */
@@ -95,7 +115,7 @@ final class PipelineBudget {
     /** Records that the reply has been sent, and no longer counts toward the limit. */
     void sent(long sequence) {
         bytes -= costs[indexOf(sequence)];
-        count--;
+        count -= weights[indexOf(sequence)];
         costs[indexOf(sequence)] = SENT;
         while (first < next && costs[indexOf(first)] == SENT) {
             first++;
@@ -108,9 +128,12 @@ final class PipelineBudget {
 
     private void grow() {
         int[] old = costs;
+        int[] oldWeights = weights;
         costs = Arrays.copyOf(old, 2 * old.length);
+        weights = new int[costs.length];
         for (long sequence = first; sequence < next - 1; sequence++) {
             costs[indexOf(sequence)] = old[(int) sequence & old.length - 1];
+            weights[indexOf(sequence)] = oldWeights[(int) sequence & old.length - 1];
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.request;
 
+import io.ringkv.protocol.Reply;
+import java.util.function.Consumer;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.forward.Forwarded;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param forwarded set once the client's node has sent the request to a primary, which may be itself; it is then not forwarded again
  * @param localSender gets the reply if the client's node has sent the request to itself
  * @param retry set on the client's node while the request waits for another attempt
+ * @param whole gets the reply in place of the client, if this node has split the client's request
  */
 public record Operation(
         long connection,
@@ -33,7 +36,8 @@ public record Operation(
         long deadline,
         @Nullable Forwarded forwarded,
         Peer.@Nullable ReplyHandler localSender,
-        @Nullable RetryState retry) {
+        @Nullable RetryState retry,
+        @Nullable Consumer<Reply> whole) {
 
     /** The consistency level: how many replicas must take part before the reply. */
     public enum Level {
@@ -54,7 +58,8 @@ public record Operation(
                 deadline,
                 forwarded,
                 localSender,
-                retry);
+                retry,
+                whole);
     }
 
     public Operation with(RetryState state) {
@@ -69,7 +74,8 @@ public record Operation(
                 deadline,
                 null,
                 null,
-                state);
+                state,
+                whole);
     }
 
     /** Postpones the deadline as far as the sender allows; not at all if the client has set a timeout. */
@@ -89,7 +95,8 @@ public record Operation(
                 later,
                 forwarded,
                 localSender,
-                retry);
+                retry,
+                whole);
     }
 
     /** Returns the operation as this node executes it for itself. */
@@ -105,7 +112,8 @@ public record Operation(
                 deadline,
                 header,
                 sender,
-                null);
+                null,
+                whole);
     }
 
     public boolean isForwarded() {

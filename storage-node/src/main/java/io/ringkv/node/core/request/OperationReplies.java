@@ -56,9 +56,9 @@ public final class OperationReplies {
     private static final int WORD_BYTES = 24;
 
     private record Address(
-            long connection, long sequence, @Nullable Attempt attempt) {
+            long connection, long sequence, int slot, @Nullable Attempt attempt) {
         Address(Operation operation) {
-            this(operation.connection(), operation.sequence(), operation.attempt());
+            this(operation.connection(), operation.sequence(), operation.slot(), operation.attempt());
         }
     }
 
@@ -216,15 +216,16 @@ public final class OperationReplies {
         if (operation.isForwarded() && !FrameReceiver.isFramed(operation.sequence())) {
             frames.flush(operation.connection());
         }
-        send(operation.connection(), operation.sequence(), withEpoch);
+        Consumer<Reply> whole = operation.whole();
+        if (whole == null) {
+            send(operation.connection(), operation.sequence(), withEpoch);
+        } else {
+            whole.accept(withEpoch);
+        }
     }
 
-    /** Replies to a request that is too malformed to become an operation. */
-    public void reject(long connection, long sequence, Reply error) {
-        send(connection, sequence, error);
-    }
-
-    private void send(long connection, long sequence, Reply reply) {
+    /** Replies to a request that is not an operation itself. */
+    public void send(long connection, long sequence, Reply reply) {
         if (connection == LOCAL) {
             Objects.requireNonNull(localReceiver).accept(reply, sequence);
         } else if (FrameReceiver.isFramed(sequence)) {

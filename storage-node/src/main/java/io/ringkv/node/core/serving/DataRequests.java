@@ -1,5 +1,8 @@
 package io.ringkv.node.core.serving;
 
+import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.session.SlotSplit;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
@@ -34,6 +37,7 @@ public final class DataRequests implements LongOperations.Listener {
     private final DurableView views;
     private final Peers peers;
     private final RequestAdmission admission;
+    private final OperationReplies replies;
     private final PrefetchBatch arrivals;
     private final HeldSlots held;
     private final Forwarder forwarder;
@@ -54,6 +58,7 @@ public final class DataRequests implements LongOperations.Listener {
             LocalSlots storage,
             ClusterLinks cluster,
             RequestAdmission admission,
+            OperationReplies replies,
             HeldSlots held,
             Forwarder forwarder,
             PrimaryExecutor executor,
@@ -67,6 +72,7 @@ public final class DataRequests implements LongOperations.Listener {
         this.views = cluster.views();
         this.peers = cluster.peers();
         this.admission = admission;
+        this.replies = replies;
         this.arrivals = new PrefetchBatch(roles, storage.rows());
         this.held = held;
         this.forwarder = forwarder;
@@ -90,7 +96,19 @@ public final class DataRequests implements LongOperations.Listener {
             long sequence,
             Request received,
             @Nullable Forwarded forwarded) {
-        Operation operation = admission.admit(now, connection, sequence, received, forwarded);
+        if (SplitWrite.accepts(received) && forwarded == null) {
+            List<Request> parts = new SlotSplit(Args.of(received), false).requests();
+            SplitWrite whole = new SplitWrite(replies, connection, sequence, parts.size());
+            for (Request part : parts) {
+                arrive(now, admission.admit(now, connection, sequence, part, null, whole));
+            }
+        } else {
+            arrive(now, admission.admit(now, connection, sequence, received, forwarded, null));
+        }
+    }
+
+    /** @param operation null if it was refused */
+    private void arrive(long now, @Nullable Operation operation) {
         if (operation == null) {
             return;
         }

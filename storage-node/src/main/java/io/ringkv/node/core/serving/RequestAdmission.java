@@ -1,7 +1,8 @@
 package io.ringkv.node.core.serving;
 
+import java.util.function.Consumer;
 import io.ringkv.node.core.forward.RoutingOptions;
-import io.ringkv.redis.session.PerPrimaryMget;
+import io.ringkv.redis.session.PerPrimaryRequests;
 import io.ringkv.redis.command.Args;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
@@ -36,7 +37,7 @@ final class RequestAdmission {
             Reply.error(ErrorCode.BAD_KEY, PageKeys.RESERVED + "; nothing was applied");
 
     private static final Reply NOT_PER_PRIMARY = Reply.error(
-            ErrorCode.BAD_ARGUMENT, Option.PER_PRIMARY + " is only for a small MGET without other options; nothing was applied");
+            ErrorCode.BAD_ARGUMENT, Option.PER_PRIMARY + " is only for a small MGET or MSET without other options; nothing was applied");
 
     private final NodeConfig config;
     private final DurableView views;
@@ -65,7 +66,8 @@ final class RequestAdmission {
             long connection,
             long sequence,
             Request received,
-            @Nullable Forwarded forwarded) {
+            @Nullable Forwarded forwarded,
+            @Nullable Consumer<Reply> whole) {
         Request request;
         try {
             request = Operation.isMultiKey(received)
@@ -75,17 +77,17 @@ final class RequestAdmission {
                             views.view().format())
                     : received;
         } catch (IllegalArgumentException e) {
-            replies.reject(
+            replies.send(
                     connection,
                     sequence,
                     Reply.error(ErrorCode.BAD_ARGUMENT, e.getMessage() + "; nothing was applied"));
             return null;
         } catch (RespException e) {
-            replies.reject(connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
+            replies.send(connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
             return null;
         }
         if (request.has(Option.PER_PRIMARY) && !isPerPrimaryRead(request)) {
-            replies.reject(connection, sequence, NOT_PER_PRIMARY);
+            replies.send(connection, sequence, NOT_PER_PRIMARY);
             return null;
         }
         int slot = request.slot();
@@ -111,7 +113,8 @@ final class RequestAdmission {
                 now + timeout,
                 forwarded,
                 null,
-                null);
+                null,
+                whole);
         if (!replies.tryAdmit(operation)) {
             return null;
         }
@@ -149,7 +152,7 @@ final class RequestAdmission {
     }
 
     private static boolean isPerPrimaryRead(Request request) {
-        return request.invocation() instanceof Args args && PerPrimaryMget.accepts(args) && RoutingOptions.areAllOf(request);
+        return request.invocation() instanceof Args args && PerPrimaryRequests.isRead(args) && RoutingOptions.areAllOf(request);
     }
 
     private long defaultTimeoutNanos(Request request) {

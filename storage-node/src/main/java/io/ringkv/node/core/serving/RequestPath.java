@@ -93,6 +93,7 @@ public final class RequestPath implements StatsSource {
                 storage,
                 cluster,
                 admission,
+                replies,
                 held,
                 forwarder,
                 executor,
