@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.redis.command.Args;
 
@@ -56,6 +57,15 @@ class PushOrderTest {
         assertThat(order.tryStart(0, call("HSET job f v").in(1))).isTrue();
         assertThat(order.tryStart(1, call("LPUSH queue job").in(1))).isTrue();
         assertThat(order.tryStart(2, call("LPUSH queue job").in(2))).isFalse();
+    }
+
+    @Test
+    void a_push_waits_for_an_mset_whose_first_key_is_in_its_slot() {
+        Request mset =
+                call("MSET {t}a 1 b 2").toBuilder().option(Option.PER_PRIMARY).build();
+
+        assertThat(order.tryStart(0, mset)).isTrue();
+        assertThat(order.tryStart(1, call("LPUSH {t}queue job"))).isFalse();
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.ringkv.simulation;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Eviction;
@@ -19,6 +17,8 @@ import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -102,7 +102,8 @@ class CollectionScenarioTest {
         String rewrite = "for i = 1, 300 do redis.call('HSET', KEYS[1], i, ARGV[1]:rep(8)) end"
                 + " return redis.call('INCR', KEYS[2])";
         String counter = "{" + otherKey + "}count";
-        assertThat(script.redis(node, "EVAL", rewrite, "2", KEY, counter, "first")).isEqualTo("1");
+        assertThat(script.redis(node, "EVAL", rewrite, "2", KEY, counter, "first"))
+                .isEqualTo("1");
         script.seconds(1);
         SimHost primary = script.primaryOf(KEY);
         long livePages = script.stat(primary, "pages");

@@ -67,13 +67,19 @@ final class DataCommands {
         boolean mayBeTorn =
                 args.writes() || client.clusterMode() || KeyRouting.readsFromReplicas(client);
         // Tracking and the options of the text protocol apply to each request.
-        boolean mayBeWhole = client.isInServer() && !client.clusterMode() && client.tracking() == null && !client.usesText();
+        boolean mayBeWhole = client.isInServer()
+                && !client.clusterMode()
+                && client.tracking() == null
+                && !client.usesText();
         if (mayBeWhole && PerPrimaryRequests.isWrite(args)) {
             session.send(PerPrimaryRequests.of(Request.call(args)), ReplyHandlers.OK);
             return;
         }
         if (mayBeWhole && commits != null && !mayBeTorn && PerPrimaryRequests.isRead(args)) {
-            session.send(SplitRead.perPrimary(commits, () -> new SlotFanOut(args, merge, session, resp3), inClientProtocol(args, resp3)));
+            session.send(SplitRead.perPrimary(
+                    commits,
+                    () -> new SlotFanOut(args, merge, session, resp3),
+                    inClientProtocol(args, resp3)));
             return;
         }
         SlotFanOut fanOut = new SlotFanOut(args, merge, session, resp3);

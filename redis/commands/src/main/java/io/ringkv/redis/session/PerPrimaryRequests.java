@@ -12,8 +12,10 @@ public final class PerPrimaryRequests {
 
     private static final int BYTES_MAX = 32 << 10;
 
-    private static final Request RESP2 = Request.builder(Verb.CALL).option(Option.PER_PRIMARY).build();
-    private static final Request RESP3 = RESP2.toBuilder().option(Option.RESP, 3).build();
+    private static final Request RESP2 =
+            Request.builder(Verb.CALL).option(Option.PER_PRIMARY).build();
+    private static final Request RESP3 =
+            RESP2.toBuilder().option(Option.RESP, 3).build();
 
     private PerPrimaryRequests() {}
 

@@ -3,6 +3,7 @@ package io.ringkv.redis.session;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Request;
 import io.ringkv.redis.command.Args;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

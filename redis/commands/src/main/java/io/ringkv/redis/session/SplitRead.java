@@ -1,18 +1,18 @@
 package io.ringkv.redis.session;
 
-import io.ringkv.protocol.Status;
-import java.util.function.Supplier;
-import java.util.ArrayList;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * An {@code MGET} or {@code EXISTS} of several slots, which must not see half of a cross-slot transaction (rule X10). A slot

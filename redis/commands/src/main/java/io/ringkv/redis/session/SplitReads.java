@@ -127,7 +127,8 @@ final class SplitReads {
             for (SplitRead read : inFlight) {
                 boolean wasPerPrimary = read.isPerPrimary();
                 outbox.addAll(read.begin());
-                readsPerSlotLeft = wasPerPrimary && !read.isPerPrimary() ? READS_PER_SLOT : readsPerSlotLeft;
+                readsPerSlotLeft =
+                        wasPerPrimary && !read.isPerPrimary() ? READS_PER_SLOT : readsPerSlotLeft;
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.ringkv.runtime.flow;
 
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 
@@ -78,7 +78,11 @@ final class PipelineBudget {
 
     /** The node splits such a write into an operation per key. A read takes far less for each. */
     private static int weightOf(Request request) {
-        return !request.has(Option.PER_PRIMARY) ? 1 : request.writes() ? request.keyCount() : 1 + request.keyCount() / READ_KEYS_PER_REQUEST;
+        return !request.has(Option.PER_PRIMARY)
+                ? 1
+                : request.writes()
+                        ? request.keyCount()
+                        : 1 + request.keyCount() / READ_KEYS_PER_REQUEST;
     }
 
     void arrived(long sequence, int cost) {

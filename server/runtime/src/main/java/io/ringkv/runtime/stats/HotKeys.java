@@ -1,14 +1,14 @@
 package io.ringkv.runtime.stats;
 
-import java.util.List;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.keys.KeyText;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 

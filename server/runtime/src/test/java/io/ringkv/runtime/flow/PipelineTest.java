@@ -2,10 +2,15 @@ package io.ringkv.runtime.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.RedisCommands;
+import io.ringkv.redis.wire.RespException;
 
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +50,22 @@ class PipelineTest {
 
         large.forEach(Pipeline::release);
         assertThat(fill(withRepliesOf(1 << 20))).isEqualTo(8);
+    }
+
+    @Test
+    void an_mset_that_the_node_splits_counts_as_one_request_per_key() throws RespException {
+        List<byte[]> words = Stream.of("MSET", "a", "1", "b", "2", "c", "3")
+                .map(word -> word.getBytes(UTF_8))
+                .toList();
+        Request mset = Request.call(RedisCommands.TABLE.parse(words)).toBuilder()
+                .option(Option.PER_PRIMARY)
+                .build();
+        Pipeline pipeline = withRepliesOf(100);
+        pipeline.complete(pipeline.arrived(mset), Reply.ok());
+
+        pipeline.arrived(mset);
+
+        assertThat(fill(pipeline)).isEqualTo(Limits.DEFAULT.pipelineRequestsMax() - 3);
     }
 
     @Test

@@ -73,9 +73,8 @@ public final class FrameReceiver {
                     epoch,
                     in.readUnsignedInt() * 1_000_000,
                     (first & Frames.HAS_ATTEMPT) == 0 ? null : Attempt.read(in));
-            int header = database << 8
-                    | (kind == Frames.CALL_RESP3 ? 1 : 0)
-                    | (first & OPTION_FLAGS);
+            int header =
+                    database << 8 | (kind == Frames.CALL_RESP3 ? 1 : 0) | (first & OPTION_FLAGS);
             if (header != lastHeader) {
                 lastHeader = header;
                 options = options(kind, database, first);

@@ -1,7 +1,5 @@
 package io.ringkv.node.core.maintenance;
 
-import io.ringkv.node.core.write.GarbageLimit;
-import java.util.stream.Stream;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.multikey.GarbageList;
@@ -10,6 +8,7 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.write.GarbageLimit;
 import io.ringkv.node.core.write.WritePath;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
@@ -27,6 +26,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Deletes the pages that garbage lists name, a bounded number per event loop turn. Each step is one entry of the slot's
@@ -133,7 +133,8 @@ public final class PageCollector implements StatsSource {
     }
 
     private boolean isReady(PrimaryRole role) {
-        return !writes.deferred.isPending(role.slotNumber()) && role.followersKeepUp(backlogBytesMax);
+        return !writes.deferred.isPending(role.slotNumber())
+                && role.followersKeepUp(backlogBytesMax);
     }
 
     private Task removeTaskOf(PrimaryRole role) {

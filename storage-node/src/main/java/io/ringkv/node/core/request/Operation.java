@@ -1,17 +1,18 @@
 package io.ringkv.node.core.request;
 
-import io.ringkv.protocol.Reply;
-import java.util.function.Consumer;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.forward.Forwarded;
 import io.ringkv.node.core.retry.Attempt;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.function.Consumer;
 
 /**
  * One data request, from its arrival to its reply.

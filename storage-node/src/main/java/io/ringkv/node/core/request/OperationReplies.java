@@ -56,9 +56,16 @@ public final class OperationReplies {
     private static final int WORD_BYTES = 24;
 
     private record Address(
-            long connection, long sequence, int slot, @Nullable Attempt attempt) {
+            long connection,
+            long sequence,
+            int slot,
+            @Nullable Attempt attempt) {
         Address(Operation operation) {
-            this(operation.connection(), operation.sequence(), operation.slot(), operation.attempt());
+            this(
+                    operation.connection(),
+                    operation.sequence(),
+                    operation.slot(),
+                    operation.attempt());
         }
     }
 

@@ -1,8 +1,5 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.node.core.request.OperationReplies;
-import io.ringkv.redis.command.Args;
-import io.ringkv.redis.session.SlotSplit;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
@@ -10,12 +7,15 @@ import io.ringkv.node.core.forward.Forwarded;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.retry.Attempt;
 import io.ringkv.node.core.write.LongOperations;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Assignment;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.session.SlotSplit;
 
 import org.jspecify.annotations.Nullable;
 

@@ -92,7 +92,9 @@ final class Forwarder {
     /** Whether a request of this client may still be retried, and so take effect after one that is sent now. */
     boolean mayBeOvertaken(int slot, long connection) {
         SlotForwards forwards = inFlightOf(slot);
-        return forwards == null ? awaitsTransaction(slot) : forwards.isClosed || forwards.hasRequestsOf(connection);
+        return forwards == null
+                ? awaitsTransaction(slot)
+                : forwards.isClosed || forwards.hasRequestsOf(connection);
     }
 
     boolean awaitsTransaction(int slot) {
@@ -124,7 +126,12 @@ final class Forwarder {
     /** Sends a part of a read, and does not retry it. */
     void sendOnce(long now, Operation read, Request part, Peer primary, Peer.ReplyHandler handler) {
         remoteCount++;
-        frames.send(primary, part, new Forwarded(views.epoch(), read.deadline() - now, null), views.view().format(), handler);
+        frames.send(
+                primary,
+                part,
+                new Forwarded(views.epoch(), read.deadline() - now, null),
+                views.view().format(),
+                handler);
     }
 
     /** Returns the operation that this node must execute as the primary. */

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.multikey.ReadReply;
@@ -9,6 +8,7 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.scrub.ReadRepairQueue;
 import io.ringkv.node.core.write.Committer;

@@ -1,9 +1,9 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.hashing.Slots;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.forward.Forwarded;
@@ -15,7 +15,6 @@ import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.write.Committer;
-import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Bytes;
@@ -24,10 +23,12 @@ import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.redis.wire.RespWriter;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the strings of several slots on their primary, all at one moment. A batch never waits for a slot: it ends with a
@@ -88,7 +89,12 @@ final class MgetReader {
         return new Version(Bytes.getLong(block, at), Bytes.getLong(block, at + Long.BYTES));
     }
 
-    void read(long now, Operation operation, List<SlotKey> keys, boolean withCommits, Consumer<Reply> onReply) {
+    void read(
+            long now,
+            Operation operation,
+            List<SlotKey> keys,
+            boolean withCommits,
+            Consumer<Reply> onReply) {
         List<PrimaryRole> serving = rolesOf(now, operation, keys);
         if (serving.size() < keys.size()) {
             onReply.accept(Reply.conflict());
@@ -97,12 +103,14 @@ final class MgetReader {
         keys.forEach(key -> prefetchSink += rows.prefetchBucket(key.key()));
         keys.forEach(key -> prefetchSink += rows.prefetchRow(key.key()));
         Batch batch = new Batch(now, operation, onReply);
-        writer.to(block.clear(), operation.request().longOption(Option.RESP, 2) == 3).array(keys.size());
+        writer.to(block.clear(), operation.request().longOption(Option.RESP, 2) == 3)
+                .array(keys.size());
         for (int i = 0; i < keys.size(); i++) {
             PrimaryRole role = serving.get(i);
             Row row = executor.readRow(now, role, keys.get(i).key());
             boolean isString = row != null && row.holdsKey() && !row.holdsCollection();
-            if (row != null && row.holdsPagedString() || isString && block.writerIndex() + row.length() > VALUE_BYTES_MAX) {
+            if (row != null && row.holdsPagedString()
+                    || isString && block.writerIndex() + row.length() > VALUE_BYTES_MAX) {
                 batch.reply(Reply.conflict());
                 return;
             }
@@ -147,7 +155,8 @@ final class MgetReader {
         private int awaited = 1;
 
         Batch(long now, Operation operation, Consumer<Reply> onReply) {
-            this.part = operation.sentBy(this, new Forwarded(epoch, operation.deadline() - now, null));
+            this.part =
+                    operation.sentBy(this, new Forwarded(epoch, operation.deadline() - now, null));
             this.onReply = onReply;
         }
 

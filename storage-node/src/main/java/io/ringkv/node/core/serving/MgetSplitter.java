@@ -1,18 +1,14 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.node.core.serving.MgetReader.SlotKey;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.node.core.forward.Forwarded;
-import io.ringkv.node.core.forward.FrameSender;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
-import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.serving.MgetReader.SlotKey;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
@@ -24,12 +20,14 @@ import io.ringkv.redis.command.Args;
 import io.ringkv.redis.session.LastCommits;
 import io.ringkv.redis.wire.RespCursor;
 import io.ringkv.redis.wire.RespWriter;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Executes an {@code MGET} with {@link Option#PER_PRIMARY}: sends one {@linkplain MgetReader batch} to each primary of its
@@ -69,7 +67,12 @@ final class MgetSplitter {
         List<SlotKey> keys = new ArrayList<>(request.keyCount());
         request.keys().forEach(key -> keys.add(SlotKey.of(database, key)));
         if (operation.isForwarded()) {
-            local.read(now, operation, keys, request.has(Option.LAST_COMMIT), reply -> replies.complete(operation, reply));
+            local.read(
+                    now,
+                    operation,
+                    keys,
+                    request.has(Option.LAST_COMMIT),
+                    reply -> replies.complete(operation, reply));
             return;
         }
         Read read = new Read(operation, keys);
@@ -97,13 +100,15 @@ final class MgetSplitter {
         /** Returns false if some key cannot be sent to its primary now. */
         boolean split() {
             for (SlotKey key : keys) {
-                Assignment assignment = views.accepting() ? views.view().assignment(key.slot()) : null;
+                Assignment assignment =
+                        views.accepting() ? views.view().assignment(key.slot()) : null;
                 if (assignment == null
                         || held.isHeld(key.slot())
                         || forwarder.mayBeOvertaken(key.slot(), operation.connection())) {
                     return false;
                 }
-                Batch batch = batches.computeIfAbsent(assignment.primary(), primary -> new Batch(this, primary));
+                Batch batch = batches.computeIfAbsent(
+                        assignment.primary(), primary -> new Batch(this, primary));
                 batch.keys.add(key);
                 batchOfKey.add(batch);
             }
@@ -133,7 +138,9 @@ final class MgetSplitter {
         }
 
         private Reply merge() {
-            ByteBuf block = Unpooled.buffer((int) batches.values().stream().mapToLong(batch -> batch.received.blockBytes()).sum());
+            ByteBuf block = Unpooled.buffer((int) batches.values().stream()
+                    .mapToLong(batch -> batch.received.blockBytes())
+                    .sum());
             writer.to(block, false).array(keys.size());
             batches.values().forEach(Batch::enterValues);
             batchOfKey.forEach(batch -> batch.copyNextValue(writer));
@@ -157,7 +164,10 @@ final class MgetSplitter {
         }
 
         boolean canBeSent() {
-            return isLocal || peer != null && peer.ready() && views.view().format() >= Formats.MGET_PER_PRIMARY;
+            return isLocal
+                    || peer != null
+                            && peer.ready()
+                            && views.view().format() >= Formats.MGET_PER_PRIMARY;
         }
 
         void send(long now) {
@@ -167,7 +177,12 @@ final class MgetSplitter {
             if (peer == null) {
                 local.read(now, read.operation, keys, read.mayBeTorn(), this::reply);
             } else {
-                forwarder.sendOnce(now, read.operation, read.mayBeTorn() ? request() : read.operation.request(), peer, this);
+                forwarder.sendOnce(
+                        now,
+                        read.operation,
+                        read.mayBeTorn() ? request() : read.operation.request(),
+                        peer,
+                        this);
             }
         }
 
@@ -177,7 +192,9 @@ final class MgetSplitter {
             List<byte[]> words = new ArrayList<>(1 + keys.size());
             words.add(command.bytes(0));
             keys.forEach(key -> words.add(key.key().bytes()));
-            return whole.resolved(new Args(command.command(), words)).toBuilder().option(Option.LAST_COMMIT).build();
+            return whole.resolved(new Args(command.command(), words)).toBuilder()
+                    .option(Option.LAST_COMMIT)
+                    .build();
         }
 
         @Override

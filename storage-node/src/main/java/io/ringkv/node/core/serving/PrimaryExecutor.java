@@ -1,17 +1,18 @@
 package io.ringkv.node.core.serving;
 
-import org.jspecify.annotations.Nullable;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.rows.AccessTimes;
+import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.write.WritePath;
+import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.view.Majority;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 

@@ -1,13 +1,10 @@
 package io.ringkv.node.core.serving;
 
-import java.util.function.Consumer;
-import io.ringkv.node.core.forward.RoutingOptions;
-import io.ringkv.redis.session.PerPrimaryRequests;
-import io.ringkv.redis.command.Args;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.forward.Forwarded;
+import io.ringkv.node.core.forward.RoutingOptions;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Key;
@@ -21,11 +18,14 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.redis.CallRequests;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.session.PerPrimaryRequests;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.Locale;
+import java.util.function.Consumer;
 
 /**
  * Turns a data request into an operation with a slot and a deadline, or refuses it: because it is invalid, or because
@@ -37,7 +37,9 @@ final class RequestAdmission {
             Reply.error(ErrorCode.BAD_KEY, PageKeys.RESERVED + "; nothing was applied");
 
     private static final Reply NOT_PER_PRIMARY = Reply.error(
-            ErrorCode.BAD_ARGUMENT, Option.PER_PRIMARY + " is only for a small MGET or MSET without other options; nothing was applied");
+            ErrorCode.BAD_ARGUMENT,
+            Option.PER_PRIMARY
+                    + " is only for a small MGET or MSET without other options; nothing was applied");
 
     private final NodeConfig config;
     private final DurableView views;
@@ -152,7 +154,9 @@ final class RequestAdmission {
     }
 
     private static boolean isPerPrimaryRead(Request request) {
-        return request.invocation() instanceof Args args && PerPrimaryRequests.isRead(args) && RoutingOptions.areAllOf(request);
+        return request.invocation() instanceof Args args
+                && PerPrimaryRequests.isRead(args)
+                && RoutingOptions.areAllOf(request);
     }
 
     private long defaultTimeoutNanos(Request request) {

@@ -87,7 +87,8 @@ public final class RequestPath implements StatsSource {
                 cluster.clock());
         PrimaryExecutor executor = new PrimaryExecutor(
                 storage.rows(), storage.accessTimes(), views, writes, localReads, reads, gate);
-        MgetReader mgetReader = new MgetReader(views, storage, held, executor, reads, replies, load);
+        MgetReader mgetReader =
+                new MgetReader(views, storage, held, executor, reads, replies, load);
         data = new DataRequests(
                 config.id(),
                 storage,
@@ -100,8 +101,7 @@ public final class RequestPath implements StatsSource {
                 new ReplicaReads(config, storage, localReads, views, peers, replies, held::restart),
                 new MgetSplitter(config.id(), cluster, held, forwarder, mgetReader, replies),
                 redirects,
-                new WaitTimeouts(
-                        views, storage.roles(), writes, intents, reads, replies),
+                new WaitTimeouts(views, storage.roles(), writes, intents, reads, replies),
                 load);
         writes.longOperations.setListener(data);
         peers.listen(numbers);

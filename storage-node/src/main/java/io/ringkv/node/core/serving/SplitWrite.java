@@ -10,8 +10,10 @@ import io.ringkv.redis.command.Args;
 import io.ringkv.redis.session.PerPrimaryRequests;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespValue;
-import java.util.function.Consumer;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.function.Consumer;
 
 /**
  * Merges the replies to an {@code MSET} that this node has split. Each slot's part is an operation of its own, because the
@@ -47,7 +49,9 @@ final class SplitWrite implements Consumer<Reply> {
         String failure = part.isError() ? null : RespValue.errorIn(part.block());
         Reply reply = failure == null ? part : Reply.error(ErrorCode.COMMAND_FAILED, failure);
         if (!reply.isError()) {
-            weakest = weakest == null || acksOf(reply).compareTo(acksOf(weakest)) < 0 ? reply : weakest;
+            weakest = weakest == null || acksOf(reply).compareTo(acksOf(weakest)) < 0
+                    ? reply
+                    : weakest;
         } else if (error == null || reply.errorClass() == ErrorClass.UNKNOWN) {
             error = reply;
         }
@@ -68,6 +72,7 @@ final class SplitWrite implements Consumer<Reply> {
         }
         return weakest == null || error.errorClass() == ErrorClass.UNKNOWN
                 ? error
-                : Reply.error(ErrorCode.TIMEOUT, ReplyHandlers.partlyApplied(ReplyHandlers.error(error)));
+                : Reply.error(
+                        ErrorCode.TIMEOUT, ReplyHandlers.partlyApplied(ReplyHandlers.error(error)));
     }
 }

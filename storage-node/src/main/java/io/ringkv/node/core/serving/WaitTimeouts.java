@@ -1,14 +1,14 @@
 package io.ringkv.node.core.serving;
 
-import io.ringkv.node.core.write.WritePath;
-import io.ringkv.node.core.write.GarbageLimit;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.write.GarbageLimit;
 import io.ringkv.node.core.write.LongOperations;
+import io.ringkv.node.core.write.WritePath;
 import io.ringkv.protocol.view.Assignment;
 
 /** Fails requests that timed out while waiting for their slot, with an error that explains the cause. */

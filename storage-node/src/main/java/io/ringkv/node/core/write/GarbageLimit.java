@@ -1,6 +1,7 @@
 package io.ringkv.node.core.write;
 
 import io.ringkv.node.core.primary.PrimaryRole;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -99,7 +99,7 @@ public final class LongOperations {
             DurableView views,
             OperationReplies replies,
             Committer committer,
- GarbageLimit garbageLimit) {
+            GarbageLimit garbageLimit) {
         this.background = ports.background();
         this.account = ports.memory();
         this.bounds = bounds;

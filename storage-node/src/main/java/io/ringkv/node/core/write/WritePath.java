@@ -57,7 +57,8 @@ public final class WritePath {
         scripts = new Scripts(bounds, ports.memory());
         largeReplies = new LargeReplies(ports.memory(), ports.journal());
         garbageLimit = new GarbageLimit(bounds.rowsPerTurn());
-        longOperations = new LongOperations(ports, bounds, rows, views, replies, committer, garbageLimit);
+        longOperations =
+                new LongOperations(ports, bounds, rows, views, replies, committer, garbageLimit);
         multiKey = new MultiKeyWrites(
                 rows,
                 committer,
@@ -85,7 +86,9 @@ public final class WritePath {
 
     /** Whether a long operation is evaluated or written in the slot, or its garbage is deleted. */
     public boolean isBusy(int slot) {
-        return longOperations.isLocked(slot) || deferred.isPending(slot) || garbageLimit.isLocked(slot);
+        return longOperations.isLocked(slot)
+                || deferred.isPending(slot)
+                || garbageLimit.isLocked(slot);
     }
 
     public void tick(long now) {

@@ -28,7 +28,8 @@ class PendingWritesTest {
                 0,
                 null,
                 null,
-                null, null);
+                null,
+                null);
         for (long sequence : sequences) {
             pending.add(
                     new PendingWrite(operation, new Version(1, sequence), sequence, Reply.ok()));
