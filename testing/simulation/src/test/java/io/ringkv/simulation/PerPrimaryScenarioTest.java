@@ -96,16 +96,14 @@ class PerPrimaryScenarioTest {
     @Test
     void an_mget_does_not_overtake_a_script_that_returns_to_become_a_transaction() {
         String other = keysOf(cluster.nodeOfB, 1).get(0);
-        RedisClient client = script.redis(node)
-                .send(
-                        "EVAL",
-                        "redis.call('GET', ARGV[1]) return redis.call('INCR', KEYS[1])",
-                        "1",
-                        b,
-                        a)
-                .send("MGET " + other + " " + b);
+        String increment = "redis.call('GET', ARGV[1]) return redis.call('INCR', KEYS[1])";
+        // The first run of a script pauses the pipeline.
+        RedisClient client = script.redis(node).send("EVAL", increment, "1", b, b);
+        awaitReplies(client, 1);
 
-        assertThat(awaitReplies(client, 2)).containsExactly("1", "[nil, 1]");
+        client.send("EVAL", increment, "1", b, a).send("MGET " + other + " " + b);
+
+        assertThat(awaitReplies(client, 3)).containsExactly("1", "2", "[nil, 2]");
     }
 
     @Test

@@ -108,13 +108,14 @@ final class MgetReader {
         for (int i = 0; i < keys.size(); i++) {
             PrimaryRole role = serving.get(i);
             Row row = executor.readRow(now, role, keys.get(i).key());
-            boolean isString = row != null && row.holdsKey() && !row.holdsCollection();
+            byte[] value =
+                    row == null || !row.holdsKey() || row.holdsCollection() ? null : row.value();
             if (row != null && row.holdsPagedString()
-                    || isString && block.writerIndex() + row.length() > VALUE_BYTES_MAX) {
+                    || value != null && block.writerIndex() + value.length > VALUE_BYTES_MAX) {
                 batch.reply(Reply.conflict());
                 return;
             }
-            writer.bulkOrNil(row != null && isString ? row.value() : null);
+            writer.bulkOrNil(value);
             load.countRequests(role.slotNumber(), 1);
             batch.await(role, Committer.sequenceToAwait(role, row));
         }
