@@ -1,5 +1,6 @@
 package io.ringkv.redis;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -82,7 +83,12 @@ public final class PushOrder {
         return mayWait && (deferredBytes > DEFERRED_BYTES_MAX || !isOrderedBySlot(request));
     }
 
-    private static boolean isOrderedBySlot(Request request) {
+    private boolean isOrderedBySlot(Request request) {
+        if (request.has(Option.PER_PRIMARY) && request.hasKey()) {
+            return request.keys().stream()
+                    .noneMatch(
+                            key -> deferredBySlot.containsKey(Slots.of(request.database(), key)));
+        }
         return request.verb().isData()
                 && request.hasKey()
                 && !request.has(Option.CROSS_SLOT)

@@ -61,11 +61,21 @@ class PushOrderTest {
 
     @Test
     void a_push_waits_for_an_mset_whose_first_key_is_in_its_slot() {
-        Request mset =
-                call("MSET {t}a 1 b 2").toBuilder().option(Option.PER_PRIMARY).build();
-
-        assertThat(order.tryStart(0, mset)).isTrue();
+        assertThat(order.tryStart(0, wholeMset("{t}a 1 b 2"))).isTrue();
         assertThat(order.tryStart(1, call("LPUSH {t}queue job"))).isFalse();
+    }
+
+    @Test
+    void an_mset_passes_a_deferred_push_unless_they_share_a_slot() {
+        assertThat(order.tryStart(0, call("HSET job f v"))).isTrue();
+        assertThat(order.tryStart(1, call("LPUSH {t}queue job"))).isFalse();
+
+        assertThat(barrier.tryStart(wholeMset("a 1 b 2"), true)).isTrue();
+        assertThat(barrier.tryStart(wholeMset("a 1 {t}b 2"), true)).isFalse();
+    }
+
+    private static Request wholeMset(String pairs) {
+        return call("MSET " + pairs).toBuilder().option(Option.PER_PRIMARY).build();
     }
 
     @Test

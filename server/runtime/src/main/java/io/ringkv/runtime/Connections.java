@@ -163,7 +163,7 @@ final class Connections implements Network {
     }
 
     ClientState newClient(long connection, String remote, String local, boolean clusterMode) {
-        return new ClientState(
+        ClientState client = new ClientState(
                 firstClientId + connection,
                 remote,
                 local,
@@ -171,6 +171,8 @@ final class Connections implements Network {
                 monitor,
                 lastCommits,
                 System::currentTimeMillis);
+        client.watchLoad(inFlightLimit::isFarExceeded);
+        return client;
     }
 
     InputBudget inputBudget() {

@@ -11,6 +11,7 @@ import io.ringkv.redis.command.Flag;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Locale;
+import java.util.function.BooleanSupplier;
 
 /** The settings of one client connection, such as its name, its protocol version and its selected database. */
 public final class ClientState {
@@ -54,6 +55,7 @@ public final class ClientState {
     private final @Nullable LastCommits lastCommits;
     private final WallClock clock;
     private final long connectedMs;
+    private BooleanSupplier isServerBusy = () -> false;
     private String name = "";
     private String library = "";
     private String libraryVersion = "";
@@ -107,6 +109,15 @@ public final class ClientState {
     @Nullable
     LastCommits lastCommits() {
         return lastCommits;
+    }
+
+    /** @param isBusy whether the server must be able to pause this client between the slots of one command */
+    public void watchLoad(BooleanSupplier isBusy) {
+        isServerBusy = isBusy;
+    }
+
+    boolean isServerBusy() {
+        return isServerBusy.getAsBoolean();
     }
 
     /** Whether the requests go to a node in this process, which is of the same release. */

@@ -71,7 +71,7 @@ final class DataCommands {
                 && !client.clusterMode()
                 && client.tracking() == null
                 && !client.usesText();
-        if (mayBeWhole && PerPrimaryRequests.isWrite(args)) {
+        if (mayBeWhole && PerPrimaryRequests.isWrite(args) && !client.isServerBusy()) {
             session.send(PerPrimaryRequests.of(Request.call(args)), ReplyHandlers.OK);
             return;
         }

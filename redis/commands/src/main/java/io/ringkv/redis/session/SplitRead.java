@@ -79,6 +79,11 @@ final class SplitRead {
         attempts = 0;
     }
 
+    /** Keeps the last attempt from counting toward a cross-slot transaction. */
+    void forgetAttempt() {
+        attempts--;
+    }
+
     /** Starts an attempt, and returns its requests. */
     List<Request> begin() {
         if (fanOut == null && attempts == ATTEMPTS) {

@@ -124,8 +124,12 @@ final class SplitReads {
 
     private void repeatIfReady() {
         if (superseded.isEmpty()) {
+            boolean mayBeNoTransaction = inFlight.getFirst().isPerPrimary();
             for (SplitRead read : inFlight) {
                 boolean wasPerPrimary = read.isPerPrimary();
+                if (mayBeNoTransaction && !wasPerPrimary) {
+                    read.forgetAttempt();
+                }
                 outbox.addAll(read.begin());
                 readsPerSlotLeft =
                         wasPerPrimary && !read.isPerPrimary() ? READS_PER_SLOT : readsPerSlotLeft;

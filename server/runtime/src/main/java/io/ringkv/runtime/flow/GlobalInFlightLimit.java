@@ -29,6 +29,11 @@ public final class GlobalInFlightLimit {
         return inFlight >= IN_FLIGHT_MAX && clientInFlight >= SHORT_PIPELINE;
     }
 
+    /** Whether clients must not start many operations with one request either. */
+    public boolean isFarExceeded() {
+        return inFlight >= 4 * IN_FLIGHT_MAX;
+    }
+
     void addReplyBytes(long bytes) {
         replyBytes += bytes;
     }

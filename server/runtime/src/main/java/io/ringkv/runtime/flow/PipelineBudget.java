@@ -4,6 +4,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Status;
 
 import java.util.Arrays;
 
@@ -105,9 +106,10 @@ final class PipelineBudget {
     void replied(long sequence, Reply reply) {
         int size = (int) Math.min(reply.blockBytes(), Integer.MAX_VALUE);
         // The estimate rises at once and falls slowly, because an underestimate would exceed the
-        // memory limit. A refusal often stands for a large value, so it must not lower the
-        // estimate.
-        if (!reply.isError(ErrorCode.OVERLOADED)) {
+        // memory limit. A refusal or a conflict often stands for a large value, so it must
+        // not lower the estimate.
+        if (!reply.isError(ErrorCode.OVERLOADED)
+                && (size > 0 || reply.status() != Status.CONFLICT)) {
             expectedReplyBytes =
                     Math.max(size, expectedReplyBytes + (size - expectedReplyBytes) / 4);
         }

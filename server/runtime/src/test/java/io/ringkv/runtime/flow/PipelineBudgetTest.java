@@ -6,6 +6,8 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PipelineBudgetTest {
     private static Reply value(int bytes) {
@@ -45,16 +47,16 @@ class PipelineBudgetTest {
         assertThat(admitted).isBetween(4, 6);
     }
 
-    @Test
-    void refusalsDoNotDeepenAPipelineOfLargeValues() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void refusalsAndConflictsDoNotDeepenAPipelineOfLargeValues(boolean isConflict) {
+        Reply failure = isConflict
+                ? Reply.conflict()
+                : Reply.error(ErrorCode.OVERLOADED, "too many large values");
         PipelineBudget budget = new PipelineBudget(1000, 1000);
         for (int sequence = 0; sequence < 100; sequence++) {
             budget.arrived(sequence, 1);
-            budget.replied(
-                    sequence,
-                    sequence == 0
-                            ? value(200)
-                            : Reply.error(ErrorCode.OVERLOADED, "too many large values"));
+            budget.replied(sequence, sequence == 0 ? value(200) : failure);
             budget.sent(sequence);
         }
         assertThat(budget.expectedReplyBytes()).isEqualTo(200);

@@ -264,8 +264,7 @@ public final class ReadConfirmation {
                     read.operation, ReplyCache.OVERTAKEN.with("slot", read.operation.slot()));
         } else if (termEnded) {
             // A numbered read returns to its node, and gets its reply from the cache if its
-            // client's
-            // write has overtaken it.
+            // client's write has overtaken it.
             restart.accept(read.operation);
         }
         return termEnded;

@@ -231,7 +231,7 @@ public final class OperationReplies {
         }
     }
 
-    /** Replies to a request that is not an operation itself. */
+    /** Only a request that has not become an operation is answered with this directly. */
     public void send(long connection, long sequence, Reply reply) {
         if (connection == LOCAL) {
             Objects.requireNonNull(localReceiver).accept(reply, sequence);

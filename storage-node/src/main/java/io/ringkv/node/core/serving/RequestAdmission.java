@@ -88,7 +88,7 @@ final class RequestAdmission {
             replies.send(connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
             return null;
         }
-        if (request.has(Option.PER_PRIMARY) && !isPerPrimaryRead(request)) {
+        if (request.has(Option.PER_PRIMARY) && !isPerPrimaryRead(request, forwarded != null)) {
             replies.send(connection, sequence, NOT_PER_PRIMARY);
             return null;
         }
@@ -140,7 +140,9 @@ final class RequestAdmission {
         }
         Reply refusal = namesReservedKey(request) ? RESERVED_KEY : formatError(request);
         if (refusal != null) {
-            replies.complete(operation, refusal);
+            // The requests per slot may be allowed, or else they get the error.
+            replies.complete(
+                    operation, request.has(Option.PER_PRIMARY) ? Reply.conflict() : refusal);
             return null;
         }
         if (replies.inFlight() > config.bounds().openOperationsMax()) {
@@ -153,10 +155,11 @@ final class RequestAdmission {
         return operation;
     }
 
-    private static boolean isPerPrimaryRead(Request request) {
+    private static boolean isPerPrimaryRead(Request request, boolean isForwarded) {
         return request.invocation() instanceof Args args
                 && PerPrimaryRequests.isRead(args)
-                && RoutingOptions.areAllOf(request);
+                && RoutingOptions.areAllOf(request)
+                && (isForwarded || !request.has(Option.LAST_COMMIT));
     }
 
     private long defaultTimeoutNanos(Request request) {

@@ -341,6 +341,7 @@ public final class LongOperations {
     private void release(SlotLock lock) {
         locks.remove(lock.operation.slot());
         lock.cancelAttempt();
+        garbageLimit.check(lock.role);
     }
 
     private void finish(long now, SlotLock lock, MultiKeyEvaluator.@Nullable Decision decision) {
@@ -352,7 +353,6 @@ public final class LongOperations {
         } else {
             Objects.requireNonNull(writes)
                     .writeIfPossible(now, lock.operation, lock.role, decision);
-            garbageLimit.check(lock.role);
         }
         Objects.requireNonNull(listener).slotUnlocked(now);
     }
