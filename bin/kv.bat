@@ -23,6 +23,7 @@ if "%~1"=="node" set "MAIN=node.server.NodeCommand" & set "KIND=server" & set AR
 if "%~1"=="grpc" set "MAIN=grpc.GrpcCommand" & set "KIND=server" & set ARGS=%ARGS:~4%
 if "%~1"=="sim" set "MAIN=simulation.SimCommand" & set "KIND=tool" & set ARGS=%ARGS:~3%
 if "%~1"=="migrate-store" set "MAIN=node.server.MigrateStoreCommand" & set "KIND=tool" & set ARGS=%ARGS:~13%
+if "%~1"=="train" set "MAIN=server.TrainCommand" & set "KIND=tool" & set ARGS=%ARGS:~5%
 if "%~1"=="check-history" set "MAIN=simulation.history.CheckHistoryCommand" & set "KIND=tool" & set ARGS=%ARGS:~13%
 rem Options for every JVM of the machine are for servers.
 if "%KIND%"=="client" set "JAVA_TOOL_OPTIONS=" & set "JDK_JAVA_OPTIONS=" & set "_JAVA_OPTIONS="

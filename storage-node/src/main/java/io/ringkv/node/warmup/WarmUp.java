@@ -15,6 +15,12 @@ import java.util.function.Supplier;
 
 /** Sends a bounded number of requests to a scratch cluster, once the real node is idle, and until it has work. */
 public final class WarmUp implements AutoCloseable {
+    /** The system property that makes a standalone server warm up the code of replication too. */
+    public static final String REPLICATED = "kv.warmup.replicated";
+
+    /** The start of the log message at the end. */
+    public static final String FINISHED = "warmed up";
+
     /** The slot tables of the scratch nodes are outside of the memory budget. */
     private static final long HEAP_BYTES_MIN = 240L << 20;
 
@@ -82,7 +88,7 @@ public final class WarmUp implements AutoCloseable {
         try {
 
             if (awaitIdle()) {
-                LOG.info("warmed up with {} requests on scratch data", sendRequests(REQUESTS));
+                LOG.info("{} with {} requests on scratch data", FINISHED, sendRequests(REQUESTS));
             }
         } catch (IOException e) {
             failed(e);
@@ -113,7 +119,10 @@ public final class WarmUp implements AutoCloseable {
     int sendRequests(int requestsMax) throws IOException, InterruptedException {
         try (ScratchCluster cluster = new ScratchCluster(settings, this::failed);
                 ScratchClients clients = new ScratchClients()) {
-            cluster.start(view.get().replicas() > 1 ? REPLICATED_NODES : 1);
+            cluster.start(
+                    view.get().replicas() > 1 || Boolean.getBoolean(REPLICATED)
+                            ? REPLICATED_NODES
+                            : 1);
             clients.connect(cluster.ports().get(0), cluster.password());
             int sent = 0;
             int busyChecks = 0;

@@ -9,6 +9,7 @@ import io.ringkv.grpc.GrpcCommand;
 import io.ringkv.node.server.MigrateStoreCommand;
 import io.ringkv.node.server.NodeCommand;
 import io.ringkv.server.BothRolesCommand;
+import io.ringkv.server.TrainCommand;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -39,6 +40,7 @@ final class OptionTables {
                 .forEach(command -> commands.add(command.getCommandSpec()));
         commands.add(spec(new GrpcCommand()));
         commands.add(spec(new MigrateStoreCommand()));
+        commands.add(spec(new TrainCommand()));
 
         StringBuilder text = new StringBuilder();
         for (CommandSpec command : commands) {

@@ -71,8 +71,8 @@ class CompletionTest {
     /** The client has their options in a hand-written table, because it cannot see the server classes. */
     @Test
     void bashCompletesEveryOptionOfTheServersAndNoOther() {
-        for (String name :
-                List.of("coordinator", "node", "grpc", "sim", "migrate-store", "check-history")) {
+        for (String name : List.of(
+                "coordinator", "node", "grpc", "sim", "migrate-store", "train", "check-history")) {
             String help = Tool.run(dir, "", Tool.KV, name, "--help").out();
             List<String> options = Pattern.compile("^ +(?:-., )?(--[a-z-]+)", Pattern.MULTILINE)
                     .matcher(help)

@@ -34,6 +34,7 @@ import java.util.concurrent.Callable;
             "  grpc           Serves the keys of a cluster over gRPC.",
             "  sim            Simulates a cluster with faults, from a seed.",
             "  migrate-store  Changes the storage engine of a stopped node.",
+            "  train          Creates a cache that shortens the warm-up of servers.",
             "  check-history  Checks whether a history of operations is linearizable.",
             "",
             "Without a command: starts a shell on a terminal, else runs each line of stdin.",

@@ -154,9 +154,9 @@ final class Launcher {
         List<String> command = new ArrayList<>(detachPrefix());
         command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
         command.addAll(JvmOptions.fromLauncher().of(main.equals(COORDINATOR_MAIN)));
-        String archive = System.getProperty("kv.jvm.archive");
-        if (archive != null) {
-            command.add("-XX:SharedArchiveFile=" + archive);
+        String archiveOption = System.getProperty("kv.jvm.archive");
+        if (archiveOption != null) {
+            command.add(archiveOption);
         }
         command.addAll(List.of("-cp", absolute(System.getProperty("java.class.path", ""))));
         command.addAll(List.of(main, "--port", Integer.toString(port)));

@@ -136,6 +136,10 @@ public final class ServerPrograms {
             new ServerProgram(
                     "Changes the storage engine of a stopped node.",
                     List.of("--data-dir=DIR", "--store=log|rocksdb", "--help", "--version")),
+            "train",
+            new ServerProgram(
+                    "Creates a cache that shortens the warm-up of servers.",
+                    List.of("--help", "--version")),
             "check-history",
             new ServerProgram(
                     "Checks whether a history of operations is linearizable.",
