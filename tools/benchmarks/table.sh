@@ -113,7 +113,7 @@ row() {
     prepare "$1" "$2" "$3" || return 0
     local port options=(-r "${5:-100000}" -d "${6:-3}")
     for port in $ringkv_port $peer_port; do
-        [ "$4" != get ] || valkey-benchmark -p "$port" -t set "${options[@]}" -n "${5:-100000}" --sequential -P "$3" &>/dev/null
+        [[ $4 != *get ]] || valkey-benchmark -p "$port" -t set "${options[@]}" -n "${5:-100000}" --sequential -P "$3" &>/dev/null
     done
     ours=(run "$ringkv_pids" 1 -p "$ringkv_port" -t "$4" -P "$3" "${options[@]}")
     theirs=(run "$peer_pids" 1 -p "$peer_port" -t "$4" -P "$3" "${options[@]}")
@@ -139,7 +139,7 @@ for depth in 1 16; do
     for command in set get; do row 'one server' "\`${command^^}\`" $depth $command; done
 done
 for command in incr hset lpush sadd zadd; do row 'one server' "\`${command^^}\`" 16 $command; done
-row 'one server' '`MSET` of ten keys' 16 mset
+for command in mset mget; do row 'one server' "\`${command^^}\` of ten keys" 16 $command; done
 for depth in 16 1; do
     for command in set get; do row 'one server' "\`${command^^}\`, a million keys" $depth $command 1000000; done
 done
