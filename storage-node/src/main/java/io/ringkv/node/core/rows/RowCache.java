@@ -40,10 +40,13 @@ final class RowCache {
     /**
      * A key may be in this many consecutive buckets of the index. If all are taken, a newer key replaces the last one.
      */
-    private static final int PROBES = 4;
+    private static final int PROBES = 8;
 
-    /** The index has more buckets than the cache has rows, as long as rows have at least this size. */
-    private static final int ROW_BYTES_MIN = 128;
+    /** The index has at least one bucket for this many bytes, and the largest cache has no more than two. */
+    private static final int BYTES_PER_BUCKET = 128;
+
+    /** What the index expects of the first block. */
+    private static final int SMALL_ROW_BYTES = 64;
 
     /** A cache that followed every change of the load would fill the old generation with dropped blocks. */
     private static final long REGROW_NANOS = 5_000_000_000L;
@@ -64,6 +67,9 @@ final class RowCache {
     private int newest = -1;
     private int blockCount;
 
+    /** The rows in the blocks, including those that were replaced. */
+    private long rows;
+
     /** A row that is read in a block of at least this age moves to the newest block. */
     private int oldAge;
 
@@ -73,7 +79,7 @@ final class RowCache {
     /** The upper half of a key's hash, followed by the row's position plus one; 0 for a free bucket. */
     private long[] index = new long[PROBES];
 
-    /** @param bytesMax the largest capacity for rows; the index takes another 1/16 to 1/8 of the capacity */
+    /** @param bytesMax the largest capacity for rows; the index takes up to another 1/8 of it */
     RowCache(long bytesMax, MemoryAccount account) {
         // A position is an int.
         int bytes = (int) Math.min(bytesMax, Integer.MAX_VALUE);
@@ -179,6 +185,7 @@ final class RowCache {
         System.arraycopy(keyBytes, 0, block, at + HEADER_BYTES, keyBytes.length);
         System.arraycopy(rowBytes, 0, block, at + HEADER_BYTES + keyBytes.length, rowBytes.length);
         filled[newest] += length;
+        rows++;
         index[freeBucket(key.hash())] = entry(key.hash(), newest * blockBytes + at);
     }
 
@@ -213,19 +220,22 @@ final class RowCache {
 
     /** Drops the oldest blocks while the memory budget needs their memory. */
     void shrink(long now) {
+        int buckets = index.length;
         for (int i = 0; i < DROPS_PER_TURN && memory.mustShrink(); i++) {
             byte[] unused = removeOldest();
-            memory.resize(bytesFor(blockCount));
+            buckets = Math.min(buckets, bucketsFor(blockCount));
+            memory.resize(bytesFor(blockCount, buckets));
             regrowAt = now + REGROW_NANOS;
         }
-        resizeIndex();
+        resizeIndex(buckets);
         mayGrow = now >= regrowAt;
     }
 
     /** Adds a block, or else reuses the oldest. Returns false if the cache cannot have any. */
     private boolean beginBlock() {
+        int buckets = Math.max(index.length, bucketsFor(blockCount + 1));
         boolean grows =
-                mayGrow && blockCount < blocks.length && tryReserve(bytesFor(blockCount + 1));
+                mayGrow && blockCount < blocks.length && tryReserve(bytesFor(blockCount + 1, buckets));
         if (!grows && blockCount == 0) {
             return false;
         }
@@ -234,7 +244,7 @@ final class RowCache {
         blocks[newest] = block;
         blockCount++;
         oldAge = Math.max(1, (grows ? blocks.length : blockCount) / 2);
-        resizeIndex();
+        resizeIndex(grows ? buckets : index.length);
         return true;
     }
 
@@ -248,18 +258,22 @@ final class RowCache {
         return fits;
     }
 
-    private long bytesFor(int count) {
-        return count == 0 ? 0 : (long) count * blockBytes + (long) Long.BYTES * bucketsFor(count);
+    private long bytesFor(int count, int buckets) {
+        return count == 0 ? 0 : (long) count * blockBytes + (long) Long.BYTES * buckets;
     }
 
+    /** An index that is more than half full loses many keys. But resizing it pauses the event loop, so it has a limit. */
     private int bucketsFor(int count) {
-        return Math.max(PROBES, 2 * Integer.highestOneBit(count * blockBytes / ROW_BYTES_MIN));
+        long expectedRows = blockCount == 0 ? (long) count * blockBytes / SMALL_ROW_BYTES : rows * count / blockCount;
+        long wanted = Math.max(2 * expectedRows, count * blockBytes / BYTES_PER_BUCKET);
+        int limit = blocks.length * blockBytes / BYTES_PER_BUCKET;
+        return Math.max(PROBES, 2 * Integer.highestOneBit((int) Math.min(wanted, limit)));
     }
 
-    private void resizeIndex() {
-        if (index.length != bucketsFor(blockCount)) {
+    private void resizeIndex(int buckets) {
+        if (index.length != buckets) {
             long[] old = index;
-            index = new long[bucketsFor(blockCount)];
+            index = new long[buckets];
             for (long entry : old) {
                 if (entry != 0) {
                     index[freeBucket(entry)] = entry;
@@ -275,6 +289,7 @@ final class RowCache {
         byte[] block = blocks[oldest];
         int at = 0;
         while (at < filled[oldest]) {
+            rows--;
             long hash = Bytes.getLong(block, at);
             long entry = entry(hash, oldest * blockBytes + at);
             for (int i = 0; i < PROBES; i++) {

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.rows;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.memory.MemoryAccount;
@@ -86,6 +87,17 @@ class RowCacheTest {
             assertThat(hits).isGreaterThan(1_000);
             newest.keySet().forEach(number -> cache.remove(key(number)));
         }
+    }
+
+    @Test
+    void it_keeps_small_rows_while_it_has_space_for_them() {
+        RowCache large = new RowCache(8 << 20, new MemoryBudget(64 << 20).openAccount());
+        int rows = 30_000;
+        for (int i = 0; i < rows; i++) {
+            large.put(key(i), row(key(i), i, 3));
+        }
+
+        assertThat(IntStream.range(0, rows).filter(i -> large.find(key(i)) == null).count()).isLessThan(rows / 100);
     }
 
     @Test
