@@ -234,8 +234,9 @@ final class RowCache {
     /** Adds a block, or else reuses the oldest. Returns false if the cache cannot have any. */
     private boolean beginBlock() {
         int buckets = Math.max(index.length, bucketsFor(blockCount + 1));
-        boolean grows =
-                mayGrow && blockCount < blocks.length && tryReserve(bytesFor(blockCount + 1, buckets));
+        boolean grows = mayGrow
+                && blockCount < blocks.length
+                && tryReserve(bytesFor(blockCount + 1, buckets));
         if (!grows && blockCount == 0) {
             return false;
         }
@@ -264,7 +265,9 @@ final class RowCache {
 
     /** An index that is more than half full loses many keys. But resizing it pauses the event loop, so it has a limit. */
     private int bucketsFor(int count) {
-        long expectedRows = blockCount == 0 ? (long) count * blockBytes / SMALL_ROW_BYTES : rows * count / blockCount;
+        long expectedRows = blockCount == 0
+                ? (long) count * blockBytes / SMALL_ROW_BYTES
+                : rows * count / blockCount;
         long wanted = Math.max(2 * expectedRows, count * blockBytes / BYTES_PER_BUCKET);
         int limit = blocks.length * blockBytes / BYTES_PER_BUCKET;
         return Math.max(PROBES, 2 * Integer.highestOneBit((int) Math.min(wanted, limit)));

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.rows;
 
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.memory.MemoryAccount;
@@ -18,6 +17,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.stream.IntStream;
 
 class RowCacheTest {
     private static final int BYTES = 1 << 16;
@@ -97,7 +97,10 @@ class RowCacheTest {
             large.put(key(i), row(key(i), i, 3));
         }
 
-        assertThat(IntStream.range(0, rows).filter(i -> large.find(key(i)) == null).count()).isLessThan(rows / 100);
+        assertThat(IntStream.range(0, rows)
+                        .filter(i -> large.find(key(i)) == null)
+                        .count())
+                .isLessThan(rows / 100);
     }
 
     @Test
