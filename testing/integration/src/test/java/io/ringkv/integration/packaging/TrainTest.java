@@ -28,7 +28,7 @@ class TrainTest {
     }
 
     @Test
-    void serversStartWithTheCacheUnlessTheirCollectorCannotUseIt() throws IOException {
+    void serversStartWithTheCacheUnlessTheirOptionsRuleItOut() throws IOException {
         Files.createDirectory(home.resolve("bin"));
         for (String file : List.of("bin/kv", "bin/jvm.options", "bin/jit.options")) {
             Files.copy(Tool.ROOT.resolve(file), home.resolve(file));
@@ -43,9 +43,11 @@ class TrainTest {
         assertThat(home.resolve("cds").toFile().list())
                 .containsExactly(String.valueOf(cache.getFileName()));
         assertThat(classesOfANode("")).contains("NodeOptions source: shared objects file");
-        assertThat(classesOfANode("-XX:+UseZGC"))
-                .contains("NodeOptions source: file:")
-                .doesNotContain("[error]");
+        for (String options : List.of("-XX:+UseZGC", "-Xmx40g")) {
+            assertThat(classesOfANode(options))
+                    .contains("NodeOptions source: file:")
+                    .doesNotContain("[error");
+        }
         onJava25("KV_JAVA_OPTS=-XX:AOTCache=" + cache + " sh bin/kv --version").assertSucceeded();
     }
 
