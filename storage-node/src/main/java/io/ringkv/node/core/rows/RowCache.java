@@ -42,8 +42,11 @@ final class RowCache {
      */
     private static final int PROBES = 8;
 
-    /** The index has at least one bucket for this many bytes, and the largest cache has no more than two. */
+    /** The index has at least one bucket for this many bytes. */
     private static final int BYTES_PER_BUCKET = 128;
+
+    /** Resizing the index pauses the event loop. */
+    private static final int BUCKETS_MAX = 1 << 24;
 
     /** What the index expects of the first block. */
     private static final int SMALL_ROW_BYTES = 64;
@@ -79,7 +82,7 @@ final class RowCache {
     /** The upper half of a key's hash, followed by the row's position plus one; 0 for a free bucket. */
     private long[] index = new long[PROBES];
 
-    /** @param bytesMax the largest capacity for rows; the index takes up to another 1/8 of it */
+    /** @param bytesMax the largest capacity for rows; the index takes another 16 to 32 bytes per row */
     RowCache(long bytesMax, MemoryAccount account) {
         // A position is an int.
         int bytes = (int) Math.min(bytesMax, Integer.MAX_VALUE);
@@ -263,14 +266,13 @@ final class RowCache {
         return count == 0 ? 0 : (long) count * blockBytes + (long) Long.BYTES * buckets;
     }
 
-    /** An index that is more than half full loses many keys. But resizing it pauses the event loop, so it has a limit. */
+    /** An index that is more than half full loses many keys. */
     private int bucketsFor(int count) {
         long expectedRows = blockCount == 0
                 ? (long) count * blockBytes / SMALL_ROW_BYTES
                 : rows * count / blockCount;
         long wanted = Math.max(2 * expectedRows, count * blockBytes / BYTES_PER_BUCKET);
-        int limit = blocks.length * blockBytes / BYTES_PER_BUCKET;
-        return Math.max(PROBES, 2 * Integer.highestOneBit((int) Math.min(wanted, limit)));
+        return (int) Math.max(PROBES, Math.min(BUCKETS_MAX, 2 * Long.highestOneBit(wanted)));
     }
 
     private void resizeIndex(int buckets) {

@@ -92,7 +92,7 @@ class RowCacheTest {
     @Test
     void it_keeps_small_rows_while_it_has_space_for_them() {
         RowCache large = new RowCache(8 << 20, new MemoryBudget(64 << 20).openAccount());
-        int rows = 30_000;
+        int rows = 100_000;
         for (int i = 0; i < rows; i++) {
             large.put(key(i), row(key(i), i, 3));
         }
