@@ -236,8 +236,8 @@ class InputBudgetTest {
         Socket third = connect();
         send(third, command);
         assertThat(line(third)).startsWith("-TRYAGAIN large commands");
-        send(third, "*2\r\n$3\r\nGET\r\n$5\r\nfirst\r\n");
-        assertThat(line(third)).startsWith("$");
+        send(third, mget("first", 2));
+        assertThat(line(third)).isEqualTo("*2");
     }
 
     @Test

@@ -81,6 +81,11 @@ final class TestActor implements Actor {
         if (request.name().equals("BLPOP")) {
             return;
         }
+        if (request.has(Option.PER_PRIMARY)) {
+            // The connection then sends a GET for each key.
+            network.sendReply(connection, sequence, Reply.conflict());
+            return;
+        }
         if (request.verb() == Verb.PUT && request.argument(0).equals("held")) {
             heldReplies.add(() -> network.sendReply(connection, sequence, Reply.ok()));
             return;

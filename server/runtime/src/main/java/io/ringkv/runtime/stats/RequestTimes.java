@@ -1,7 +1,9 @@
 package io.ringkv.runtime.stats;
 
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Status;
 
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +80,7 @@ public final class RequestTimes {
         long took = now - started[indexOf(sequence)];
         if (request.verb().isData()) {
             latencies.add(now, took);
-            if (!fromServer) {
+            if (!fromServer && !isRepeated(request, reply)) {
                 counts.record(request, reply, took);
                 activity.hotKeys().sample(now, request);
                 activity.prefixes().sample(now, request, reply);
@@ -92,6 +94,11 @@ public final class RequestTimes {
         while (first < next && requests[indexOf(first)] == null) {
             first++;
         }
+    }
+
+    /** The client never sees this conflict, and the next attempt of its command is counted. */
+    private static boolean isRepeated(Request request, Reply reply) {
+        return request.has(Option.PER_PRIMARY) && reply.status() == Status.CONFLICT;
     }
 
     /** Returns how long the oldest pending request has waited; 0 if there is none. */

@@ -22,8 +22,9 @@ class RequestTimesTest {
     private static final long LONG_AGO = System.nanoTime() - MINUTES.toNanos(5);
 
     private final SlowLog log = new SlowLog(Duration.ofMinutes(1));
-    private final RequestTimes times = new RequestTimes(
-            log, new Latencies(), new RequestCounts(), new Activity(), "10.0.0.7:4711");
+    private final RequestCounts counts = new RequestCounts();
+    private final RequestTimes times =
+            new RequestTimes(log, new Latencies(), counts, new Activity(), "10.0.0.7:4711");
 
     private static Request get(String key) {
         return Request.builder(Verb.GET).argument(key).build();
@@ -69,6 +70,21 @@ class RequestTimesTest {
                 .isBetween(
                         System.currentTimeMillis() - 600_000, System.currentTimeMillis() - 300_000);
         assertThat(item.toString()).doesNotContain("secret");
+    }
+
+    @Test
+    void anAttemptThatTheConnectionRepeatsIsNotCounted() {
+        Request attempt = Request.builder(Verb.CALL)
+                .argument("MGET")
+                .option(Option.PER_PRIMARY)
+                .build();
+        times.started(0, LONG_AGO, attempt);
+        times.finished(0, System.nanoTime(), Reply.conflict());
+        times.started(1, LONG_AGO, attempt);
+        times.finished(1, System.nanoTime(), Reply.ok());
+        assertThat(counts.reply().items())
+                .singleElement()
+                .matches(item -> item.longField("calls", 0) == 1);
     }
 
     @Test
