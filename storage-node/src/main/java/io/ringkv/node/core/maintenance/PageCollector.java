@@ -100,7 +100,8 @@ public final class PageCollector implements StatsSource {
     /** Whether there is more to delete in the next turn. */
     public boolean hasPendingWork() {
         return !tasks.isEmpty() && pace.mayContinue()
-                || writes.garbageLimit.lockedSlots().stream().anyMatch(this::isReady);
+                || writes.garbageLimit.hasLockedSlots()
+                        && writes.garbageLimit.lockedSlots().stream().anyMatch(this::isReady);
     }
 
     /** Deletes at full speed until the next tick. Returns whether there is anything to delete. */

@@ -40,6 +40,10 @@ public final class GarbageLimit {
         return !locked.isEmpty() && locked.containsKey(slot);
     }
 
+    public boolean hasLockedSlots() {
+        return !locked.isEmpty();
+    }
+
     public List<PrimaryRole> lockedSlots() {
         return locked.isEmpty() ? List.of() : List.copyOf(locked.values());
     }
