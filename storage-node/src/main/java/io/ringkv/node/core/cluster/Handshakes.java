@@ -75,11 +75,16 @@ public final class Handshakes {
 
     /** Whether this is another node's newest connection. */
     public boolean isCurrentPeer(long connection) {
+        return currentPeer(connection) != null;
+    }
+
+    /** Like {@link #inboundPeer}, but null unless this is that node's newest connection. */
+    public @Nullable InboundPeer currentPeer(long connection) {
         // Each request of a frame asks for the same connection.
         if (lastChecked == null || lastChecked.connection() != connection) {
             lastChecked = inboundPeer(connection);
         }
-        return lastChecked != null && !lastChecked.superseded();
+        return lastChecked == null || lastChecked.superseded() ? null : lastChecked;
     }
 
     /** Whether a coordinator opened this connection. Coordinators may send {@code PROBE}. */

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.read;
 
+import io.ringkv.node.core.cluster.Handshakes;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
@@ -28,7 +29,7 @@ import java.util.function.LongSupplier;
  * Holds back the replies to reads until they are known to be linearizable (rules Q1 and I4), like ReadIndex in Raft.
  * The state that a reply shows must be committed. A majority of the replica set must have confirmed the term in reply
  * to a message sent after the read started, or must have granted a lease that is still valid ({@link Leases}). One
- * small CONFIRM serves all reads of an event loop turn ({@link ConfirmRounds}).
+ * small CONFIRM serves all reads of an event loop turn ({@link ConfirmRounds}), and most forwarded reads need none ({@link ForwardedReads}).
  */
 public final class ReadConfirmation {
     private static final class Read {
@@ -81,6 +82,7 @@ public final class ReadConfirmation {
     private record Round(long number, List<Read> reads) {}
 
     private final ConfirmRounds rounds;
+    private final ForwardedReads forwarded;
     private final OperationReplies replies;
     private final ReplyCache replyCache;
     private final NodeTiming timing;
@@ -98,12 +100,13 @@ public final class ReadConfirmation {
     /** @param restart receives reads whose term ended before their confirmation; no reply was sent, so they restart */
     public ReadConfirmation(
             Peers peers,
+            Handshakes handshakes,
             OperationReplies replies,
             ReplyCache replyCache,
             NodeConfig config,
             LongSupplier epoch,
             Consumer<Operation> restart) {
-
+        this.forwarded = new ForwardedReads(handshakes, epoch);
         this.replies = replies;
         this.replyCache = replyCache;
         this.timing = config.timing();
@@ -127,7 +130,7 @@ public final class ReadConfirmation {
         if (attempt != null) {
             replyCache.addUnlogged(attempt, operation.slot(), reply);
         }
-        if (!enforced && sequence <= role.committed()) {
+        if (sequence <= role.committed() && (!enforced || forwarded.isConfirmed(operation, role))) {
             replies.complete(operation, reply);
         } else {
             Read read = new Read(operation, role, sequence, reply);

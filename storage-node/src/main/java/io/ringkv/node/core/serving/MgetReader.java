@@ -156,8 +156,8 @@ final class MgetReader {
         private int awaited = 1;
 
         Batch(long now, Operation operation, Consumer<Reply> onReply) {
-            this.part =
-                    operation.sentBy(this, new Forwarded(epoch, operation.deadline() - now, null));
+            this.part = operation.sentBy(
+                    this, new Forwarded(operation.epoch(), operation.deadline() - now, null));
             this.onReply = onReply;
         }
 

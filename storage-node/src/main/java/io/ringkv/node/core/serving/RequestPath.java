@@ -60,7 +60,8 @@ public final class RequestPath implements StatsSource {
         numbers = new RequestNumbers(ports.random(), peers, cache);
         forwarder = new Forwarder(views, replies, cluster.frames(), numbers, ownIds);
         gate = new AttemptGate(config.rules(), cluster.handshakes(), cache, replies);
-        reads = new ReadConfirmation(peers, replies, cache, config, views::epoch, held::restart);
+        reads = new ReadConfirmation(
+                peers, handshakes, replies, cache, config, views::epoch, held::restart);
         writes = new WritePath(
                 config.bounds(),
                 ports,

@@ -1,0 +1,56 @@
+package io.ringkv.node.core.read;
+
+import io.ringkv.node.core.cluster.Handshakes;
+import io.ringkv.node.core.cluster.InboundPeer;
+import io.ringkv.node.core.forward.FrameReceiver;
+import io.ringkv.node.core.primary.Follower;
+import io.ringkv.node.core.primary.PrimaryRole;
+import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.retry.Attempt;
+
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * Recognizes the reads that need no CONFIRM. A frame is sent after its reads began, and its epoch shows that the sender had promised no
+ * later term by then. If the sender is one of at most three voters, it makes a majority together with the primary (rule Q1).
+ */
+final class ForwardedReads {
+    private final Handshakes handshakes;
+    private final LongSupplier epoch;
+
+    ForwardedReads(Handshakes handshakes, LongSupplier epoch) {
+        this.handshakes = handshakes;
+        this.epoch = epoch;
+    }
+
+    boolean isConfirmed(Operation read, PrimaryRole role) {
+        return FrameReceiver.isFramed(read.sequence())
+                && read.epoch() <= epoch.getAsLong()
+                && !role.hasEnded()
+                && role.inOwnReplicaSet()
+                && role.majority() <= 2
+                && !mayOvertake(read, role)
+                && isFromVoter(read, role.followers());
+    }
+
+    /** A failover could not retry an earlier request of a pipeline, once a later one has its reply. */
+    private static boolean mayOvertake(Operation read, PrimaryRole role) {
+        Attempt attempt = read.attempt();
+        return (attempt == null || attempt.isPipelined()) && !role.isDrained();
+    }
+
+    private boolean isFromVoter(Operation read, List<Follower> followers) {
+        InboundPeer sender = handshakes.currentPeer(read.connection());
+        for (int i = 0; sender != null && i < followers.size(); i++) {
+            Follower follower = followers.get(i);
+            if (follower.peer().id().equals(sender.node())) {
+                // The peer's disk is known only for the process that this node has connected to.
+                return follower.isVoter()
+                        && follower.reachable()
+                        && follower.peer().incarnation() == sender.incarnation();
+            }
+        }
+        return false;
+    }
+}

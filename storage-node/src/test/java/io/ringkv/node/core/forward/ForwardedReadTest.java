@@ -1,0 +1,92 @@
+package io.ringkv.node.core.forward;
+
+import static io.ringkv.node.core.ScriptedNode.KEY;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.ScriptedNode;
+import io.ringkv.node.core.ScriptedPrimary;
+import io.ringkv.node.core.retry.Attempt;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** When a primary in epoch 5 replies to a forwarded read without waiting for a confirmation. */
+class ForwardedReadTest {
+    private static final String OTHER_KEY = "{" + KEY + "}other";
+
+    private final ScriptedPrimary primary = ScriptedPrimary.create();
+    private final ScriptedNode node = primary.node;
+    private long requests;
+
+    /** Returns whether the reply came in the same turn. */
+    private boolean forwardGet(long epoch, @Nullable Attempt attempt) {
+        ByteBuf frame = Unpooled.buffer();
+        Frames.writeRequest(
+                Request.of(Verb.GET, KEY.getBytes(UTF_8), null),
+                new Forwarded(epoch, ScriptedNode.SECOND, attempt),
+                frame);
+        Request forward = Request.builder(Verb.FORWARD)
+                .option(Option.EPOCH, epoch)
+                .option(Option.POS, ++requests)
+                .value(ByteBufUtil.getBytes(frame))
+                .build();
+        int before = node.network.pushes().size();
+        node.turn(() -> node.core.request(node.now(), ScriptedNode.from("n2"), requests, forward));
+        return node.network.pushes().size() > before;
+    }
+
+    private Attempt attempt(boolean isPipelined) {
+        return new Attempt(1, requests + 1, 1, 5, 0, isPipelined);
+    }
+
+    @Test
+    void the_frame_of_a_voter_confirms_its_reads() {
+        int confirmations = node.sentTo("n2", Verb.CONFIRM).size();
+
+        assertThat(forwardGet(5, attempt(false))).isTrue();
+        assertThat(forwardGet(5, attempt(true))).isTrue();
+        assertThat(forwardGet(5, null)).isTrue();
+
+        assertThat(node.sentTo("n2", Verb.CONFIRM)).hasSize(confirmations);
+    }
+
+    @Test
+    void a_sender_with_a_newer_view_may_have_promised_a_later_term() {
+        assertThat(forwardGet(6, null)).isFalse();
+    }
+
+    @Test
+    void a_sender_whose_disk_is_unknown_is_no_voter() {
+        node.disconnect(node.to("n2"));
+
+        assertThat(forwardGet(5, null)).isFalse();
+    }
+
+    @Test
+    void a_read_waits_for_the_commit_of_its_row() {
+        primary.send("PUT " + KEY + " v");
+
+        assertThat(forwardGet(5, attempt(false))).isFalse();
+
+        primary.acknowledgeAndConfirm();
+        assertThat(node.network.pushes()).hasSize(1);
+    }
+
+    @Test
+    void only_the_first_request_of_a_pipeline_overtakes_a_write_to_another_key() {
+        primary.send("PUT " + OTHER_KEY + " v");
+
+        assertThat(forwardGet(5, attempt(false))).isTrue();
+        assertThat(forwardGet(5, attempt(true))).isFalse();
+        assertThat(forwardGet(5, null)).isFalse();
+    }
+}
