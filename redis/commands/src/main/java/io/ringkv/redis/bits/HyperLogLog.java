@@ -2,9 +2,12 @@ package io.ringkv.redis.bits;
 
 import io.ringkv.redis.wire.RespException;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * A HyperLogLog of 16,384 registers in Redis' format, so that the strings can move between both.
@@ -25,30 +28,85 @@ final class HyperLogLog {
     private static final int SPARSE_BYTES_MAX = 3_000;
     private static final int SPARSE_VALUE_MAX = 32;
     private static final byte[] MAGIC = {'H', 'Y', 'L', 'L'};
+    private static final byte STALE = (byte) 0x80;
+    private static final byte[] ZEROS = new byte[REGISTERS];
 
     private final byte[] registers = new byte[REGISTERS];
     private boolean isDense;
 
     /** Raises each register to that of a stored HyperLogLog. */
     void merge(byte[] stored) throws RespException {
-        if (stored.length < HEADER_BYTES
-                || !Arrays.equals(stored, 0, MAGIC.length, MAGIC, 0, MAGIC.length)
-                || stored[4] != 1 && (stored[4] != 0 || stored.length != DENSE_BYTES)) {
-            throw new RespException("WRONGTYPE Key is not a valid HyperLogLog string value.");
-        }
-        if (stored[4] == 0) {
+        if (isDense(stored)) {
             mergeDense(stored);
         } else if (!mergeSparse(stored)) {
             throw new RespException("INVALIDOBJ Corrupted HLL object detected");
         }
     }
 
+    /** @throws RespException if the string is no HyperLogLog */
+    private static boolean isDense(byte[] stored) throws RespException {
+        if (stored.length < HEADER_BYTES
+                || !Arrays.equals(stored, 0, MAGIC.length, MAGIC, 0, MAGIC.length)
+                || stored[4] != 1 && (stored[4] != 0 || stored.length != DENSE_BYTES)) {
+            throw new RespException("WRONGTYPE Key is not a valid HyperLogLog string value.");
+        }
+        return stored[4] == 0;
+    }
+
+    /**
+     * Returns the string with these elements added; null if that changes nothing.
+     *
+     * @param stored null for a new HyperLogLog
+     */
+    static byte @Nullable [] add(byte @Nullable [] stored, List<byte[]> elements)
+            throws RespException {
+        if (stored != null && isDense(stored)) {
+            return addToDense(stored, elements);
+        }
+        HyperLogLog decoded = new HyperLogLog();
+        if (stored != null) {
+            decoded.merge(stored);
+        }
+        boolean changes = stored == null;
+        for (byte[] element : elements) {
+            long hash = murmur64a(element);
+            changes |= decoded.raise(indexOf(hash), rankOf(hash));
+        }
+        return changes ? decoded.encode() : null;
+    }
+
+    /** Decodes only the registers of the elements. */
+    private static byte @Nullable [] addToDense(byte[] stored, List<byte[]> elements) {
+        byte[] changed = null;
+        for (byte[] element : elements) {
+            long hash = murmur64a(element);
+            int at = HEADER_BYTES + indexOf(hash) / 4 * 3;
+            int shift = indexOf(hash) % 4 * 6;
+            int four = getFour(changed == null ? stored : changed, at);
+            if (rankOf(hash) > (four >> shift & 0x3f)) {
+                changed = changed == null ? stored.clone() : changed;
+                changed[HEADER_BYTES - 1] |= STALE;
+                putFour(changed, at, four & ~(0x3f << shift) | rankOf(hash) << shift);
+            }
+        }
+        return changed;
+    }
+
+    /** Four dense registers take three bytes. */
+    private static int getFour(byte[] stored, int at) {
+        return stored[at] & 0xff | (stored[at + 1] & 0xff) << 8 | (stored[at + 2] & 0xff) << 16;
+    }
+
+    private static void putFour(byte[] stored, int at, int four) {
+        stored[at] = (byte) four;
+        stored[at + 1] = (byte) (four >> 8);
+        stored[at + 2] = (byte) (four >> 16);
+    }
+
     private void mergeDense(byte[] stored) {
         isDense = true;
         for (int index = 0, at = HEADER_BYTES; index < REGISTERS; index += 4, at += 3) {
-            int four = stored[at] & 0xff
-                    | (stored[at + 1] & 0xff) << 8
-                    | (stored[at + 2] & 0xff) << 16;
+            int four = getFour(stored, at);
             for (int i = 0; i < 4; i++) {
                 raise(index + i, four >> 6 * i & 0x3f);
             }
@@ -82,20 +140,23 @@ final class HyperLogLog {
         return rises;
     }
 
-    /** Returns whether a register has changed. */
-    boolean add(byte[] element) {
-        long hash = murmur64a(element);
-        return raise(
-                (int) hash & REGISTERS - 1,
-                Long.numberOfTrailingZeros(hash >>> INDEX_BITS | 1L << RANK_MAX - 1) + 1);
+    private static int indexOf(long hash) {
+        return (int) hash & REGISTERS - 1;
+    }
+
+    private static int rankOf(long hash) {
+        return Long.numberOfTrailingZeros(hash >>> INDEX_BITS | 1L << RANK_MAX - 1) + 1;
+    }
+
+    /** Returns the number of zero registers from this one on. A sparse HyperLogLog has few others. */
+    private int zerosFrom(int index) {
+        int zeros = Arrays.mismatch(registers, index, REGISTERS, ZEROS, index, REGISTERS);
+        return zeros < 0 ? REGISTERS - index : zeros;
     }
 
     /** Estimates the cardinality with the improved estimator of Otmar Ertl (arXiv:1702.01284). */
     long count() {
-        int[] histogram = new int[Long.SIZE];
-        for (byte register : registers) {
-            histogram[register]++;
-        }
+        int[] histogram = histogram();
         double m = REGISTERS;
         double z = m * tau((m - histogram[RANK_MAX]) / m);
         for (int rank = RANK_MAX - 1; rank >= 1; rank--) {
@@ -103,6 +164,21 @@ final class HyperLogLog {
         }
         z += m * sigma(histogram[0] / m);
         return Math.round(m * m / (2 * StrictMath.log(2)) / z);
+    }
+
+    /** Counts in four separate tables, because each increment of a counter would otherwise wait for the previous one. */
+    private int[] histogram() {
+        int[] counts = new int[4 * Long.SIZE];
+        for (int i = 0; i < REGISTERS; i += 4) {
+            counts[registers[i] & 0x3f]++;
+            counts[Long.SIZE + (registers[i + 1] & 0x3f)]++;
+            counts[2 * Long.SIZE + (registers[i + 2] & 0x3f)]++;
+            counts[3 * Long.SIZE + (registers[i + 3] & 0x3f)]++;
+        }
+        for (int i = Long.SIZE; i < counts.length; i++) {
+            counts[i % Long.SIZE] += counts[i];
+        }
+        return counts;
     }
 
     private static double sigma(double fraction) {
@@ -137,17 +213,17 @@ final class HyperLogLog {
 
     byte[] encode() {
         ByteBuffer stored = ByteBuffer.allocate(DENSE_BYTES).put(MAGIC).put(4, (byte) 1);
-        stored.put(HEADER_BYTES - 1, (byte) 0x80).position(HEADER_BYTES);
+        stored.put(HEADER_BYTES - 1, STALE).position(HEADER_BYTES);
         if (!isDense && encodeSparse(stored)) {
             return Arrays.copyOf(stored.array(), stored.position());
         }
-        stored.put(4, (byte) 0).position(HEADER_BYTES);
+        stored.put(4, (byte) 0);
         for (int i = 0; i < REGISTERS; i += 4) {
             int four = registers[i]
                     | registers[i + 1] << 6
                     | registers[i + 2] << 12
                     | registers[i + 3] << 18;
-            stored.put((byte) four).put((byte) (four >> 8)).put((byte) (four >> 16));
+            putFour(stored.array(), HEADER_BYTES + i / 4 * 3, four);
         }
         return stored.array();
     }
@@ -159,10 +235,8 @@ final class HyperLogLog {
                 && stored.position() <= SPARSE_BYTES_MAX
                 && registers[index] <= SPARSE_VALUE_MAX) {
             int value = registers[index];
-            int run = 1;
-            while (index + run < REGISTERS
-                    && registers[index + run] == value
-                    && (value == 0 || run < 4)) {
+            int run = value == 0 ? zerosFrom(index) : 1;
+            while (index + run < REGISTERS && registers[index + run] == value && run < 4) {
                 run++;
             }
             if (value > 0) {

@@ -54,22 +54,20 @@ public final class HyperLogLogCommands {
     }
 
     private static void pfadd(Args args, Keyspace keys, RespWriter out) throws RespException {
-        HyperLogLog registers = union(args, keys);
-        boolean changes = args.countFrom(2, registers::add) > 0 || !keys.exists(args.bytes(1));
-        if (changes) {
-            store(args.bytes(1), registers, keys);
+        keys.spend(STEPS_PER_KEY);
+        byte[] changed = HyperLogLog.add(keys.getToParse(args.bytes(1)), args.from(2));
+        if (changed != null) {
+            store(args.bytes(1), changed, keys);
         }
-        out.integer(changes);
+        out.integer(changed != null);
     }
 
     private static void pfmerge(Args args, Keyspace keys, RespWriter out) throws RespException {
-        store(args.bytes(1), union(args, keys), keys);
+        store(args.bytes(1), union(args, keys).encode(), keys);
         out.ok();
     }
 
-    private static void store(byte[] key, HyperLogLog registers, Keyspace keys)
-            throws RespException {
-        byte[] value = registers.encode();
+    private static void store(byte[] key, byte[] value, Keyspace keys) throws RespException {
         if (value.length > keys.valueBytesMax()) {
             throw RespException.valueTooLong();
         }
