@@ -119,12 +119,14 @@ public final class InfoCommand {
                         "pubsub_patterns:" + item(stats, "patterns", "0"),
                         "pubsubshard_channels:" + item(stats, "shard-channels", "0"),
                         "tracking_total_keys:" + item(stats, "tracked-keys", "0")));
-        texts.put("commandstats", commandStats(replies.get(2)));
+        boolean everything = sections.contains("all") || sections.contains("everything");
+        if (everything || sections.contains("commandstats")) {
+            texts.put("commandstats", commandStats(replies.get(2)));
+        }
         texts.put("replication", lines("role:master"));
         texts.put("cluster", lines("cluster_enabled:" + (clusterMode ? 1 : 0)));
         texts.put("keyspace", replies.size() < 4 ? "" : keyspace(replies.get(3)));
         StringBuilder text = new StringBuilder();
-        boolean everything = sections.contains("all") || sections.contains("everything");
         for (String name : List.of(
                 "server",
                 "clients",

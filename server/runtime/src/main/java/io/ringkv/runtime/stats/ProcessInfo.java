@@ -15,12 +15,14 @@ import java.util.List;
 public final class ProcessInfo {
     public static final String SECTION = "process";
 
+    private static final String VERSION = Version.number();
+
     private ProcessInfo() {}
 
     public static Reply reply(ClientCounts clients) {
         Runtime runtime = Runtime.getRuntime();
         List<Item> items = new ArrayList<>(List.of(
-                Item.of("version", Version.number()),
+                Item.of("version", VERSION),
                 Item.of("jvm", property("java.vendor") + " " + Runtime.version()),
                 Item.of("os", property("os.name") + " " + property("os.arch")),
                 Item.of("pid", Long.toString(ProcessHandle.current().pid())),

@@ -34,6 +34,7 @@ final class KeySamples {
     private final Rows rows;
     private final ClusterClock clock;
     private final RandomGenerator random;
+    private final @Nullable ExpirySample[] lastExpiries = new ExpirySample[Slots.DATABASES];
     private int rowsLeft;
 
     KeySamples(Rows rows, ClusterClock clock, RandomGenerator random) {
@@ -42,10 +43,15 @@ final class KeySamples {
         this.random = random;
     }
 
+    /** @param roles some of one database */
     ExpirySample expiries(long now, List<PrimaryRole> roles) {
         long nowMs = clock.millis(now);
-        ExpirySample sample = new ExpirySample();
-        roles.forEach(role -> sample.add(rows, role.slot(), nowMs));
+        int database = Slots.databaseOf(roles.get(0).slotNumber());
+        ExpirySample sample = lastExpiries[database];
+        if (sample == null || !sample.isReusable(roles, nowMs)) {
+            sample = new ExpirySample(rows, roles, nowMs);
+            lastExpiries[database] = sample;
+        }
         return sample;
     }
 

@@ -13,13 +13,10 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -116,27 +113,30 @@ final class LocalScanHandler {
     private Reply count(long now, Request request) {
         int slot = KeyQuery.slotOf(request);
         List<PrimaryRole> selected = rolesOf(slot);
-        // The keys that the request selects are reported as database 0.
-        ToIntFunction<PrimaryRole> database =
-                role -> slot < 0 ? Slots.databaseOf(role.slot().number()) : 0;
         KeyCounts counts = new KeyCounts();
-        selected.forEach(role ->
-                counts.add(database.applyAsInt(role), role.slot().counts().keys()));
+        // The keys that the request selects are reported as database 0.
+        List<PrimaryRole> ofDatabase0 = new ArrayList<>();
+        for (PrimaryRole role : selected) {
+            int database = slot < 0 ? Slots.databaseOf(role.slotNumber()) : 0;
+            long stored = role.slot().counts().keys();
+            counts.add(database, stored);
+            if (stored > 0 && request.has(Option.SAMPLE) && database == 0) {
+                ofDatabase0.add(role);
+            } else if (stored > 0 && request.has(Option.SAMPLE)) {
+                samples.expiries(now, List.of(role)).addTo(counts, database);
+            }
+        }
         if (request.has(Option.PACKED)) {
             BitSet withKeys = new BitSet();
             selected.forEach(
                     role -> withKeys.set(role.slotNumber(), role.slot().counts().keys() > 0));
             return counts.toReply().withBlock(withKeys.toByteArray());
         }
-        if (!request.has(Option.SAMPLE)) {
+        if (ofDatabase0.isEmpty()) {
             return counts.toReply();
         }
-        Map<Integer, List<PrimaryRole>> rolesByDatabase = selected.stream()
-                .collect(Collectors.groupingBy(
-                        database::applyAsInt, TreeMap::new, Collectors.toList()));
-        rolesByDatabase.forEach((number, databaseRoles) ->
-                samples.expiries(now, databaseRoles).addTo(counts, number));
-        byte[] key = samples.key(now, rolesByDatabase.getOrDefault(0, List.of()));
+        samples.expiries(now, ofDatabase0).addTo(counts, 0);
+        byte[] key = samples.key(now, ofDatabase0);
         return key == null ? counts.toReply() : counts.toReply().withBlock(key);
     }
 }

@@ -70,6 +70,27 @@ class LocalScanHandlerTest {
     }
 
     @Test
+    void an_estimate_is_reused_for_some_seconds_unless_the_number_of_keys_changes() {
+        String sample = "COUNT --sample --forwarded --epoch=5";
+        for (int i = 0; i < 600; i++) {
+            primary.send("PUT" + KEY + i + " v");
+        }
+        primary.acknowledgeAll();
+        primary.execute("EXPIRE --ttl=60s" + KEY + 0);
+        assertThat(primary.execute(sample).longField("expires", 0)).isEqualTo(1);
+
+        primary.execute("EXPIRE --ttl=60s" + KEY + 1);
+        assertThat(primary.execute(sample).longField("expires", 0)).isEqualTo(1);
+        primary.runFor(6);
+        assertThat(primary.execute(sample).longField("expires", 0)).isEqualTo(2);
+
+        for (int i = 10; i < 20; i++) {
+            primary.execute("PUT --ttl=60s" + KEY + "0" + i + " v");
+        }
+        assertThat(primary.execute(sample).longField("expires", 0)).isGreaterThanOrEqualTo(12);
+    }
+
+    @Test
     void samples_and_numeric_cursors_skip_pages() {
         for (int i = 0; i < 100; i++) {
             primary.execute("CALL RPUSH" + KEY + (" " + "e".repeat(1_000)).repeat(7));
