@@ -17,6 +17,7 @@ public final class DecimalNumber {
             Pattern.compile("[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([eE][+-]?[0-9]{1,9})?");
     private static final Pattern INFINITE = Pattern.compile("[+-]?(?i:inf|infinity)");
 
+    private static final BigInteger FIVE = BigInteger.valueOf(5);
     private static final int TEXT_MAX = 5_000;
     private static final int SIGNIFICAND_BITS = 64;
     private static final int DECIMALS = 17;
@@ -39,6 +40,9 @@ public final class DecimalNumber {
             return INFINITE.matcher(number).matches();
         }
         BigDecimal exact = new BigDecimal(number);
+        if (Math.abs((long) exact.precision() - exact.scale()) < EXPONENT_MAX) {
+            return true;
+        }
         BigDecimal stored = rounded(exact);
         return stored != null && stored.signum() == exact.signum();
     }
@@ -91,9 +95,9 @@ public final class DecimalNumber {
         if (significand.bitLength() - shift > BITS_MAX) {
             return null;
         }
+        // A division by 2 is a multiplication by 0.5, which is much faster than an exact division.
         BigDecimal number = shift > 0
-                ? new BigDecimal(significand)
-                        .divide(new BigDecimal(BigInteger.ONE.shiftLeft(shift)))
+                ? new BigDecimal(significand.multiply(FIVE.pow(shift)), shift)
                 : new BigDecimal(significand.shiftLeft(-shift));
         return exact.signum() < 0 ? number.negate() : number;
     }
