@@ -133,20 +133,31 @@ public final class Page {
 
     int compareKey(int index, byte[] key) {
         int at = offsets[index];
+        // Keys start with a hash or a score, so their first bytes nearly always decide.
+        if (bytes[at] >= Long.BYTES && key.length >= Long.BYTES) {
+            int order = Long.compareUnsigned(Bytes.getLong(bytes, at + 1), Bytes.getLong(key, 0));
+            if (order != 0) {
+                return order;
+            }
+        }
         return Arrays.compareUnsigned(bytes, Varints.skip(bytes, at), skip(at), key, 0, key.length);
     }
 
-    /** Whether the entry's key, without its first bytes, equals this text. */
-    boolean keyEndsWith(int index, int prefixLength, byte[] text) {
-        int at = offsets[index];
-        return Varints.get(bytes, at) == prefixLength + text.length
-                && Arrays.equals(
-                        bytes,
-                        Varints.skip(bytes, at) + prefixLength,
-                        skip(at),
-                        text,
-                        0,
-                        text.length);
+    /** Returns the first entry whose key, without its first bytes, equals this text; -1 if there is none. */
+    int indexOfKey(int prefixLength, byte[] text) {
+        int keyLength = prefixLength + text.length;
+        int textAt = Varints.length(keyLength) + prefixLength;
+        int last = text.length - 1;
+        for (int i = 0; i < size; i++) {
+            int from = offsets[i] + textAt;
+            // Similar names differ in their last byte, which saves most comparisons.
+            if (Varints.get(bytes, offsets[i]) == keyLength
+                    && (last < 0 || bytes[from + last] == text[last])
+                    && Arrays.equals(bytes, from, from + text.length, text, 0, text.length)) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     /** In a leaf, returns the first entry whose key is not smaller. In an inner page, returns the key's child. */

@@ -94,12 +94,7 @@ public final class Tree {
      */
     public int findInRoot(int prefixLength, byte[] text) {
         pages.spend(1 + root.size() / 32);
-        for (int i = 0; i < root.size(); i++) {
-            if (root.keyEndsWith(i, prefixLength, text)) {
-                return i;
-            }
-        }
-        return -1;
+        return root.indexOfKey(prefixLength, text);
     }
 
     public Entry at(long rank) {
