@@ -125,6 +125,7 @@ final class RequestAdmission {
             return null;
         }
         if (Operation.isMultiKey(request)
+                && request.keyCount() > 1
                 && !request.has(Option.CROSS_SLOT)
                 && !request.has(Option.PER_PRIMARY)
                 && !request.isIn(slot)) {
