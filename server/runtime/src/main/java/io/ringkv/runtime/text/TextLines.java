@@ -23,6 +23,12 @@ public final class TextLines implements Closeable {
 
     private final InputStream in;
     private final int lineBytesMax;
+    private final byte[] buffer = new byte[8 << 10];
+    private int at;
+
+    /** -1 at the end of the input. */
+    private int end;
+
     private int number;
     private boolean endedByCr;
 
@@ -32,7 +38,7 @@ public final class TextLines implements Closeable {
 
     TextLines(InputStream in, int lineBytesMax) throws IOException {
         this.lineBytesMax = lineBytesMax;
-        this.in = new BufferedInputStream(TextInput.skipBom(new BufferedInputStream(in)));
+        this.in = TextInput.skipBom(new BufferedInputStream(in));
     }
 
     /** Returns all lines of a file. */
@@ -64,22 +70,27 @@ public final class TextLines implements Closeable {
     /** Returns the same as {@link #next}, in UTF-8. */
     public byte @Nullable [] nextBytes() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
-        int next = in.read();
-        if (endedByCr && next == '\n') {
-            next = in.read();
+        if (endedByCr && fill() && buffer[at] == '\n') {
+            at++;
         }
-        if (next < 0) {
+        endedByCr = false;
+        if (!fill()) {
             return null;
         }
-        while (next >= 0 && next != '\n' && next != '\r') {
-            if (line.size() == lineBytesMax) {
+        boolean hasEnded = false;
+        while (!hasEnded && fill()) {
+            int from = at;
+            while (at < end && buffer[at] != '\n' && buffer[at] != '\r') {
+                at++;
+            }
+            if (at - from > lineBytesMax - line.size()) {
                 throw new IOException("line " + (number + 1) + " is too long: it has more than "
                         + lineBytesMax + " bytes");
             }
-            line.write(next);
-            next = in.read();
+            line.write(buffer, from, at - from);
+            hasEnded = at < end;
         }
-        endedByCr = next == '\r';
+        endedByCr = hasEnded && buffer[at++] == '\r';
         number++;
         byte[] bytes = line.toByteArray();
         String problem = Utf8.problem(bytes);
@@ -87,6 +98,15 @@ public final class TextLines implements Closeable {
             throw new NoTextException(number, problem);
         }
         return bytes;
+    }
+
+    /** Reads more if the buffer is used up. Returns false at the end of the input. */
+    private boolean fill() throws IOException {
+        if (at == end) {
+            at = 0;
+            end = in.read(buffer);
+        }
+        return end > 0;
     }
 
     /** Returns the number of the line that was read last. */

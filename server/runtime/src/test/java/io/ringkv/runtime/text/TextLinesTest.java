@@ -54,6 +54,14 @@ class TextLinesTest {
     }
 
     @Test
+    void a_crlf_may_be_split_between_two_reads() throws IOException {
+        // With three bytes per line, the ends of the reads fall on every position of a line.
+        assertThat(lines("a\r\n".repeat(20_000).getBytes(UTF_8)))
+                .hasSize(20_000)
+                .containsOnly("a");
+    }
+
+    @Test
     void a_surrogate_pair_at_a_chunk_boundary_stays_intact() throws IOException {
         String line = "a" + "\uD83D\uDE00".repeat(20_000);
         assertThat(lines((BOM + line).getBytes(UTF_16LE))).containsExactly(line);
