@@ -82,7 +82,7 @@ final class RowCache {
     /** The upper half of a key's hash, followed by the row's position plus one; 0 for a free bucket. */
     private long[] index = new long[PROBES];
 
-    /** @param bytesMax the largest capacity for rows; the index takes another 16 to 32 bytes per row */
+    /** @param bytesMax the largest capacity for rows; the index takes up to another 1/8 of it, or 32 bytes for each small row */
     RowCache(long bytesMax, MemoryAccount account) {
         // A position is an int.
         int bytes = (int) Math.min(bytesMax, Integer.MAX_VALUE);
