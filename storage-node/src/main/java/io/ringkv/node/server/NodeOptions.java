@@ -149,7 +149,7 @@ public final class NodeOptions {
             defaultValue = "confirm",
             paramLabel = "confirm|lease",
             description =
-                    "How reads stay linearizable: confirm checks with a majority after each read arrives, once per batch of reads; lease reuses a confirmation for 0.4 s"
+                    "How reads stay linearizable: confirm checks with a majority after each read has begun, once per batch of reads; lease reuses a confirmation for 0.4 s"
                             + " (default: ${DEFAULT-VALUE}).")
     private String reads = "confirm";
 

@@ -102,7 +102,7 @@ final class MgetReader {
         }
         keys.forEach(key -> prefetchSink += rows.prefetchBucket(key.key()));
         keys.forEach(key -> prefetchSink += rows.prefetchRow(key.key()));
-        Batch batch = new Batch(now, operation, onReply);
+        Batch batch = new Batch(now, operation, withCommits, onReply);
         writer.to(block.clear(), operation.request().longOption(Option.RESP, 2) == 3)
                 .array(keys.size());
         for (int i = 0; i < keys.size(); i++) {
@@ -155,9 +155,13 @@ final class MgetReader {
         /** The confirmations, and the reading itself. */
         private int awaited = 1;
 
-        Batch(long now, Operation operation, Consumer<Reply> onReply) {
+        Batch(long now, Operation operation, boolean withCommits, Consumer<Reply> onReply) {
+            // The sender's epoch confirms only what held before the read. A transaction may since
+            // have committed in a new term
+            // of one slot, and the old term of another. Only its commits would show that.
+            long confirmedEpoch = withCommits ? operation.epoch() : Long.MAX_VALUE;
             this.part = operation.sentBy(
-                    this, new Forwarded(operation.epoch(), operation.deadline() - now, null));
+                    this, new Forwarded(confirmedEpoch, operation.deadline() - now, null));
             this.onReply = onReply;
         }
 

@@ -15,9 +15,13 @@ import io.ringkv.node.core.retry.Attempt;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.RedisCommands;
+import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 /** When a primary in epoch 5 replies to a forwarded read without waiting for a confirmation. */
 class ForwardedReadTest {
@@ -29,11 +33,12 @@ class ForwardedReadTest {
 
     /** Returns whether the reply came in the same turn. */
     private boolean forwardGet(long epoch, @Nullable Attempt attempt) {
+        return forward(Request.of(Verb.GET, KEY.getBytes(UTF_8), null), epoch, attempt);
+    }
+
+    private boolean forward(Request read, long epoch, @Nullable Attempt attempt) {
         ByteBuf frame = Unpooled.buffer();
-        Frames.writeRequest(
-                Request.of(Verb.GET, KEY.getBytes(UTF_8), null),
-                new Forwarded(epoch, ScriptedNode.SECOND, attempt),
-                frame);
+        Frames.writeRequest(read, new Forwarded(epoch, ScriptedNode.SECOND, attempt), frame);
         Request forward = Request.builder(Verb.FORWARD)
                 .option(Option.EPOCH, epoch)
                 .option(Option.POS, ++requests)
@@ -57,6 +62,18 @@ class ForwardedReadTest {
         assertThat(forwardGet(5, null)).isTrue();
 
         assertThat(node.sentTo("n2", Verb.CONFIRM)).hasSize(confirmations);
+    }
+
+    @Test
+    void the_keys_of_an_mget_are_confirmed_after_the_read_unless_their_commits_are_compared()
+            throws RespException {
+        Request.Builder mget = Request.call(RedisCommands.TABLE.parse(List.of(
+                        "MGET".getBytes(UTF_8), KEY.getBytes(UTF_8), OTHER_KEY.getBytes(UTF_8))))
+                .toBuilder()
+                .option(Option.PER_PRIMARY);
+
+        assertThat(forward(mget.option(Option.LAST_COMMIT).build(), 5, null)).isTrue();
+        assertThat(forward(mget.without(Option.LAST_COMMIT).build(), 5, null)).isFalse();
     }
 
     @Test
