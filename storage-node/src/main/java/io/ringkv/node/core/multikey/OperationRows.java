@@ -66,6 +66,7 @@ public final class OperationRows {
     /** Keys that were written without being read, so that their old rows have not been loaded yet. */
     private final List<Entry> blindWrite = new ArrayList<>();
 
+    private @Nullable Key lastKey;
     private long highestSequenceRead;
     private long bytes;
     private long bytesProduced;
@@ -196,8 +197,16 @@ public final class OperationRows {
         entries.remove(key);
     }
 
+    /** A command passes the same array several times in a row, and needs its hash only once. */
+    private Key keyOf(byte[] bytes) {
+        lastKey = lastKey != null && lastKey.bytes() == bytes
+                ? lastKey
+                : new Key(position.slot(), bytes);
+        return lastKey;
+    }
+
     private Entry entry(byte[] bytes) {
-        Key key = new Key(position.slot(), bytes);
+        Key key = keyOf(bytes);
         Entry known = entries.get(key);
         if (known != null) {
             return known;
@@ -238,7 +247,7 @@ public final class OperationRows {
      * batch with the others.
      */
     private Entry blindWrite(byte[] bytes) {
-        Key key = new Key(position.slot(), bytes);
+        Key key = keyOf(bytes);
         Entry known = entries.get(key);
         if (known != null) {
             return known;
@@ -254,8 +263,9 @@ public final class OperationRows {
         if (blindWrite.isEmpty()) {
             return;
         }
-        List<@Nullable Row> found = rows.findWithoutValues(
-                blindWrite.stream().map(entry -> entry.key).toList());
+        List<Key> keys = new ArrayList<>(blindWrite.size());
+        blindWrite.forEach(entry -> keys.add(entry.key));
+        List<@Nullable Row> found = rows.findWithoutValues(keys);
         for (int i = 0; i < blindWrite.size(); i++) {
             blindWrite.get(i).before = found.get(i);
             freePages(found.get(i));

@@ -95,7 +95,7 @@ final class LocalReads {
         if (operation.verb() == Verb.WATCH) {
             watch(operation, role, row);
         } else if (needsEvaluator(operation, row)) {
-            writes.multiKey.execute(now, operation, role);
+            writes.multiKey.execute(now, operation, role, row);
         } else {
             Reply reply = readReply(now, operation, row);
             if (!replies.refuseIfCannotHold(operation, reply.blockBytes())) {

@@ -5,6 +5,7 @@ import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.multikey.Audience;
+import io.ringkv.node.core.multikey.NewestRows;
 import io.ringkv.node.core.multikey.OperationLimits;
 import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.multikey.SlotLogPosition;
@@ -48,6 +49,7 @@ public final class MultiKeyWrites {
     private final Scripts scripts;
     private final LongOperations longOperations;
     private final AccessTimes accessTimes;
+    private final BulkWrites bulkWrites = new BulkWrites();
     private WaiterGate waiterGate = (now, attempt, role) -> WaiterGate.Admission.RUN;
     private BiConsumer<Operation, PrimaryRole> onLeftSlot = (operation, role) -> {};
 
@@ -76,8 +78,12 @@ public final class MultiKeyWrites {
         this.accessTimes = accessTimes;
     }
 
-    /** Evaluates the operation now. If it exceeds its time slice, locks the slot and runs it in the background. */
-    public void execute(long now, Operation operation, PrimaryRole role) {
+    /**
+     * Evaluates the operation now. If it exceeds its time slice, locks the slot and runs it in the background.
+     *
+     * @param first the newest row of its first key, which the caller has read already
+     */
+    public void execute(long now, Operation operation, PrimaryRole role, @Nullable Row first) {
         if (operation.request().has(Option.WAITER)) {
             WaiterGate.Admission admission = waiterGate.admit(now, operation, role);
             if (admission == WaiterGate.Admission.CONFLICT) {
@@ -92,11 +98,17 @@ public final class MultiKeyWrites {
             }
         }
         long nowMs = clock.millis(now);
-        MultiKeyEvaluator.Decision decision =
-                evaluateNow(operation, SlotLogPosition.of(role), nowMs);
+        NewestRows newest =
+                key -> key.equals(operation.key()) ? first : rows.find(operation.slot(), key);
+        MultiKeyEvaluator.Decision decision = bulkWrites.isTooLong(operation)
+                ? null
+                : evaluateNow(operation, newRows(newest, SlotLogPosition.of(role), nowMs));
         if (decision != null) {
             finish(now, operation, role, decision);
-        } else if (!longOperations.tryLock(now, operation, role, nowMs)) {
+            return;
+        }
+        bulkWrites.wasTooLong(operation);
+        if (!longOperations.tryLock(now, operation, role, nowMs)) {
             replies.overloaded(
                     operation,
                     "too many long scripts or commands run on this node; nothing was applied."
@@ -141,8 +153,12 @@ public final class MultiKeyWrites {
     }
 
     private OperationRows newRows(SlotLogPosition position, long nowMs) {
+        return newRows(key -> rows.find(position.slot(), key), position, nowMs);
+    }
+
+    private OperationRows newRows(NewestRows newest, SlotLogPosition position, long nowMs) {
         return new OperationRows(
-                key -> rows.find(position.slot(), key),
+                newest,
                 position,
                 nowMs,
                 OperationLimits.onEventLoop(bounds, views.view().format()),
@@ -151,8 +167,7 @@ public final class MultiKeyWrites {
 
     /** Returns null if the operation exceeds its time slice. */
     private MultiKeyEvaluator.@Nullable Decision evaluateNow(
-            Operation operation, SlotLogPosition position, long nowMs) {
-        OperationRows operationRows = newRows(position, nowMs);
+            Operation operation, OperationRows operationRows) {
         try {
             return MultiKeyEvaluator.evaluate(
                     operation,
@@ -172,8 +187,9 @@ public final class MultiKeyWrites {
     public @Nullable Reply readReplica(long now, Operation operation, Rules rules) {
         MultiKeyEvaluator.Decision decision = evaluateNow(
                 operation,
-                new SlotLogPosition(operation.slot(), 0, 0, Version.NONE, rules),
-                clock.millis(now));
+                newRows(
+                        new SlotLogPosition(operation.slot(), 0, 0, Version.NONE, rules),
+                        clock.millis(now)));
         return decision == null || decision.hasLeftSlot() ? null : decision.reply();
     }
 

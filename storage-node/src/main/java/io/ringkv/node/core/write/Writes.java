@@ -63,7 +63,11 @@ public final class Writes {
             return;
         }
         if (Operation.isMultiKey(request) || needsPages(request, previous, id)) {
-            multiKey.execute(now, write, role);
+            multiKey.execute(
+                    now,
+                    write,
+                    role,
+                    readsOldValue ? previous : rows.find(write.slot(), write.key()));
         } else {
             evaluateVerb(now, write, role, previous, id);
         }

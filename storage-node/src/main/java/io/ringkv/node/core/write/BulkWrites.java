@@ -1,0 +1,37 @@
+package io.ringkv.node.core.write;
+
+import io.ringkv.node.core.request.Operation;
+import io.ringkv.node.core.rows.Key;
+import io.ringkv.protocol.Invocation;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers the last write with many arguments that exceeded its time slice. A bulk load sends many more of that size to the same
+ * key, and each would use up a slice before it starts again in the background.
+ */
+final class BulkWrites {
+    /** What a command with fewer arguments costs depends on its data rather than on their number. */
+    private static final int WORDS_MIN = 128;
+
+    private @Nullable Key key;
+    private String command = "";
+    private int words = Integer.MAX_VALUE;
+
+    void wasTooLong(Operation operation) {
+        Invocation call = operation.request().invocation();
+        if (call != null && call.writes() && call.words().size() >= WORDS_MIN) {
+            key = operation.key();
+            command = call.name();
+            words = call.words().size();
+        }
+    }
+
+    boolean isTooLong(Operation operation) {
+        Invocation call = operation.request().invocation();
+        return call != null
+                && call.words().size() >= words
+                && call.name().equals(command)
+                && operation.key().equals(key);
+    }
+}

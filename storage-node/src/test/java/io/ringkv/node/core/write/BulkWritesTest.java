@@ -1,0 +1,46 @@
+package io.ringkv.node.core.write;
+
+import static io.ringkv.node.core.ScriptedNode.KEY;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.node.core.ScriptedPrimary;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+
+import org.junit.jupiter.api.Test;
+
+class BulkWritesTest {
+    private final ScriptedPrimary primary = ScriptedPrimary.create();
+
+    /** Returns whether the command has gone to the background. */
+    private boolean add(String key, int members, int memberBytes) {
+        int replies = primary.node.clientReplies().size();
+        Request.Builder zadd = Request.builder(Verb.CALL).argument("ZADD").argument(key);
+        for (int i = 0; i < members; i++) {
+            zadd.argument("1").argument(i + "m".repeat(memberBytes));
+        }
+        primary.node.client(zadd);
+        boolean isLong = primary.node.background.waiting() > 0;
+        if (isLong) {
+            primary.node.runScript();
+        }
+        primary.node.seconds(0.1);
+        primary.acknowledgeAndConfirm();
+        assertThat(primary.node.clientReplies())
+                .hasSize(replies + 1)
+                .last()
+                .matches(reply -> reply.isOk());
+        return isLong;
+    }
+
+    @Test
+    void after_a_long_write_only_those_of_its_size_to_its_key_skip_the_event_loop() {
+        assertThat(add(KEY, 400, 0)).isFalse();
+        assertThat(add(KEY, 400, 2_000)).isTrue();
+
+        assertThat(add(KEY, 400, 0)).isTrue();
+        assertThat(add(KEY, 399, 0)).isFalse();
+        assertThat(add("{" + KEY + "}other", 400, 0)).isFalse();
+    }
+}
