@@ -77,6 +77,9 @@ public final class Formats {
     /** The first format whose members take one request for the keys of an {@code MGET} in several slots. */
     public static final int MGET_PER_PRIMARY = 4;
 
+    /** The first format whose members confirm a read by forwarding it. */
+    public static final int CONFIRMING_FRAMES = 4;
+
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 
     private Formats() {}

@@ -138,7 +138,11 @@ final class NodeParts {
         network = ports.network();
         memory = ports.memory();
         views = new DurableView(
-                ports.disk(), config.clusterId(), config.savedEpoch(), config.rules());
+                ports.disk(),
+                ports.shared().epoch(),
+                config.clusterId(),
+                config.savedEpoch(),
+                config.rules());
         rows = new Rows(
                 ports.store(),
                 config.bounds().rowCacheBytes(),
@@ -150,7 +154,7 @@ final class NodeParts {
         }
         durableEffects = new DurableEffects(rows, ports.disk(), config);
         peers = new Peers(config, ports, views);
-        frameSender = new FrameSender(peers);
+        frameSender = new FrameSender(peers, views);
         frameReceiver = new FrameReceiver(network);
         ClusterClock clock = new ClusterClock(ports.clock());
         replies = new OperationReplies(

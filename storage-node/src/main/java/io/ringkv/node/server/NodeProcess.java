@@ -4,7 +4,7 @@ import io.ringkv.http.HttpPort;
 import io.ringkv.http.console.HistorySampler;
 import io.ringkv.node.directory.ShardDirectories;
 import io.ringkv.node.port.StoreException;
-import io.ringkv.node.shared.SharedSubscriptions;
+import io.ringkv.node.shared.SharedState;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.node.warmup.LoopLoad;
 import io.ringkv.node.warmup.ScratchSettings;
@@ -79,7 +79,7 @@ public final class NodeProcess implements ServerCommand.Running {
                 redisPorts.cluster(),
                 sentinel.port(),
                 new SecureRandom().nextLong(1, 1L << 62),
-                new SharedSubscriptions(memory),
+                new SharedState(memory),
                 event -> {
                     JOURNAL.info(event);
                     loop.activity().addEvent(event);

@@ -147,7 +147,7 @@ final class RunningShards {
         if (shard != null) {
             retired.add(index);
             shard.close();
-            host.subscriptions().forget(index);
+            host.shared().subscriptions().forget(index);
             directories.delete(index);
             LOG.info("the data of shard {} has moved, and its directory is deleted", index);
         }

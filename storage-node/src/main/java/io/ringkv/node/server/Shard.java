@@ -12,7 +12,7 @@ import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.directory.SavedView;
 import io.ringkv.node.port.Journal;
 import io.ringkv.node.port.StoreException;
-import io.ringkv.node.shared.SharedSubscriptions;
+import io.ringkv.node.shared.SharedState;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
@@ -44,7 +44,7 @@ final class Shard {
             int clusterPort,
             int sentinelPort,
             long incarnation,
-            SharedSubscriptions subscriptions,
+            SharedState shared,
             Journal journal) {}
 
     /**
@@ -113,7 +113,7 @@ final class Shard {
                         new SplittableRandom(new SecureRandom().nextLong()),
                         background,
                         loop.memory(),
-                        host.subscriptions,
+                        host.shared,
                         host.journal)));
         config = config(host, store.directory());
         if (saved.epoch() > 0) {

@@ -1,4 +1,4 @@
-/** State that the shards of a process share, so that its memory does not grow with their number. It does no IO. */
+/** State that the shards of a process share. It does no IO. */
 @NullMarked
 package io.ringkv.node.shared;
 

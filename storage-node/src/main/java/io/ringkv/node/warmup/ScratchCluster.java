@@ -8,7 +8,7 @@ import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.StoreHealth;
-import io.ringkv.node.shared.SharedSubscriptions;
+import io.ringkv.node.shared.SharedState;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.access.BadRuleException;
@@ -170,7 +170,7 @@ final class ScratchCluster implements AutoCloseable {
                         new SplittableRandom(),
                         settings.background().apply(loop),
                         loop.memory(),
-                        new SharedSubscriptions(settings.memory()),
+                        new SharedState(settings.memory()),
                         event -> {}));
         core.restore(users);
         loop.run(core);

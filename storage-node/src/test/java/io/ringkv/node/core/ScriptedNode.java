@@ -8,7 +8,7 @@ import io.ringkv.node.core.slot.SlotReport;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;
-import io.ringkv.node.shared.SharedSubscriptions;
+import io.ringkv.node.shared.SharedState;
 import io.ringkv.node.store.MemoryStore;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
@@ -53,6 +53,7 @@ public final class ScriptedNode implements NodeDisk {
     public final ScriptedBackground background = new ScriptedBackground(this::turn);
 
     public final MemoryAccount memory;
+    public final SharedState shared;
     public final NodeCore core;
     private final Deque<Runnable> diskEvents = new ArrayDeque<>();
     private long now = 1_000 * SECOND;
@@ -79,6 +80,7 @@ public final class ScriptedNode implements NodeDisk {
 
     public ScriptedNode(NodeConfig config) {
         memory = new MemoryBudget(config.bounds().memoryBytes()).openAccount();
+        shared = new SharedState(memory.budget());
         core = NodeCore.create(
                 config,
                 new NodePorts(
@@ -89,7 +91,7 @@ public final class ScriptedNode implements NodeDisk {
                         new SplittableRandom(1),
                         background,
                         memory,
-                        new SharedSubscriptions(memory.budget()),
+                        shared,
                         journal::add));
         turn(() -> core.start(now));
     }
@@ -274,8 +276,12 @@ public final class ScriptedNode implements NodeDisk {
     }
 
     void handshake(String id, long connection) {
+        handshake(id, Long.parseLong(id.substring(1)), connection);
+    }
+
+    public Reply handshake(String id, long incarnation, long connection) {
         turn(() -> core.accepted(now, connection, true));
-        send(connection, Messages.hello(id, Long.parseLong(id.substring(1))));
+        return send(connection, Messages.hello(id, incarnation));
     }
 
     /** Our connection to the peer. */

@@ -4,6 +4,7 @@ import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.port.NodeDisk;
+import io.ringkv.node.shared.SharedEpoch;
 import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.protocol.view.View;
 
@@ -24,6 +25,7 @@ public final class DurableView {
     }
 
     private final NodeDisk disk;
+    private final SharedEpoch epochOfNode;
     private final String savedCluster;
     private final Rules rules;
     private final List<Listener> listeners = new ArrayList<>();
@@ -42,11 +44,18 @@ public final class DurableView {
      * @param savedCluster the cluster that the disk belonged to when the process started; empty for none
      * @param savedEpoch the epoch of the newest view on the disk at that time
      */
-    public DurableView(NodeDisk disk, String savedCluster, long savedEpoch, Rules rules) {
+    public DurableView(
+            NodeDisk disk,
+            SharedEpoch epochOfNode,
+            String savedCluster,
+            long savedEpoch,
+            Rules rules) {
         this.disk = disk;
+        this.epochOfNode = epochOfNode;
         this.savedCluster = savedCluster;
         this.neededEpoch = savedEpoch;
         this.rules = rules;
+        epochOfNode.raise(savedEpoch);
     }
 
     public void listen(Listener listener) {
@@ -94,6 +103,11 @@ public final class DurableView {
     /** Returns false until this incarnation may take part in replication and serve requests (rule E3). */
     public boolean accepting() {
         return registered && view.epoch() > 0 && view.epoch() >= neededEpoch;
+    }
+
+    /** Whether no shard of this node has promised a later epoch. Earlier processes cannot have, once this one has registered. */
+    public boolean isNewestOfNode() {
+        return accepting() && epochOfNode.get() <= view.epoch();
     }
 
     /** Returns the newest epoch that is adopted or being saved. */
@@ -158,6 +172,7 @@ public final class DurableView {
         while (!pendingSaves.isEmpty() && pendingSaves.get(0).epoch() <= epoch) {
             View next = pendingSaves.remove(0);
             View before = view;
+            epochOfNode.raise(next.epoch());
             view = next;
             isColocated = ColocatedSlots.isComplete(next);
             for (Listener listener : listeners) {

@@ -4,7 +4,7 @@ import io.ringkv.node.port.Background;
 import io.ringkv.node.port.Journal;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.NodeDisk;
-import io.ringkv.node.shared.SharedSubscriptions;
+import io.ringkv.node.shared.SharedState;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.WallClock;
 import io.ringkv.protocol.memory.MemoryAccount;
@@ -20,5 +20,5 @@ public record NodePorts(
         RandomGenerator random,
         Background background,
         MemoryAccount memory,
-        SharedSubscriptions subscriptions,
+        SharedState shared,
         Journal journal) {}

@@ -11,9 +11,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param epoch that of the sender's view
  * @param attempt null unless the request uses the reply cache
+ * @param confirms whether the sender's node had promised no later epoch when it sent the request
  */
 public record Forwarded(
-        long epoch, long timeoutNanos, @Nullable Attempt attempt) {
+        long epoch, long timeoutNanos, @Nullable Attempt attempt, boolean confirms) {
+
+    public Forwarded(long epoch, long timeoutNanos, @Nullable Attempt attempt) {
+        this(epoch, timeoutNanos, attempt, false);
+    }
 
     int timeoutMs() {
         return (int) Math.max(1, timeoutNanos / 1_000_000);

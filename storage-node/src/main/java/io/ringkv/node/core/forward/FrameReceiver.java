@@ -60,6 +60,7 @@ public final class FrameReceiver {
         }
         outboxes.computeIfAbsent(connection, any -> new Outbox()).frames.add(sequence);
         long epoch = frame.longOption(Option.EPOCH, 0);
+        boolean confirms = Frames.CONFIRMS.equals(frame.option(Option.MODE));
         // Consecutive requests mostly have the same header, and then share their options.
         int lastHeader = -1;
         Request options = frame;
@@ -72,7 +73,8 @@ public final class FrameReceiver {
             Forwarded forwarded = new Forwarded(
                     epoch,
                     in.readUnsignedInt() * 1_000_000,
-                    (first & Frames.HAS_ATTEMPT) == 0 ? null : Attempt.read(in));
+                    (first & Frames.HAS_ATTEMPT) == 0 ? null : Attempt.read(in),
+                    confirms);
             int header =
                     database << 8 | (kind == Frames.CALL_RESP3 ? 1 : 0) | (first & OPTION_FLAGS);
             if (header != lastHeader) {

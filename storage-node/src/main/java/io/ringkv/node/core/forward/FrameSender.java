@@ -3,6 +3,7 @@ package io.ringkv.node.core.forward;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeTiming;
@@ -27,10 +28,12 @@ public final class FrameSender implements Peers.Listener {
     private static final String LONGEST_TIMEOUT = NodeTiming.REQUEST_NANOS_MAX / 1_000_000 + "ms";
 
     private final Peers peers;
+    private final DurableView views;
     private final Map<String, Channel> channels = new LinkedHashMap<>();
 
-    public FrameSender(Peers peers) {
+    public FrameSender(Peers peers, DurableView views) {
         this.peers = peers;
+        this.views = views;
     }
 
     /** Sends a request to a peer that is ready: in this turn's frame, or else in a form that all members of the format know. */
@@ -144,13 +147,14 @@ public final class FrameSender implements Peers.Listener {
             if (firstId == nextId) {
                 return;
             }
-            peer.sendRequest(
-                    Request.builder(Verb.FORWARD)
-                            .option(Option.EPOCH, peers.epoch())
-                            .option(Option.POS, firstId)
-                            .value(ByteBufUtil.getBytes(frame))
-                            .build(),
-                    new FrameReply(this, firstId, nextId));
+            Request.Builder forward = Request.builder(Verb.FORWARD)
+                    .option(Option.EPOCH, views.epoch())
+                    .option(Option.POS, firstId)
+                    .value(ByteBufUtil.getBytes(frame));
+            if (views.view().format() >= Formats.CONFIRMING_FRAMES && views.isNewestOfNode()) {
+                forward.option(Option.MODE, Frames.CONFIRMS);
+            }
+            peer.sendRequest(forward.build(), new FrameReply(this, firstId, nextId));
             frame.clear();
             firstId = nextId;
         }

@@ -26,6 +26,9 @@ final class Frames {
     /** A frame is sent before the end of the turn once it has this size. Larger requests are sent in the text protocol. */
     static final int BYTES_MAX = 64 << 10;
 
+    /** The mode of a frame whose sender's node has promised no later epoch than that of the frame. */
+    static final String CONFIRMS = "confirm";
+
     static final byte GET = 0;
     static final byte PUT = 1;
     static final byte CALL_RESP2 = 2;

@@ -78,7 +78,8 @@ public final class Broker implements Peers.Listener, StatsSource {
         this.network = ports.network();
         this.queueMemory = ports.memory().reservation(Purpose.MESSAGES);
         this.streamMemory = ports.memory().reservation(Purpose.MESSAGES);
-        this.table = new SubscriptionTable(config.id(), ports.subscriptions(), ports.memory());
+        this.table =
+                new SubscriptionTable(config.id(), ports.shared().subscriptions(), ports.memory());
         this.subscribers = new LocalSubscribers(network, table, this::announce);
         this.links = new MessageLinks(config, views, peers, isSuspected, table, subscribers);
     }

@@ -1,8 +1,8 @@
 package io.ringkv.node.core.read;
 
+import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.cluster.Handshakes;
 import io.ringkv.node.core.cluster.InboundPeer;
-import io.ringkv.node.core.forward.FrameReceiver;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.request.Operation;
@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Recognizes the reads that need no CONFIRM. A frame is sent after its reads began, and its epoch shows that the sender had promised no
- * later term by then. If the sender is one of at most three voters, it makes a majority together with the primary (rule Q1).
+ * Recognizes the reads that need no CONFIRM. A frame is sent after its reads began, and can state that no shard of its node had promised
+ * a later epoch by then. If that node has one of at most three voters, it makes a majority together with the primary (rule Q1).
  */
 final class ForwardedReads {
     private final Handshakes handshakes;
@@ -25,7 +25,7 @@ final class ForwardedReads {
     }
 
     boolean isConfirmed(Operation read, PrimaryRole role) {
-        return FrameReceiver.isFramed(read.sequence())
+        return read.isConfirmedBySender()
                 && read.epoch() <= epoch.getAsLong()
                 && !role.hasEnded()
                 && role.inOwnReplicaSet()
@@ -44,11 +44,12 @@ final class ForwardedReads {
         InboundPeer sender = handshakes.currentPeer(read.connection());
         for (int i = 0; sender != null && i < followers.size(); i++) {
             Follower follower = followers.get(i);
-            if (follower.peer().id().equals(sender.node())) {
-                // The peer's disk is known only for the process that this node has connected to.
-                return follower.isVoter()
-                        && follower.reachable()
-                        && follower.peer().incarnation() == sender.incarnation();
+            // A voter's disk is known only for the process that this shard has connected to.
+            if (follower.peer().incarnation() == sender.incarnation()
+                    && follower.isVoter()
+                    && follower.reachable()
+                    && Shards.nodeOf(follower.peer().id()).equals(Shards.nodeOf(sender.node()))) {
+                return true;
             }
         }
         return false;

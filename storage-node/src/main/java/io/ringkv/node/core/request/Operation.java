@@ -121,6 +121,11 @@ public record Operation(
         return forwarded != null;
     }
 
+    /** See {@link Forwarded#confirms}. */
+    public boolean isConfirmedBySender() {
+        return forwarded != null && forwarded.confirms();
+    }
+
     public @Nullable Attempt attempt() {
         return forwarded == null ? null : forwarded.attempt();
     }

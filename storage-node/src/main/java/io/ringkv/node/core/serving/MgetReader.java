@@ -159,9 +159,10 @@ final class MgetReader {
             // The sender's epoch confirms only what held before the read. A transaction may since
             // have committed in a new term
             // of one slot, and the old term of another. Only its commits would show that.
-            long confirmedEpoch = withCommits ? operation.epoch() : Long.MAX_VALUE;
+            boolean confirms = withCommits && operation.isConfirmedBySender();
             this.part = operation.sentBy(
-                    this, new Forwarded(confirmedEpoch, operation.deadline() - now, null));
+                    this,
+                    new Forwarded(operation.epoch(), operation.deadline() - now, null, confirms));
             this.onReply = onReply;
         }
 

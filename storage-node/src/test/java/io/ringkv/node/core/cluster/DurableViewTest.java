@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.port.StoreException;
+import io.ringkv.node.shared.SharedEpoch;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.EpochGaps;
 import io.ringkv.protocol.view.View;
@@ -47,7 +48,8 @@ class DurableViewTest {
                 throw new AssertionError("a view is saved, not synced");
             }
         };
-        DurableView durableView = new DurableView(disk, "", savedEpoch, Rules.ALL);
+        DurableView durableView =
+                new DurableView(disk, new SharedEpoch(), "", savedEpoch, Rules.ALL);
         durableView.listen((now, before, view) -> adopted.add(view.epoch()));
         return durableView;
     }

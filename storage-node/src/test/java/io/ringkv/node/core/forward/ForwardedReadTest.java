@@ -1,6 +1,7 @@
 package io.ringkv.node.core.forward;
 
 import static io.ringkv.node.core.ScriptedNode.KEY;
+import static io.ringkv.node.core.TestViews.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +13,7 @@ import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.node.core.retry.Attempt;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -29,6 +31,8 @@ class ForwardedReadTest {
 
     private final ScriptedPrimary primary = ScriptedPrimary.create();
     private final ScriptedNode node = primary.node;
+    private long connection = ScriptedNode.from("n2");
+    private String mode = Frames.CONFIRMS;
     private long requests;
 
     /** Returns whether the reply came in the same turn. */
@@ -42,10 +46,11 @@ class ForwardedReadTest {
         Request forward = Request.builder(Verb.FORWARD)
                 .option(Option.EPOCH, epoch)
                 .option(Option.POS, ++requests)
+                .option(Option.MODE, mode)
                 .value(ByteBufUtil.getBytes(frame))
                 .build();
         int before = node.network.pushes().size();
-        node.turn(() -> node.core.request(node.now(), ScriptedNode.from("n2"), requests, forward));
+        node.turn(() -> node.core.request(node.now(), connection, requests, forward));
         return node.network.pushes().size() > before;
     }
 
@@ -74,6 +79,43 @@ class ForwardedReadTest {
 
         assertThat(forward(mget.option(Option.LAST_COMMIT).build(), 5, null)).isTrue();
         assertThat(forward(mget.without(Option.LAST_COMMIT).build(), 5, null)).isFalse();
+    }
+
+    @Test
+    void any_shard_of_the_voters_process_confirms() {
+        helloFrom("n2@1", 2);
+        assertThat(forwardGet(5, attempt(false))).isTrue();
+
+        helloFrom("n2@2", 7);
+        assertThat(forwardGet(5, attempt(false))).as("another process").isFalse();
+
+        helloFrom("n4", 2);
+        assertThat(forwardGet(5, attempt(false))).as("another node").isFalse();
+    }
+
+    private void helloFrom(String shard, long incarnation) {
+        connection += 100;
+        assertThat(node.handshake(shard, incarnation, connection).isOk()).isTrue();
+    }
+
+    @Test
+    void a_frame_confirms_only_if_it_says_so() {
+        mode = "other";
+
+        assertThat(forwardGet(5, null)).isFalse();
+    }
+
+    @Test
+    void a_shard_confirms_nothing_once_another_shard_of_its_node_has_a_newer_view() {
+        ScriptedNode sender = ScriptedNode.in(view(5, 5, "n2", "n2").withFormat(Formats.NEWEST));
+        assertThat(sender.shared.epoch().get()).isEqualTo(5);
+        sender.client(Request.builder(Verb.GET).argument(KEY));
+        sender.shared.epoch().raise(6);
+        sender.client(Request.builder(Verb.GET).argument(KEY));
+
+        assertThat(sender.sentTo("n2", Verb.FORWARD))
+                .extracting(frame -> frame.has(Option.MODE))
+                .containsExactly(true, false);
     }
 
     @Test

@@ -5,7 +5,7 @@ import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.port.StoreHealth;
-import io.ringkv.node.shared.SharedSubscriptions;
+import io.ringkv.node.shared.SharedState;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.memory.MemoryBudget;
@@ -197,7 +197,7 @@ public final class SimCluster {
                 node == nodes.get(0) ? settings.cluster().clockAheadMs() : 0,
                 coordinators.all(),
                 memory,
-                new SharedSubscriptions(memory));
+                new SharedState(memory));
         for (SimHost host : shardsOf(node)) {
             shard(host.name()).start(start, health);
             core(host).diskFull(full.contains(node.name()));

@@ -9,7 +9,7 @@ import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.NodeTiming.Housekeeping;
 import io.ringkv.node.core.coordinator.Pulse;
 import io.ringkv.node.port.StoreHealth;
-import io.ringkv.node.shared.SharedSubscriptions;
+import io.ringkv.node.shared.SharedState;
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.ViewCodec;
@@ -37,7 +37,7 @@ final class SimShard {
             long clockAheadMs,
             List<SimHost> coordinators,
             MemoryBudget memory,
-            SharedSubscriptions subscriptions) {}
+            SharedState shared) {}
 
     private final World world;
     private final SimSettings settings;
@@ -139,7 +139,7 @@ final class SimShard {
                 world.machines().split(),
                 new SimBackground(world, host),
                 start.memory.openAccount(),
-                start.subscriptions,
+                start.shared,
                 what -> trace.accept(host.name() + ": " + what));
         NodeCore core = NodeCore.create(config, ports);
         if (saved != null) {

@@ -14,7 +14,7 @@ import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;
-import io.ringkv.node.shared.SharedSubscriptions;
+import io.ringkv.node.shared.SharedState;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -59,7 +59,7 @@ final class CoreNode implements Network, NodeDisk {
                         new SplittableRandom(number),
                         new NoBackground(),
                         memory.openAccount(),
-                        new SharedSubscriptions(memory),
+                        new SharedState(memory),
                         what -> {}));
     }
 
