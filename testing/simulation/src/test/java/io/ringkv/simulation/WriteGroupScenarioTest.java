@@ -97,6 +97,42 @@ class WriteGroupScenarioTest {
     }
 
     @Test
+    void moves_between_two_lists_share_log_entries() {
+        String other = "{" + KEY + "}other";
+        script.redis(primary, "RPUSH " + KEY + " " + String.join(" ", numbers("", 320)));
+        long before = script.cluster().core(primary).position(SLOT);
+
+        assertThat(pipeline(
+                        replica,
+                        Collections.nCopies(320, "LMOVE " + KEY + " " + other + " LEFT RIGHT")))
+                .isEqualTo(numbers("", 320));
+
+        assertThat(script.cluster().core(primary).position(SLOT) - before).isLessThan(320);
+        assertThat(script.redis(replica, "LRANGE " + other + " 0 -1"))
+                .isEqualTo(numbers("", 320).toString());
+    }
+
+    @Test
+    void a_group_copies_renames_and_replaces_the_pages_that_it_has_written() {
+        String other = "{" + KEY + "}other";
+        String both = " " + KEY + " " + other;
+        assertThat(pipeline(
+                        primary,
+                        List.of(
+                                "SADD " + KEY + " " + String.join(" ", numbers("m", 100)),
+                                "COPY" + both,
+                                "SREM " + other + " m1",
+                                "SMOVE" + both + " m1",
+                                "RENAME" + both,
+                                "SUNIONSTORE" + both,
+                                "SADD " + KEY + " new",
+                                "COPY" + both + " REPLACE",
+                                "DEL " + KEY,
+                                "SCARD " + other)))
+                .containsExactly("100", "1", "1", "1", "OK", "99", "1", "1", "1", "100");
+    }
+
+    @Test
     void an_isolated_primary_acknowledges_neither_writes_nor_that_nothing_has_changed() {
         script.redis(primary, "SADD " + KEY + " a");
         script.replicasOf(KEY).subList(1, 3).forEach(other -> script.cut(primary, other));

@@ -10,6 +10,7 @@ import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.retry.Attempt;
 import io.ringkv.node.core.write.LongOperations;
+import io.ringkv.node.core.write.WriteGroups;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -128,7 +129,8 @@ public final class DataRequests implements LongOperations.Listener {
         boolean canBatch = !request.has(Option.LEVEL)
                 && (request.verb() == Verb.GET
                         || request.verb() == Verb.PUT
-                        || request.verb() == Verb.CALL && request.keys().size() == 1);
+                        || request.verb() == Verb.CALL
+                                && request.keys().size() <= WriteGroups.KEYS_MAX);
         if (!arrivals.add(operation) || !canBatch) {
             routeArrivals(now);
         }

@@ -25,6 +25,9 @@ public final class WriteGroups {
     /** A group ends once its replies and the new rows of its keys have this size. Its time slice bounds its pages. */
     static final int BYTES_MAX = 256 << 10;
 
+    /** The workers of a reliable queue move its elements to a second list. */
+    public static final int KEYS_MAX = 2;
+
     private final MultiKeyWrites multiKey;
     private final Committer committer;
     private final AccessTimes accessTimes;
@@ -51,7 +54,7 @@ public final class WriteGroups {
         Request request = operation.request();
         return request.verb() == Verb.CALL
                 && request.writes()
-                && request.keys().size() == 1
+                && request.keys().size() <= KEYS_MAX
                 && RoutingOptions.areAllOf(request);
     }
 
