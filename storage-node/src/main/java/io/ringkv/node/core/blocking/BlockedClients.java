@@ -62,7 +62,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     private final WaitQueues localQueues;
     private final Journal journal;
     private final OwnRequestIds popIds;
-    private final LastCommits commits = new LastCommits();
+    private final LastCommits commits;
     private final NavigableMap<Long, Waiter> byId = new TreeMap<>();
     private final Map<Long, Waiter> byConnection = new LinkedHashMap<>();
     private final NavigableSet<Waiter> byDeadline =
@@ -82,7 +82,9 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
             Peers peers,
             DataRequests data,
             WaitQueues localQueues,
-            OwnRequestIds popIds) {
+            OwnRequestIds popIds,
+            LastCommits commits) {
+        this.commits = commits;
         this.config = config;
         this.network = ports.network();
         this.memory = ports.memory().reservation(Purpose.BLOCKED_CLIENTS);

@@ -85,7 +85,14 @@ public final class ClientServices implements StatsSource {
                 handshakes::isCurrentPeer,
                 this::wakeLocal);
         this.blocked = new BlockedClients(
-                config, ports, views, peers, requests.data, waitQueues, requests.ownIds);
+                config,
+                ports,
+                views,
+                peers,
+                requests.data,
+                waitQueues,
+                requests.ownIds,
+                requests.lastCommits);
         this.trackedKeys = new TrackedKeys(
                 network,
                 roles,

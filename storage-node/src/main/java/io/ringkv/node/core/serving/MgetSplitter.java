@@ -42,7 +42,7 @@ final class MgetSplitter {
     private final Forwarder forwarder;
     private final MgetReader local;
     private final OperationReplies replies;
-    private final LastCommits commits = new LastCommits();
+    private final LastCommits commits;
     private final RespWriter writer = new RespWriter();
 
     MgetSplitter(
@@ -51,8 +51,10 @@ final class MgetSplitter {
             HeldSlots held,
             Forwarder forwarder,
             MgetReader local,
-            OperationReplies replies) {
+            OperationReplies replies,
+            LastCommits commits) {
         this.self = self;
+        this.commits = commits;
         this.views = cluster.views();
         this.peers = cluster.peers();
         this.held = held;

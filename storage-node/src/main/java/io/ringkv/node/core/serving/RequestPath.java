@@ -18,6 +18,7 @@ import io.ringkv.node.core.script.ScriptTable;
 import io.ringkv.node.core.write.WritePath;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.redis.session.LastCommits;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,7 @@ public final class RequestPath implements StatsSource {
     public final OwnRequestIds ownIds;
     public final LoadMeter load;
     public final PendingIntents intents;
+    public final LastCommits lastCommits = new LastCommits();
 
     private final HeldSlots held = new HeldSlots();
     private final ReplyCache cache;
@@ -100,7 +102,8 @@ public final class RequestPath implements StatsSource {
                 forwarder,
                 executor,
                 new ReplicaReads(config, storage, localReads, views, peers, replies, held::restart),
-                new MgetSplitter(config.id(), cluster, held, forwarder, mgetReader, replies),
+                new MgetSplitter(
+                        config.id(), cluster, held, forwarder, mgetReader, replies, lastCommits),
                 redirects,
                 new WaitTimeouts(views, storage.roles(), writes, intents, reads, replies),
                 load);
