@@ -4,6 +4,7 @@ import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.Invocation;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,6 @@ final class BulkWrites {
         return call != null
                 && call.words().size() >= words
                 && call.name().equals(command)
-                && operation.key().equals(key);
+                && Objects.equals(key, operation.key());
     }
 }
