@@ -100,14 +100,15 @@ public final class MultiKeyWrites {
         long nowMs = clock.millis(now);
         NewestRows newest =
                 key -> key.equals(operation.key()) ? first : rows.find(operation.slot(), key);
-        MultiKeyEvaluator.Decision decision = bulkWrites.isTooLong(operation)
-                ? null
-                : evaluateNow(operation, newRows(newest, SlotLogPosition.of(role), nowMs));
-        if (decision != null) {
-            finish(now, operation, role, decision);
-            return;
+        if (!isKnownToBeLong(now, operation)) {
+            MultiKeyEvaluator.Decision decision =
+                    evaluateNow(operation, newRows(newest, SlotLogPosition.of(role), nowMs));
+            if (decision != null) {
+                finish(now, operation, role, decision);
+                return;
+            }
+            bulkWrites.wasTooLong(now, operation);
         }
-        bulkWrites.wasTooLong(operation);
         if (!longOperations.tryLock(now, operation, role, nowMs)) {
             replies.overloaded(
                     operation,
@@ -115,6 +116,10 @@ public final class MultiKeyWrites {
                             + " End scripts with SCRIPT KILL, or try again later",
                     "1s");
         }
+    }
+
+    boolean isKnownToBeLong(long now, Operation operation) {
+        return bulkWrites.isTooLong(now, operation);
     }
 
     /** Sets the action for an operation that turns out to need another slot than that of its first key. */

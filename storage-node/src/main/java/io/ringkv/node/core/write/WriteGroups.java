@@ -60,7 +60,7 @@ public final class WriteGroups {
 
     /** Executes the first of these operations, and returns how many; 0 if the first one has to run alone. */
     public int execute(long now, List<Operation> operations, PrimaryRole role) {
-        if (!committer.admitsGroup(now, role)) {
+        if (!committer.admitsGroup(now, role) || multiKey.isKnownToBeLong(now, operations.get(0))) {
             return 0;
         }
         OperationRows rows = multiKey.peek(now, role);

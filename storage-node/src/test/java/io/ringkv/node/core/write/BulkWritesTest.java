@@ -42,5 +42,8 @@ class BulkWritesTest {
         assertThat(add(KEY, 400, 0)).isTrue();
         assertThat(add(KEY, 399, 0)).isFalse();
         assertThat(add("{" + KEY + "}other", 400, 0)).isFalse();
+
+        primary.node.seconds(0.5);
+        assertThat(add(KEY, 400, 0)).as("half a second later").isFalse();
     }
 }
