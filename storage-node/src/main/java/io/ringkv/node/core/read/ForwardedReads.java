@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Recognizes the reads that need no CONFIRM. A frame is sent after its reads began, and can state that no shard of its node had promised
- * a later epoch by then. If that node has one of at most three voters, it makes a majority together with the primary (rule Q1).
+ * Recognizes the reads that need no CONFIRM. A frame is sent after its reads began, and can state that no shard of its
+ * node had promised a later epoch by then. If that node has one of at most three voters, it makes a majority together
+ * with the primary (rule Q1).
  */
 final class ForwardedReads {
     private final Handshakes handshakes;

@@ -29,7 +29,8 @@ import java.util.function.LongSupplier;
  * Holds back the replies to reads until they are known to be linearizable (rules Q1 and I4), like ReadIndex in Raft.
  * The state that a reply shows must be committed. A majority of the replica set must have confirmed the term in reply
  * to a message sent after the read started, or must have granted a lease that is still valid ({@link Leases}). One
- * small CONFIRM serves all reads of an event loop turn ({@link ConfirmRounds}), and most forwarded reads need none ({@link ForwardedReads}).
+ * small CONFIRM serves all reads of an event loop turn ({@link ConfirmRounds}), and most forwarded reads need none
+ * ({@link ForwardedReads}).
  */
 public final class ReadConfirmation {
     private static final class Read {
