@@ -12,13 +12,17 @@ import java.util.function.BooleanSupplier;
  */
 final class ColocationPolicy {
     private static final int DOMINANT_SECONDS = 10;
+    private static final int DOMINANT_SECONDS_IF_SMALL = 3;
     private static final int SATURATED_SECONDS = 30;
     private static final int PATIENCE_SECONDS = 600;
 
     private static final int DOUBLINGS_MAX = 5;
-    private static final int DOMINANT_RATE = 20;
+
+    /** A client that waits for each spread transaction must reach this rate even on servers that have just started. */
+    private static final int DOMINANT_RATE = 10;
+
     private static final int DOMINANT_PERCENT = 20;
-    private static final int QUIET_RATE = 5;
+    private static final int QUIET_RATE = 3;
     private static final int MINOR_PERCENT = 5;
     private static final int SATURATED_CPU_PERCENT = 85;
 
@@ -69,16 +73,21 @@ final class ColocationPolicy {
      *
      * @param isFullyReplicated whether every node holds every slot
      * @param isCheap whether a change could start now, and would copy little
+     * @param isSmall whether database 0 has so little data that a wrong decision is quickly undone
      */
-    Colocation decide(boolean isFullyReplicated, BooleanSupplier isCheap) {
+    Colocation decide(boolean isFullyReplicated, BooleanSupplier isCheap, BooleanSupplier isSmall) {
         if (!current.isAuto()) {
             return current;
         }
         if (!current.isColocated()) {
             boolean colocates = isFullyReplicated
-                    && transactionsDominate()
+                    && dominantSeconds
+                            >= (current.reversals() == 0
+                                    ? DOMINANT_SECONDS_IF_SMALL
+                                    : DOMINANT_SECONDS)
                     && !isBackingOff()
-                    && isCheap.getAsBoolean();
+                    && isCheap.getAsBoolean()
+                    && (transactionsDominate() || isSmall.getAsBoolean());
             return colocates ? current.withState(State.DOMINATED) : current;
         }
         if (!isFullyReplicated) {

@@ -18,6 +18,7 @@ import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -28,6 +29,7 @@ import java.util.function.Consumer;
 public final class Colocator {
     private static final long SAMPLE_NANOS = 1_000_000_000L;
     private static final long COPY_BYTES_MAX = 1L << 30;
+    private static final long SMALL_DATABASE_BYTES = 16L << 20;
 
     /** The size of a slot is unknown until its new primary has reported it, which it does every ten seconds. */
     private static final long SIZES_KNOWN_NANOS = 11_000_000_000L;
@@ -87,8 +89,10 @@ public final class Colocator {
             sample();
         }
         // A node that joins ends the colocation at once, before any data moves to the wrong place.
-        Colocation next =
-                policy.decide(isFullyReplicated(), () -> isDue && isSettled(now) && copiesLittle());
+        Colocation next = policy.decide(
+                isFullyReplicated(),
+                () -> isDue && isSettled(now) && copiesLittle(),
+                this::isSmall);
         return next.equals(known)
                 ? List.of()
                 : List.of(new MetadataRecord.TargetSet(metadata.target().withColocation(next)));
@@ -151,6 +155,12 @@ public final class Colocator {
                                 nodeStates.slotBytes(view))
                         .bytes()
                 < COPY_BYTES_MAX;
+    }
+
+    private boolean isSmall() {
+        return Arrays.stream(nodeStates.slotBytes(metadata.view()), 0, Slots.COUNT)
+                        .sum()
+                < SMALL_DATABASE_BYTES;
     }
 
     private @Nullable String findObstacle() {

@@ -19,6 +19,7 @@ class ColocationPolicyTest {
     private ColocationPolicy policy = new ColocationPolicy(current);
     private boolean isFullyReplicated = true;
     private boolean isCheap = true;
+    private boolean isSmall;
 
     private void restart(Colocation colocation) {
         current = colocation;
@@ -28,7 +29,7 @@ class ColocationPolicyTest {
     private State after(int seconds, ShardLoad load) {
         for (int i = 0; i < seconds; i++) {
             policy.sample(load);
-            Colocation next = policy.decide(isFullyReplicated, () -> isCheap);
+            Colocation next = policy.decide(isFullyReplicated, () -> isCheap, () -> isSmall);
             if (!next.equals(current)) {
                 restart(next);
             }
@@ -37,12 +38,23 @@ class ColocationPolicyTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"20, 80, DOMINATED", "19, 0, UNDECIDED", "20, 81, UNDECIDED"})
+    @CsvSource({"10, 40, DOMINATED", "9, 0, UNDECIDED", "10, 41, UNDECIDED"})
     void it_colocates_after_ten_seconds_above_both_thresholds(
             int transactions, int others, State expected) {
         ShardLoad load = new ShardLoad(transactions, others, 0);
         assertThat(after(9, load)).isEqualTo(State.UNDECIDED);
         assertThat(after(1, load)).isEqualTo(expected);
+    }
+
+    @Test
+    void a_small_database_is_colocated_after_three_seconds_but_only_the_first_time() {
+        isSmall = true;
+        assertThat(after(2, TRANSACTIONS)).isEqualTo(State.UNDECIDED);
+        assertThat(after(1, TRANSACTIONS)).isEqualTo(State.DOMINATED);
+
+        assertThat(after(600, ShardLoad.NONE)).isEqualTo(State.QUIET);
+        assertThat(after(9, TRANSACTIONS)).isEqualTo(State.QUIET);
+        assertThat(after(1, TRANSACTIONS)).isEqualTo(State.DOMINATED);
     }
 
     @Test
@@ -56,7 +68,7 @@ class ColocationPolicyTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"5, 50000, 84", "500, 9500, 100"})
+    @CsvSource({"3, 50000, 84", "500, 9500, 100"})
     void a_load_between_the_thresholds_keeps_either_placement(
             int transactions, int others, int cpu) {
         ShardLoad load = new ShardLoad(transactions, others, cpu);
