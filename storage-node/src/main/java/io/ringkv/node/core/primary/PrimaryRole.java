@@ -95,6 +95,12 @@ public final class PrimaryRole extends WriteQuorum {
     }
 
     @Override
+    public long nextSequence() {
+        roles.markWritten(this);
+        return super.nextSequence();
+    }
+
+    @Override
     void addToBusyList() {
         onBusy.accept(this);
     }

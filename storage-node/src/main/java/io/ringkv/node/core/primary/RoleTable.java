@@ -5,12 +5,16 @@ import io.ringkv.protocol.view.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /** The current primary roles of this node, by slot. */
 public final class RoleTable {
     private final @Nullable PrimaryRole[] bySlot = new PrimaryRole[SlotSet.SLOTS];
     private final List<Follower> newlySynced = new ArrayList<>();
+
+    /** Includes every slot with uncommitted writes, so that a page of a scan need not visit all roles. */
+    private final BitSet written = new BitSet(SlotSet.SLOTS);
 
     /** Returns null while another node is the slot's primary. */
     public @Nullable PrimaryRole of(int slot) {
@@ -29,15 +33,23 @@ public final class RoleTable {
     }
 
     public void begin(PrimaryRole role) {
-        bySlot[role.slot().number()] = role;
+        bySlot[role.slotNumber()] = role;
+        markWritten(role);
+    }
+
+    void markWritten(PrimaryRole role) {
+        written.set(role.slotNumber());
     }
 
     /** Returns the roles whose newest writes are not committed yet, or whose recovered state is not. */
     public List<PrimaryRole> uncommitted() {
         List<PrimaryRole> uncommitted = new ArrayList<>();
-        for (PrimaryRole role : bySlot) {
+        for (int slot = written.nextSetBit(0); slot >= 0; slot = written.nextSetBit(slot + 1)) {
+            PrimaryRole role = bySlot[slot];
             if (role != null && role.lastSequence() > role.committed()) {
                 uncommitted.add(role);
+            } else {
+                written.clear(slot);
             }
         }
         return uncommitted;
