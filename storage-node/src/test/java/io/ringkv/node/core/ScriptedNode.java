@@ -384,6 +384,12 @@ public final class ScriptedNode implements NodeDisk {
         turn(() -> core.request(now, CLIENT, ++sequences, request.build()));
     }
 
+    /** Sends several requests in one turn. */
+    public void pipeline(List<Request.Builder> requests) {
+        turn(() -> requests.forEach(
+                request -> core.request(now, CLIENT, ++sequences, request.build())));
+    }
+
     public List<Reply> clientReplies() {
         return network.repliesOn(CLIENT);
     }

@@ -116,6 +116,7 @@ class WriteGroupScenarioTest {
     void a_group_copies_renames_and_replaces_the_pages_that_it_has_written() {
         String other = "{" + KEY + "}other";
         String both = " " + KEY + " " + other;
+        long before = script.cluster().core(primary).position(SLOT);
         assertThat(pipeline(
                         primary,
                         List.of(
@@ -130,6 +131,9 @@ class WriteGroupScenarioTest {
                                 "DEL " + KEY,
                                 "SCARD " + other)))
                 .containsExactly("100", "1", "1", "1", "OK", "99", "1", "1", "1", "100");
+        assertThat(script.cluster().core(primary).position(SLOT) - before)
+                .as("log positions, of which these commands take 189 one by one")
+                .isLessThan(189);
     }
 
     @Test

@@ -32,7 +32,7 @@ final class HyperLogLog {
     private static final byte[] ZEROS = new byte[REGISTERS];
 
     private final byte[] registers = new byte[REGISTERS];
-    private boolean isDense;
+    private boolean hasDenseSource;
 
     /** Raises each register to that of a stored HyperLogLog. */
     void merge(byte[] stored) throws RespException {
@@ -104,7 +104,7 @@ final class HyperLogLog {
     }
 
     private void mergeDense(byte[] stored) {
-        isDense = true;
+        hasDenseSource = true;
         for (int index = 0, at = HEADER_BYTES; index < REGISTERS; index += 4, at += 3) {
             int four = getFour(stored, at);
             for (int i = 0; i < 4; i++) {
@@ -214,7 +214,7 @@ final class HyperLogLog {
     byte[] encode() {
         ByteBuffer stored = ByteBuffer.allocate(DENSE_BYTES).put(MAGIC).put(4, (byte) 1);
         stored.put(HEADER_BYTES - 1, STALE).position(HEADER_BYTES);
-        if (!isDense && encodeSparse(stored)) {
+        if (!hasDenseSource && encodeSparse(stored)) {
             return Arrays.copyOf(stored.array(), stored.position());
         }
         stored.put(4, (byte) 0);

@@ -10,17 +10,23 @@ import io.ringkv.protocol.Verb;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
+
 class BulkWritesTest {
     private final ScriptedPrimary primary = ScriptedPrimary.create();
 
-    /** Returns whether the command has gone to the background. */
-    private boolean add(String key, int members, int memberBytes) {
-        int replies = primary.node.clientReplies().size();
+    private static Request.Builder zadd(String key, int members, int memberBytes) {
         Request.Builder zadd = Request.builder(Verb.CALL).argument("ZADD").argument(key);
         for (int i = 0; i < members; i++) {
             zadd.argument("1").argument(i + "m".repeat(memberBytes));
         }
-        primary.node.client(zadd);
+        return zadd;
+    }
+
+    /** Returns whether the command has gone to the background. */
+    private boolean add(String key, int members, int memberBytes) {
+        int replies = primary.node.clientReplies().size();
+        primary.node.client(zadd(key, members, memberBytes));
         boolean isLong = primary.node.background.waiting() > 0;
         if (isLong) {
             primary.node.runScript();
@@ -45,5 +51,14 @@ class BulkWritesTest {
 
         primary.node.seconds(0.5);
         assertThat(add(KEY, 400, 0)).as("half a second later").isFalse();
+    }
+
+    @Test
+    void a_pipeline_of_such_writes_is_not_tried_as_a_group() {
+        assertThat(add(KEY, 64, 14_000)).isTrue();
+
+        primary.node.pipeline(List.of(zadd(KEY, 64, 0), zadd(KEY, 64, 0)));
+
+        assertThat(primary.node.background.waiting()).isOne();
     }
 }
