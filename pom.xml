@@ -861,6 +861,13 @@
       </build>
     </profile>
     <profile>
+      <!-- Adds the tests that do not fit into the five minutes of a plain build: ./mvnw -Pthorough verify -->
+      <id>thorough</id>
+      <properties>
+        <unit.groups>none() | thorough &amp; !slow &amp; !long</unit.groups>
+      </properties>
+    </profile>
+    <profile>
       <!-- Seeds derived from the commit, architecture rules, and exhaustive scenarios: ./mvnw -Pslow verify -->
       <id>slow</id>
       <properties>

@@ -12,6 +12,7 @@ import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.TestPorts;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 
 /** Recovery of a coordinator's log after a torn write (power failure) or after disk corruption. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("thorough")
 class DamagedLogTest {
     private static final int SECTOR_BYTES = 512;
     private static final int LARGE = 20_000;

@@ -12,6 +12,7 @@ import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.TestPorts;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
 
 /** The Ratis implementation satisfies the metadata log contract. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("thorough")
 class RatisLogTest extends MetadataLogContract {
     @TempDir
     private Path directory;

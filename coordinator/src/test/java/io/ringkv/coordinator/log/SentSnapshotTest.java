@@ -11,6 +11,7 @@ import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.TestPorts;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -26,6 +27,7 @@ import java.util.function.Predicate;
 
 /** A member that is added after log compaction receives a snapshot, and can restart from it on its own. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("thorough")
 class SentSnapshotTest {
     private static final int ENTRIES = 60;
     private static final int ENTRY_BYTES = 60_000;

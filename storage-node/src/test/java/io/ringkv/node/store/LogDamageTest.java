@@ -23,6 +23,7 @@ import io.ringkv.node.store.rocksdb.RocksDbStore;
 import io.ringkv.node.store.rocksdb.RocksDbTuning;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDB;
@@ -39,6 +40,7 @@ import java.util.List;
  * damaged. Recovery must give a prefix of the writes. If synced writes are lost the store is refused; if other writes
  * are lost it is suspect.
  */
+@Tag("thorough")
 class LogDamageTest {
     private static final RocksDbConfig SMALL =
             new RocksDbConfig(1 << 20, 64 << 10, 1, 2, 10, 64, 2);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** On a healthy cluster, cross-slot transactions wait for their turn, and take time in proportion to their work. */
+@Tag("thorough")
 class BusyTransactionScenarioTest {
     /** Too long for the event loop. */
     private static final String LOOP = "for i = 1, 100000 do end ";

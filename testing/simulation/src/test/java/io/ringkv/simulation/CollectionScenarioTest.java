@@ -16,6 +16,7 @@ import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Collections meet the features that existed for strings. After each scenario, no page is lost or leaked. */
+@Tag("thorough")
 class CollectionScenarioTest {
     private static final String KEY = Scenario.KEY;
 

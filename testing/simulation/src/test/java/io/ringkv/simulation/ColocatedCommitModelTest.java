@@ -17,6 +17,7 @@ import java.util.function.Function;
  * An exhaustive model of one colocated batch on three replicas, which shows the syncs that rule X4 needs. The power may
  * fail in any state. A replica that keeps its power is modelled as one that has just synced.
  */
+@Tag("thorough")
 final class ColocatedCommitModelTest {
 
     private static final int INTENT = 1;

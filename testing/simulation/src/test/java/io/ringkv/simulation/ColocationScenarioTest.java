@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
 /** A client transfers between accounts in many slots, and checks every reply, while database 0 changes its place. */
+@Tag("thorough")
 class ColocationScenarioTest {
     private static final int SECONDS_MAX = 30;
     private static final int PIPELINE = 4;

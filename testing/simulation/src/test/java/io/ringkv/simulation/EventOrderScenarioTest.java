@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.simulation.world.SimHost;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Messages, blocking commands, keyless commands and invalidations agree with the order of the commits. */
+@Tag("thorough")
 class EventOrderScenarioTest extends Scenario {
     private final SimHost first = replicas.get(0);
     private final SimHost second = replicas.get(1);

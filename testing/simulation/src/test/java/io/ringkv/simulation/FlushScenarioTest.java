@@ -27,6 +27,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 
+@Tag("thorough")
 class FlushScenarioTest {
     private static final int KEYS = 2_000;
     private static final String FILL = "for i = 1, " + KEYS

@@ -14,6 +14,7 @@ import io.ringkv.simulation.settings.ClusterSettings;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Operations that take many log entries are atomic, and leave no page behind, wherever a fault hits them. */
+@Tag("thorough")
 class LargeOperationScenarioTest {
 
     private static final int KEYS = 700;

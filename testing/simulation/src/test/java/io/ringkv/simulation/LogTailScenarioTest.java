@@ -12,6 +12,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The work of catching up depends on what a replica has missed, and not on the size of the slot (rule B1). */
+@Tag("thorough")
 class LogTailScenarioTest extends Scenario {
     private static final int KEYS = 2_000;
     private static final int FEW_ROWS = KEYS / 4;

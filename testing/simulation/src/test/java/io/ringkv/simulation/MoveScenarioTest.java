@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Nodes join and leave a cluster that has data, and clients notice nothing but the load. */
+@Tag("thorough")
 class MoveScenarioTest extends Scenario {
     private static final int KEYS = 300;
 

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.simulation.world.SimHost;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
+@Tag("thorough")
 class ScriptCacheScenarioTest extends Scenario {
     @Test
     void a_loaded_script_outlasts_any_number_of_evaluated_ones_on_every_node() {

@@ -33,6 +33,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * operation leaves a store that has all completed writes. A power cut leaves a prefix of the writes that includes the
  * synced ones.
  */
+@Tag("thorough")
 class CrashTest {
     private static final LogConfig TINY = new LogConfig(2_000, 8_000, 2, 64 << 20);
     private static final LogConfig ZERO_FILLED =

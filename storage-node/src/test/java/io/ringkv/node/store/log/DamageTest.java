@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** A damaged store gives an error that names the file, when it is opened or read; it never loses rows silently. */
+@Tag("thorough")
 class DamageTest {
     private static final LogConfig ONE_SEGMENT = new LogConfig(1 << 20, 1 << 20, 2, 64 << 20);
     private static final LogConfig MANY_SEGMENTS = new LogConfig(4 << 10, 4 << 10, 2, 64 << 20);

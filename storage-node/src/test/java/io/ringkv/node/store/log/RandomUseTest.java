@@ -13,6 +13,7 @@ import io.ringkv.node.store.Rows;
 import io.ringkv.node.store.log.index.HashPage;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import java.util.SplittableRandom;
  * the results of cursors that were opened before other changes. The last slot has so many keys that the store maintains
  * their order incrementally.
  */
+@Tag("thorough")
 class RandomUseTest {
     private static final int ROUNDS = 900;
     private static final int[] SLOTS = {0, 7, Slots.ofDatabase(1)};

@@ -19,6 +19,7 @@ import io.ringkv.runtime.tls.TestCertificate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Tests both clients, {@code kv} and the Java library, against TLS servers. */
+@Tag("thorough")
 class KvTlsTest extends InProcessKv {
     private static final String LARGE = "v".repeat(300_000);
 

@@ -10,6 +10,7 @@ import io.ringkv.client.command.invocation.Streams;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** {@code kv load --from-redis}, from a fake Redis into a fake cluster. */
+@Tag("thorough")
 class RedisLoadTest {
     @TempDir
     private Path dir;
