@@ -56,6 +56,7 @@ class BulkWritesTest {
     @Test
     void a_pipeline_of_such_writes_is_not_tried_as_a_group() {
         assertThat(add(KEY, 64, 14_000)).isTrue();
+        primary.node.client(Request.builder(Verb.CALL).argument("DEL").argument(KEY));
 
         primary.node.pipeline(List.of(zadd(KEY, 64, 0), zadd(KEY, 64, 0)));
 
