@@ -80,6 +80,12 @@ public final class Formats {
     /** The first format whose members confirm a read by forwarding it. */
     public static final int CONFIRMING_FRAMES = 4;
 
+    /** The first format with settings besides the keyspace notifications. */
+    public static final int SETTINGS = 4;
+
+    /** The first format whose members can pause clients, wait for syncs, and leave access times unchanged. */
+    public static final int CLIENT_CONTROL = 4;
+
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 
     private Formats() {}
@@ -93,6 +99,9 @@ public final class Formats {
     public static int neededBy(Request request) {
         if (request.isLarge()) {
             return LARGE_OPERATIONS;
+        }
+        if (request.verb() == Verb.WAIT_SYNC || request.optionCount() > 0 && request.has(Option.NO_TOUCH)) {
+            return CLIENT_CONTROL;
         }
         Invocation command = request.invocation();
         if (command != null) {

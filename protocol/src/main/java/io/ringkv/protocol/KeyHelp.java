@@ -97,10 +97,16 @@ final class KeyHelp {
             "OK users=2");
 
     static final VerbHelp SET_CONFIG = new VerbHelp(
-            "SET_CONFIG notify-keyspace-events [flags]",
-            "Sets which keyspace notifications the cluster publishes, like CONFIG SET.",
+            "SET_CONFIG name [value [name value ...]]",
+            "Changes settings of the cluster, like CONFIG SET. A name alone restores its default.",
             "SET_CONFIG notify-keyspace-events Ex",
             "OK users=2");
+
+    static final VerbHelp WAIT_SYNC = new VerbHelp(
+            "WAIT_SYNC [--count=replicas] [--timeout=duration]",
+            "Waits until all acknowledged writes are on the disks of their primaries and of this many other replicas, like WAITAOF.",
+            "WAIT_SYNC --count=1",
+            "OK local=1 replicas=1");
 
     static final VerbHelp MESSAGES = new VerbHelp(
             "MESSAGES --round=stream --pos=frame [--gap] [--resend] --length=n",

@@ -56,6 +56,8 @@ public enum Option {
     EACH(OptionKind.FLAG),
     /** The position in the slot's log after which the key must not have changed. */
     SINCE(OptionKind.VERSION),
+    /** The request does not count as a use of its keys, for eviction. */
+    NO_TOUCH(OptionKind.FLAG),
     /** The script must not write. */
     READ_ONLY(OptionKind.FLAG),
     /** The permissions of a script, as ACL rules for keys and commands; unrestricted by default. */

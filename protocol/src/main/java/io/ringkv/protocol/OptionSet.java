@@ -76,7 +76,7 @@ final class OptionSet {
     static final OptionSet KEY_LOCATION = of(DB);
     static final OptionSet TRACK = of(DB, Option.READ_KEYS);
     static final OptionSet VIEW = of(IF_NEWER);
-    static final OptionSet READ = of(DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, Option.ATTEMPT);
+    static final OptionSet READ = of(DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, Option.ATTEMPT, Option.NO_TOUCH);
     static final OptionSet GET = READ.and(Option.LAST_COMMIT);
     static final OptionSet WRITE = READ.and(IF, REQUEST_ID, SETTLED);
     static final OptionSet PUT = WRITE.and(TTL, UNTIL, KEEP_TTL, Option.GET);
@@ -137,6 +137,7 @@ final class OptionSet {
             Option.MATCH,
             Option.TYPE);
     static final OptionSet DELETE_ALL = KEY_COUNT.and(Option.CURSOR, Option.ALL_DATABASES);
+    static final OptionSet WAIT_SYNC = of(COUNT, TIMEOUT, EPOCH, FORWARDED);
     static final OptionSet BACKUP = of(TIMEOUT, EPOCH, FORWARDED, POS, FORMAT);
     static final OptionSet FOLLOW = of(DB, EPOCH, FORWARDED, Option.TYPE);
     static final OptionSet REGISTER =

@@ -18,6 +18,9 @@ public record Push(Line line) implements Incoming, Lined {
     /** The event with a tracked key that has changed; without a key, all may have changed. */
     public static final String INVALIDATE = "INVALIDATE";
 
+    /** The event that tells a node of a new version of the users, libraries and settings. */
+    public static final String USERS = "USERS";
+
     public Push {
         if (line.words().isEmpty() || !Fields.isName(line.word(0))) {
             throw new IllegalArgumentException("a push starts with the name of its event: " + line);

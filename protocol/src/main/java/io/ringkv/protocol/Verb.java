@@ -112,7 +112,7 @@ public enum Verb {
             new Shape(1, 2, false, false, true, false),
             OptionSet.NONE,
             NOW),
-    SET_CONFIG(CLIENT, COORDINATOR, CHANGES, Shape.words(1, 2), OptionSet.NONE, NOW),
+    SET_CONFIG(CLIENT, COORDINATOR, CHANGES, Shape.words(1, 100), OptionSet.NONE, NOW),
     MESSAGES(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.MESSAGES, NOW),
     CANCEL_WAIT(NODE, STORAGE, OTHER, Shape.words(0, 0), OptionSet.PEER, NOW),
     TRACK(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.TRACK, NOW),
@@ -120,7 +120,8 @@ public enum Verb {
     TRANSACTION(
             NODE, STORAGE, OTHER, new Shape(1, 1, false, false, true, true), OptionSet.PEER, NOW),
     RUN_AS(NODE, STORAGE, OTHER, new Shape(2, 2, false, false, true, true), OptionSet.PEER, NOW),
-    REPLY_CACHE(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW);
+    REPLY_CACHE(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW),
+    WAIT_SYNC(CLIENT, STORAGE, OTHER, Shape.words(0, 0), OptionSet.WAIT_SYNC, NOW);
 
     /** Who may send a verb. NODE needs a connection that opened with {@code HELLO --role=node} and the secret. */
     public enum Role {

@@ -46,8 +46,8 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "OK");
             case SLOWLOG ->
                 help(
-                        "SLOWLOG [count]",
-                        "Lists the most recent slow requests on this server, newest first.",
+                        "SLOWLOG [count|RESET]",
+                        "Lists the most recent slow requests on this server, newest first, or clears the list.",
                         "SLOWLOG 1",
                         "* PUT user:alice at-ms=1760000000000 took-us=131072 status=OK"
                                 + " from=10.0.0.7:51034\nOK slow-after-ms=100");
@@ -263,6 +263,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case SCRIPT -> KeyHelp.SCRIPT;
             case LIBRARIES -> KeyHelp.LIBRARIES;
             case SET_CONFIG -> KeyHelp.SET_CONFIG;
+            case WAIT_SYNC -> KeyHelp.WAIT_SYNC;
             case MESSAGES -> KeyHelp.MESSAGES;
             case REPLY_CACHE -> KeyHelp.REPLY_CACHE;
             case CANCEL_WAIT -> KeyHelp.CANCEL_WAIT;

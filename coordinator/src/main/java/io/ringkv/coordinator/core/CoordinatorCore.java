@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core;
 
+import io.ringkv.protocol.Formats;
 import io.ringkv.coordinator.core.group.RebuildViewCollector;
 import io.ringkv.coordinator.core.liveness.SentinelSelector;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
@@ -140,7 +141,6 @@ public final class CoordinatorCore implements Actor, LogEvents {
         parts.outbound.tick(parts.now);
         parts.group.tick(parts.now);
         parts.members.tick();
-        parts.userPropagation.tick(parts.now);
         if (!parts.proposals.leading()) {
             return;
         }
@@ -173,6 +173,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
     @Override
     public void endTurn(long at) {
         parts.now = at;
+        parts.userPropagation.endTurn(at);
     }
 
     // Events of the metadata log
@@ -208,8 +209,12 @@ public final class CoordinatorCore implements Actor, LogEvents {
         LogEntry entry = LogEntry.decode(bytes);
         View before = parts.metadata.view();
         boolean created = parts.metadata.created();
+        long usersBefore = parts.metadata.users().version();
         boolean applied = parts.metadata.apply(entry);
         enforceUsers();
+        if (parts.metadata.users().version() != usersBefore && before.format() >= Formats.SETTINGS) {
+            parts.subscribers.announceUsers(parts.metadata.users().version());
+        }
         if (!created && parts.metadata.created()) {
             // Members of a rebuilt cluster need time to register again.
             parts.detector.becameLeader(parts.now);

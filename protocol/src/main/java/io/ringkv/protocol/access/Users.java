@@ -1,6 +1,5 @@
 package io.ringkv.protocol.access;
 
-import io.ringkv.protocol.message.KeyEvents;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +28,9 @@ public final class Users {
                     + " bypass the users; restart all servers with the same --secret-file";
 
     private static final String HEADER = "users ";
-    /** Starts the line of the libraries. No user's name starts with a space. */
+    /** No user's name starts with a space. Any other line that does is a setting. */
     private static final String LIBRARIES_LINE = " libraries ";
 
-    private static final String KEY_EVENTS_LINE = " " + KeyEvents.NAME + " ";
     private static final int NAME_CHARACTERS_MAX = 128;
     private static final int COUNT_MAX = 1_000;
 
@@ -48,15 +46,15 @@ public final class Users {
     private final Map<String, User> byName;
 
     private final Libraries libraries;
-    private final KeyEvents keyEvents;
+    private final Settings settings;
 
     private Users(long version, Map<String, User> byName) {
-        this(version, byName, Libraries.NONE, KeyEvents.NONE);
+        this(version, byName, Libraries.NONE, Settings.NONE);
     }
 
     private Users(
-            long version, Map<String, User> byName, Libraries libraries, KeyEvents keyEvents) {
-        this.keyEvents = keyEvents;
+            long version, Map<String, User> byName, Libraries libraries, Settings settings) {
+        this.settings = settings;
         this.libraries = libraries;
         this.version = version;
         this.byName = byName;
@@ -71,20 +69,20 @@ public final class Users {
     }
 
     public Users with(Libraries next) {
-        return new Users(version + 1, byName, next, keyEvents);
+        return new Users(version + 1, byName, next, settings);
     }
 
     /** Whether there is more than users, which needs format 3. */
     public boolean hasLibrariesOrSettings() {
-        return !libraries.isEmpty() || !keyEvents.isEmpty();
+        return !libraries.isEmpty() || !settings.equals(Settings.NONE);
     }
 
-    public KeyEvents keyEvents() {
-        return keyEvents;
+    public Settings settings() {
+        return settings;
     }
 
-    public Users with(KeyEvents next) {
-        return next.equals(keyEvents) ? this : new Users(version + 1, byName, libraries, next);
+    public Users with(Settings next) {
+        return next.equals(settings) ? this : new Users(version + 1, byName, libraries, next);
     }
 
     public boolean areKnown() {
@@ -134,7 +132,7 @@ public final class Users {
         if (next.size() > COUNT_MAX) {
             throw new BadRuleException(name, "A cluster has at most " + COUNT_MAX + " users");
         }
-        return new Users(version + 1, next, libraries, keyEvents);
+        return new Users(version + 1, next, libraries, settings);
     }
 
     private static void requireName(String name) throws BadRuleException {
@@ -154,7 +152,7 @@ public final class Users {
         names.stream().filter(name -> !name.equals(User.DEFAULT)).forEach(next::remove);
         return next.size() == byName.size()
                 ? this
-                : new Users(version + 1, next, libraries, keyEvents);
+                : new Users(version + 1, next, libraries, settings);
     }
 
     /** Returns the text that servers store and exchange. It includes the password hashes. */
@@ -170,9 +168,7 @@ public final class Users {
                     .append(new String(libraries.encode(), StandardCharsets.US_ASCII))
                     .append('\n');
         }
-        if (!keyEvents.isEmpty()) {
-            text.append(KEY_EVENTS_LINE).append(keyEvents).append('\n');
-        }
+        settings.values().forEach((setting, value) -> text.append(" " + setting + " " + value + "\n"));
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -184,12 +180,8 @@ public final class Users {
         }
         Map<String, User> byName = new TreeMap<>();
         Libraries libraries = Libraries.NONE;
-        KeyEvents keyEvents = KeyEvents.NONE;
+        Settings settings = Settings.NONE;
         for (int i = 1; i < lines.length - 1; i++) {
-            if (lines[i].startsWith(KEY_EVENTS_LINE)) {
-                keyEvents = KeyEvents.parse(lines[i].substring(KEY_EVENTS_LINE.length()));
-                continue;
-            }
             if (lines[i].startsWith(LIBRARIES_LINE)) {
                 libraries = Libraries.decode(lines[i].substring(LIBRARIES_LINE.length())
                         .getBytes(StandardCharsets.US_ASCII));
@@ -197,6 +189,14 @@ public final class Users {
             }
             List<String> words = List.of(lines[i].split(" ", -1));
             String name = words.get(0);
+            if (name.isEmpty()) {
+                Setting setting = words.size() == 3 ? Setting.named(words.get(1)) : null;
+                if (setting == null) {
+                    throw new IllegalArgumentException("a setting cannot be read:" + lines[i]);
+                }
+                settings = settings.with(setting, words.get(2));
+                continue;
+            }
             try {
                 byName.put(name, UserRules.apply(User.named(name), words.subList(1, words.size())));
             } catch (BadRuleException e) {
@@ -208,7 +208,7 @@ public final class Users {
             throw new IllegalArgumentException("a list of users lacks " + User.DEFAULT);
         }
         return new Users(
-                Long.parseLong(lines[0].substring(HEADER.length())), byName, libraries, keyEvents);
+                Long.parseLong(lines[0].substring(HEADER.length())), byName, libraries, settings);
     }
 
     @Override

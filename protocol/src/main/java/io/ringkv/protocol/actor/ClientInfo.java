@@ -19,4 +19,5 @@ public record ClientInfo(
         String localAddress,
         @Nullable User user,
         boolean isSubscriber,
+        long ageSeconds,
         String line) {}

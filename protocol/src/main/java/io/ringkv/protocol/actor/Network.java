@@ -1,5 +1,6 @@
 package io.ringkv.protocol.actor;
 
+import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.access.Users;
@@ -107,6 +108,16 @@ public interface Network extends ClientNetwork {
     /** From now on, clients are authenticated and authorized against these users. */
     default void enforceUsers(Users users) {
         // A process that accepts no connections does not need the users.
+    }
+
+    /** Applies the settings that concern connections, and reports all of them to clients. */
+    default void useSettings(Settings settings) {
+        // A process that accepts no connections has nothing to configure.
+    }
+
+    /** Holds the requests of clients, or only their writes, for this long. A time of 0 ends the pause. */
+    default void pauseClients(long nanos, boolean onlyWrites) {
+        // A process that accepts no connections has nothing to hold.
     }
 
     /** Returns the CPU time that this event loop has used; a constant if that cannot be measured. */

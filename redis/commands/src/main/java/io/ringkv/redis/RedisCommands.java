@@ -9,9 +9,12 @@ import io.ringkv.redis.rdb.DumpCommands;
 import io.ringkv.redis.server.AclCommands;
 import io.ringkv.redis.server.ClientCommands;
 import io.ringkv.redis.server.ClusterCommands;
+import io.ringkv.redis.server.ConfigCommands;
 import io.ringkv.redis.server.ConnectionCommands;
 import io.ringkv.redis.server.FunctionCommands;
 import io.ringkv.redis.server.IntrospectionCommands;
+import io.ringkv.redis.server.LatencyCommands;
+import io.ringkv.redis.server.MemoryCommands;
 import io.ringkv.redis.server.PubSubCommands;
 import io.ringkv.redis.server.ScanCommands;
 import io.ringkv.redis.server.ScriptCommands;
@@ -75,7 +78,9 @@ public final class RedisCommands {
                     new IntrospectionCommands(() -> RedisCommands.TABLE).all(),
                     ClusterCommands.ALL,
                     AclCommands.ALL,
-                    KeyCommands.MEMORY,
+                    MemoryCommands.ALL,
+ConfigCommands.ALL,
+LatencyCommands.ALL,
                     ServerCommands.ALL)
             .flatMap(List::stream)
             .toList());

@@ -10,6 +10,7 @@ import io.ringkv.protocol.access.Databases;
 import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.access.User;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Authorizes requests of the text protocol. A verb needs the permissions of the Redis command that does the same. */
@@ -30,16 +32,23 @@ public final class VerbPermissions {
 
     /** Returns the error for a request that the connection may not send; null if it is allowed. */
     public static @Nullable Reply refusal(Login login, Request request) {
+        return refusal(login, request, denial -> {});
+    }
+
+    /** @param onDenial is told if the user's rules are the reason */
+    static @Nullable Reply refusal(Login login, Request request, Consumer<Denial> onDenial) {
         if (login.isUnrestricted() || Login.needsNoLogin(request.verb())) {
             return null;
         }
         if (!login.isAuthenticated()) {
             return login.unauthenticatedError(request);
         }
-        Denial denial = selectDenial(login.user(), request);
-        return error(
-                login.user(),
-                denial == null ? denial(login.user(), request, request.database()) : denial);
+        Denial ofSelect = selectDenial(login.user(), request);
+        Denial denial = ofSelect == null ? denial(login.user(), request, request.database()) : ofSelect;
+        if (denial != null) {
+            onDenial.accept(denial);
+        }
+        return error(login.user(), denial);
     }
 
     /** Returns the error for a Redis command whose {@code --db} the connection may not use; null if it may. */
@@ -222,7 +231,8 @@ public final class VerbPermissions {
             case EXPLAIN -> "exists";
             case PERSIST -> request.has(Option.GET) ? "getex" : "persist";
             case APPEND -> request.has(Option.AT) ? "setrange" : "append";
-            case INFO, STATS, HISTORY -> "info";
+            case INFO -> subcommand(request, "", Settings.SECTION).isEmpty() ? "info" : "config|get";
+            case STATS, HISTORY -> "info";
             case PING, EXISTS, TOUCH, COPY, RENAME, WATCH, SCAN ->
                 request.verb().name().toLowerCase(Locale.ROOT);
             case INCR -> request.has(Option.BY) ? "incrby" : "incr";
@@ -234,8 +244,10 @@ public final class VerbPermissions {
             case BACKUP -> "backup";
             case FOLLOW -> "follow";
             case DELETE_ALL -> "flushall";
-            // Traced requests are events, so all three reveal keys.
-            case SLOWLOG, EVENTS, HOT_KEYS -> "slowlog|get";
+            // Traced requests are events, so they reveal keys like the slow log.
+            case EVENTS, HOT_KEYS -> "slowlog|get";
+            case SLOWLOG -> "slowlog|" + subcommand(request, "get", "reset");
+            case WAIT_SYNC -> "waitaof";
             case SET_CONFIG -> "config|set";
             case LOG_LEVEL -> "log_level";
             case LIST_USERS -> "acl|list";

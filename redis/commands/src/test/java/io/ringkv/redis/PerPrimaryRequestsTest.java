@@ -1,5 +1,6 @@
 package io.ringkv.redis;
 
+import io.ringkv.redis.session.ServerState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -78,7 +79,7 @@ class PerPrimaryRequestsTest {
     void a_busy_server_gets_an_mset_slot_by_slot() {
         assertThat(exchange("MSET a 1 b 2\r\n")).containsExactly("MSET");
 
-        client.watchLoad(() -> true);
+        client.join(new ServerState(), () -> true);
 
         assertThat(exchange("MSET a 1 b 2\r\n")).containsExactly("PUT", "PUT");
     }

@@ -1,5 +1,6 @@
 package io.ringkv.script;
 
+import java.util.function.Function;
 import io.ringkv.script.library.Library;
 import io.ringkv.script.lua.Bytes;
 import io.ringkv.script.lua.Call;
@@ -40,8 +41,9 @@ final class RedisLibrary {
     }
 
     Table make(Library library) {
-        return library.add("call", call -> call(call, true))
-                .add("pcall", call -> call(call, false))
+        return library.add("call", call -> call(call, true, this::execute))
+                .add("pcall", call -> call(call, false, this::execute))
+                .add("acl_check_cmd", call -> call(call, true, words -> commands().checkPermission(words)))
                 .add("error_reply", RedisLibrary::errorReply)
                 .add("status_reply", RedisLibrary::statusReply)
                 .add("sha1hex", RedisLibrary::digest)
@@ -65,7 +67,11 @@ final class RedisLibrary {
                 .table();
     }
 
-    private Object[] call(Call call, boolean raises) {
+    private byte[] execute(List<byte[]> command) {
+        return commands().call(command, resp3);
+    }
+
+    private static Object[] call(Call call, boolean raises, Function<List<byte[]>, byte[]> server) {
         if (call.count() == 0) {
             return failed(
                     call, "Please specify at least one argument for this redis lib call", raises);
@@ -85,7 +91,7 @@ final class RedisLibrary {
                         raises);
             }
         }
-        byte[] reply = commands().call(command, resp3);
+        byte[] reply = server.apply(command);
         Object value = new ReplyReader(call.memory(), reply).read();
         if (raises && reply[0] == '-') {
             throw new LuaError(value);

@@ -53,7 +53,7 @@ final class Shebang {
                 throw new ScriptException(
                         "ERR Invalid metadata value, name argument was given multiple times");
             }
-            name = words[i].substring(NAME.length());
+            name = words[i].substring(NAME.length()).replaceFirst("^([\"'])(.*)\\1$", "$2");
         }
         if (name == null) {
             throw new ScriptException("ERR Library name was not given");

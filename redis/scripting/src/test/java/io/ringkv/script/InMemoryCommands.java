@@ -68,6 +68,11 @@ final class InMemoryCommands implements Commands {
     }
 
     @Override
+    public byte[] checkPermission(List<byte[]> command) {
+        return "#t\r\n".getBytes(StandardCharsets.US_ASCII);
+    }
+
+    @Override
     public void log(int level, String text) {
         logged.add(level + " " + text);
     }

@@ -113,6 +113,11 @@ class ScriptEngineTest {
     void an_exception_from_a_command_aborts_the_script_and_reaches_the_caller() {
         Commands broken = new Commands() {
             @Override
+            public byte[] checkPermission(List<byte[]> command) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
             public byte[] call(List<byte[]> command, boolean resp3) {
                 throw new IllegalStateException("the slot has moved");
             }

@@ -15,6 +15,7 @@ import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.redis.OrderingBarrier;
 import io.ringkv.redis.VerbPermissions;
+import io.ringkv.redis.session.ClientState;
 import io.ringkv.runtime.flow.Pipeline;
 import io.ringkv.runtime.tls.CertifiedUser;
 import io.ringkv.runtime.tls.TlsDetector;
@@ -57,7 +58,14 @@ final class AcceptedConnection extends PausableConnection {
     private final Responder responder;
     private final Pipeline pipeline;
     private final TransportRequests transportRequests;
+    private final ClientPause clientPause;
+    private final ConnectionLimit connectionLimit;
+
+    /** What has been read, and waits for the end of a {@code CLIENT PAUSE}. */
+    private @Nullable Inbound held;
+
     private long lastRequestAt = System.nanoTime();
+    private long lastReplyAt = lastRequestAt;
     private long serverHelloSequence = -1;
     private boolean isServer;
 
@@ -73,6 +81,8 @@ final class AcceptedConnection extends PausableConnection {
         String clientAddress = Sockets.text(channel.remoteAddress());
         this.peer = "from " + clientAddress;
         this.nodeLimits = nodeLimits;
+        this.clientPause = owner.pause();
+        this.connectionLimit = owner.shards().connectionLimit();
         this.inputShare = owner.inputBudget().share(this);
         this.admission = new Admission(owner.users());
         this.negotiator = new ProtocolNegotiator(
@@ -117,6 +127,16 @@ final class AcceptedConnection extends PausableConnection {
     void closeGracefully() {
         cancelWaitQuietly();
         closeAfterReplies();
+    }
+
+    /** Applies the setting {@code timeout}. As in Redis, a client that waits for something is not idle. */
+    void closeIfIdleSince(long time) {
+        ClientState.Subscriptions subscriptions = negotiator.client().subscriptions();
+        boolean waits = paused() || !pipeline.isEmpty() || responder.unsentBytes() > 0 || admission.follows()
+                || subscriptions.count() > 0 || subscriptions.monitors();
+        if (!isServer && !waits && lastReplyAt - time < 0 && lastRequestAt - time < 0 && !received().isReadable()) {
+            closeGracefully();
+        }
     }
 
     boolean isRedisClient(boolean includeReadOnly) {
@@ -193,12 +213,12 @@ final class AcceptedConnection extends PausableConnection {
     @Override
     protected void decode(Actor actor, ByteBuf bytes) {
         decodeAll(actor, bytes);
-        long held = heldBytes(bytes);
+        long heldBytes = heldBytes(bytes);
         if (paused() && responder.blocked() == null || draining() || closing()) {
             // This connection reads no more input for now, so its bytes are only accounted for, and
             // never refused.
-            inputShare.setHeld(held);
-        } else if (!inputShare.tryHold(held)) {
+            inputShare.setHeld(heldBytes);
+        } else if (!inputShare.tryHold(heldBytes)) {
             cancelWait();
             refuse(negotiator.codec().closeOutOfMemory());
             bytes.skipBytes(bytes.readableBytes());
@@ -218,6 +238,7 @@ final class AcceptedConnection extends PausableConnection {
                 && bytes.capacity() <= READ_BYTES_MAX;
         return negotiator.codec().heldBytes()
                 + barrier.heldBytes()
+                + (held instanceof Request request ? request.valueBytes() : 0)
                 + (bytes.isReadable() && !onlyDeferred ? bytes.capacity() : 0);
     }
 
@@ -225,8 +246,7 @@ final class AcceptedConnection extends PausableConnection {
         ReadSlice slice = turns().slice();
         slice.begin();
         while (!draining() && !closing() && !mustPause()) {
-            Inbound found =
-                    barrier.hasWaitingRequest() ? barrier.release() : negotiator.next(bytes);
+            Inbound found = next(bytes);
             if (found == null && negotiator.codec().isPaused()) {
                 break;
             }
@@ -236,6 +256,10 @@ final class AcceptedConnection extends PausableConnection {
             if (refusesResp && negotiator.isResp()) {
                 close();
                 return;
+            }
+            if (isHeldByPause(found)) {
+                held = found;
+                break;
             }
             long now = slice.countRequest(found);
             lastRequestAt = now;
@@ -257,12 +281,28 @@ final class AcceptedConnection extends PausableConnection {
         }
     }
 
+    private @Nullable Inbound next(ByteBuf bytes) {
+        Inbound released = held;
+        if (released != null) {
+            held = null;
+            return released;
+        }
+        return barrier.hasWaitingRequest() ? barrier.release() : negotiator.next(bytes);
+    }
+
+    private boolean isHeldByPause(Inbound found) {
+        return clientPause.isActive() && !isServer && clientPause.holds(found, negotiator.isResp());
+    }
+
     /**
      * Connections between nodes have their own limits, and forwarded requests on them must not stall the replication
      * stream.
      */
     @Override
     boolean mustPause() {
+        if (held != null) {
+            return isHeldByPause(held);
+        }
         boolean waits = barrier.hasWaitingRequest()
                 ? !pipeline.isEmpty()
                 : negotiator.codec().isPaused();
@@ -305,6 +345,7 @@ final class AcceptedConnection extends PausableConnection {
         long sequence = pipeline.arrived(request);
         turns().slice().countBytes(request, pipeline.expectedReplyBytes());
         if (!isServer && admission.rejectsOverLimit(request)) {
+            connectionLimit.countRejection();
             sendReply(sequence, ConnectionLimit.EXCEEDED);
             closeAfterReplies();
             return;
@@ -395,6 +436,10 @@ final class AcceptedConnection extends PausableConnection {
 
     // ---- replies out
 
+    ClientState client() {
+        return negotiator.client();
+    }
+
     Responder responder() {
         return responder;
     }
@@ -404,6 +449,7 @@ final class AcceptedConnection extends PausableConnection {
             return;
         }
         responder.reply(sequence, reply);
+        lastReplyAt = clock.now();
         barrier.pushes().replied(sequence);
         if (barrier.pushes().hasReady()) {
             scheduleFlush();

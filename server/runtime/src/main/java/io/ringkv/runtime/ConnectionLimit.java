@@ -7,11 +7,16 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.codec.ReplyEncoder;
 
 import java.lang.management.ManagementFactory;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Counts the sockets of a {@link ShardGroup}. The limit covers inbound and outbound connections together, because each
@@ -26,10 +31,12 @@ final class ConnectionLimit {
 
     static final Reply EXCEEDED = Reply.error(
                     ErrorCode.OVERLOADED,
-                    "this process has " + MAX + " connections; close some, or share them")
+                    "max number of clients reached; close some connections, share them, or raise maxclients")
             .with("retry-after", "1s");
 
     private final AtomicInteger open = new AtomicInteger();
+    private final AtomicLong rejected = new AtomicLong();
+    private volatile long clientsMax = MAX;
 
     /**
      * The remaining file descriptors are for the store, the log and libraries. Also, a process may have two roles that
@@ -47,8 +54,24 @@ final class ConnectionLimit {
         open.addAndGet(connections);
     }
 
-    boolean admitsClients() {
-        return open.get() < MAX;
+    void use(Settings settings) {
+        clientsMax = Math.min(MAX, settings.orElse(Setting.MAXCLIENTS, MAX).number(Setting.MAXCLIENTS));
+    }
+
+    /** @param clients the connections of clients, the new one included */
+    boolean admitsClient(long clients) {
+        return open.get() < MAX && clients <= clientsMax;
+    }
+
+    void countRejection() {
+        rejected.incrementAndGet();
+    }
+
+    /** Returns its part of {@code INFO process}. */
+    List<Item> items() {
+        return List.of(
+                Item.of("clients-max", Long.toString(clientsMax)),
+                Item.of("connections-rejected", Long.toString(rejected.get())));
     }
 
     /** Closes a new connection, with an error in the protocol of its port, if there is no room even for a server. */
@@ -56,6 +79,7 @@ final class ConnectionLimit {
         if (open.get() < MAX + (port == PortKind.MAIN ? RESERVED_FOR_SERVERS : 0)) {
             return false;
         }
+        countRejection();
         ByteBuf bytes = channel.alloc().ioBuffer();
         if (port == PortKind.MAIN) {
             ReplyEncoder.encode(EXCEEDED, bytes);

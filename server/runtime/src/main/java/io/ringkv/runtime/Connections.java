@@ -7,6 +7,8 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.ClientInfo;
@@ -40,6 +42,7 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -74,6 +77,9 @@ final class Connections implements Network {
     private final InProcessClients inProcess;
     private final PasswordWorker passwordWorker;
     private final PasswordRequests passwordRequests;
+    private final ClientPause pause = new ClientPause();
+    private long idleNanosMax;
+    private long idleCheckedAt = System.nanoTime();
     private boolean isDraining;
 
     /** Other loops read this and the users. */
@@ -90,7 +96,7 @@ final class Connections implements Network {
             SlowLog slowLog) {
         this.slowLog = slowLog;
         this.localReplies =
-                new LocalReplies(slowLog, latencies, clientCounts, counts, shards.activity());
+                new LocalReplies(slowLog, latencies, clientCounts, counts, shards.activity(), shards.connectionLimit());
         this.loop = actorLoop.eventLoop();
         this.turns = actorLoop.turns();
         this.table = actorLoop.network();
@@ -171,7 +177,7 @@ final class Connections implements Network {
                 monitor,
                 lastCommits,
                 System::currentTimeMillis);
-        client.watchLoad(inFlightLimit::isFarExceeded);
+        client.join(shards.activity().server(), inFlightLimit::isFarExceeded);
         return client;
     }
 
@@ -200,6 +206,45 @@ final class Connections implements Network {
         users = changed;
         inProcess.updateUsers(changed);
         accepted().forEach(connection -> connection.updateUsers(changed));
+    }
+
+    @Override
+    public void useSettings(Settings settings) {
+        slowLog.use(settings);
+        localReplies.use(settings);
+        shards.connectionLimit().use(settings);
+        shards.activity().server().latency().threshold(settings.number(Setting.LATENCY_MONITOR_THRESHOLD));
+        idleNanosMax = TimeUnit.SECONDS.toNanos(settings.number(Setting.TIMEOUT));
+    }
+
+    ClientPause pause() {
+        return pause;
+    }
+
+    @Override
+    public void pauseClients(long nanos, boolean onlyWrites) {
+        long now = System.nanoTime();
+        pause.start(now, nanos, onlyWrites);
+        resumeIfDue(now);
+    }
+
+    private void resumeIfDue(long now) {
+        if (pause.endIfDue(now)) {
+            accepted().forEach(AcceptedConnection::checkResume);
+        }
+    }
+
+    void tick() {
+        long now = System.nanoTime();
+        inputBudget.tick();
+        outputBudget.tick();
+        mailboxes.tick();
+        clientCounts.tick(now);
+        resumeIfDue(now);
+        if (idleNanosMax > 0 && now - idleCheckedAt >= TimeUnit.SECONDS.toNanos(1)) {
+            idleCheckedAt = now;
+            accepted().forEach(connection -> connection.closeIfIdleSince(now - idleNanosMax));
+        }
     }
 
     private List<AcceptedConnection> accepted() {
@@ -250,7 +295,10 @@ final class Connections implements Network {
         if (isDraining) {
             accepted.refuseResp();
         }
-        if (!shards.connectionLimit().admitsClients()) {
+        long clients = shards.loops().stream()
+                .mapToLong(each -> each.connections().clientCounts.clients())
+                .sum();
+        if (!shards.connectionLimit().admitsClient(clients)) {
             accepted.admitServersOnly();
         }
         table.add(accepted);

@@ -85,6 +85,11 @@ final class InProcessRequests {
             onReply.complete(local);
             return;
         }
+        if (owner.pause().holds(request, false)) {
+            onReply.complete(Reply.error(ErrorCode.OVERLOADED, "clients are paused; nothing was applied. Try again later")
+                    .with("retry-after", "1s"));
+            return;
+        }
         if (pending.size() >= PENDING_MAX) {
             onReply.complete(Reply.error(
                             ErrorCode.OVERLOADED,

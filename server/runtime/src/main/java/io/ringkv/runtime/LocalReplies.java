@@ -7,6 +7,8 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.VerbHelp;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.actor.NodesOnly;
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.command.Command;
@@ -43,13 +45,17 @@ final class LocalReplies {
     private final ClientCounts clients;
     private final RequestCounts counts;
     private final Activity activity;
+    private final ConnectionLimit limit;
+    private Settings settings = Settings.NONE;
 
     LocalReplies(
             SlowLog slowLog,
             Latencies latencies,
             ClientCounts clients,
             RequestCounts counts,
-            Activity activity) {
+            Activity activity,
+            ConnectionLimit limit) {
+        this.limit = limit;
         this.activity = activity;
         this.counts = counts;
         this.clients = clients;
@@ -68,7 +74,7 @@ final class LocalReplies {
             case HELP -> help(request);
             case INFO -> info(request);
             case QUIT -> Reply.ok();
-            case SLOWLOG -> slowLog(request);
+            case SLOWLOG -> slowLog.reply(request);
             case HISTORY -> activity.history().reply(request);
             case EVENTS -> activity.events().reply(request);
             case HOT_KEYS ->
@@ -85,23 +91,29 @@ final class LocalReplies {
         };
     }
 
-    private Reply slowLog(Request request) {
-        if (request.arguments().isEmpty()) {
-            return slowLog.reply(SlowLog.REQUESTS_MAX);
+    /** Returns each setting that has a value here. */
+    private Reply settings() {
+        Settings values = slowLog.withDefaults(settings).orElse(Setting.MAXCLIENTS, ConnectionLimit.MAX);
+        List<Item> items = new ArrayList<>();
+        for (Setting setting : Setting.values()) {
+            String value = values.find(setting);
+            if (value != null) {
+                items.add(Item.of(setting.toString(), value));
+            }
         }
-        String count = request.argument(0);
-        return count.matches("[0-9]{1,9}")
-                ? slowLog.reply(Long.parseLong(count))
-                : Reply.error(
-                        ErrorCode.BAD_ARGUMENT,
-                        "SLOWLOG needs a whole number: how many requests to list");
+        return Reply.ok().withItems(items).with("section", Settings.SECTION);
+    }
+
+    void use(Settings current) {
+        settings = current;
     }
 
     private @Nullable Reply info(Request info) {
         String section =
                 info.arguments().isEmpty() ? "" : info.argument(0).toLowerCase(Locale.ROOT);
         return switch (section) {
-            case ProcessInfo.SECTION -> ProcessInfo.reply(clients);
+            case ProcessInfo.SECTION -> ProcessInfo.reply(clients, limit.items());
+            case Settings.SECTION -> settings();
             case PASSWORD ->
                 Reply.ok().withItem(Item.of(PASSWORD, PasswordHash.randomHex(PASSWORD_BYTES)));
             case RequestCounts.SECTION -> counts.reply();

@@ -12,6 +12,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.codec.ClientCodec;
 import io.ringkv.protocol.codec.ReplyEncoder;
+import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.RespCodec;
 import io.ringkv.redis.TextCodec;
 import io.ringkv.redis.session.ClientState;
@@ -81,11 +82,26 @@ final class ProtocolNegotiator {
     /** Encodes a reply. Returns false if the codec failed, which spoils the state of this connection and of no other. */
     boolean tryWrite(Reply reply, ByteBuf out) {
         try {
+            int before = out.writerIndex();
             codec.write(reply, out);
+            countTraffic(0, out.writerIndex() - before);
             return true;
         } catch (RuntimeException e) {
             LOG.error("cannot encode a reply for client {}", client.id(), e);
             return false;
+        }
+    }
+
+    void write(Message message, ByteBuf out) {
+        int before = out.writerIndex();
+        codec.write(message, out);
+        countTraffic(0, out.writerIndex() - before);
+    }
+
+    private void countTraffic(long received, long sent) {
+        if (isCounted) {
+            client.countTraffic(received, sent);
+            counts.countTraffic(received, sent);
         }
     }
 
@@ -148,7 +164,9 @@ final class ProtocolNegotiator {
             codec.close();
             return tlsRequired(text, isResp());
         }
+        int unread = bytes.readableBytes();
         Inbound found = decode(bytes);
+        countTraffic(unread - bytes.readableBytes(), 0);
         if (found != null && isCounted && codec.isBetweenCommands()) {
             counts.command();
         }

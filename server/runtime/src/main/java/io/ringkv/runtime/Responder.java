@@ -192,7 +192,7 @@ final class Responder {
                 || !share.fits(message.bytes())) {
             return false;
         }
-        negotiator.codec().write(message, connection.out(to));
+        negotiator.write(message, connection.out(to));
         share.grew((long) connection.outBytes() - before);
         return true;
     }

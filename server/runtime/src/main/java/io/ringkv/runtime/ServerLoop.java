@@ -106,15 +106,9 @@ public final class ServerLoop implements AutoCloseable {
     public void run(Actor actor) {
         loop.eventLoop().execute(() -> {
             shards.started(shard, this);
-            loop.begin(actor, this::tick);
+            loop.begin(actor, connections::tick);
             listeners.acceptIfRunning();
         });
-    }
-
-    private void tick() {
-        connections.inputBudget().tick();
-        connections.outputBudget().tick();
-        connections.mailboxes().tick();
     }
 
     /**

@@ -1,10 +1,12 @@
 package io.ringkv.runtime;
 
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.access.User;
 
 /** Serves those requests of an inbound connection that do not go straight to the actor. */
 final class TransportRequests {
@@ -71,6 +73,10 @@ final class TransportRequests {
                         .input(actor -> actor.request(
                                 System.nanoTime(), connection.id(), sequence, hashedRequest));
             } else if (next instanceof Refusal refusal && refusal.reply() != null) {
+                if (refusal.reply().isError(ErrorCode.NOT_LOGGED_IN)) {
+                    String user = request.argumentCount() == 1 ? User.DEFAULT : request.argument(0);
+                    connection.client().logFailedLogin(user, login);
+                }
                 connection.sendReply(sequence, refusal.reply());
             }
             connection.checkResume();

@@ -1,5 +1,6 @@
 package io.ringkv.node.core;
 
+import io.ringkv.protocol.access.Users;
 import io.ringkv.node.core.backup.Backups;
 import io.ringkv.node.core.clients.ClientServices;
 import io.ringkv.node.core.clients.Isolation;
@@ -129,6 +130,7 @@ final class NodeParts {
     final ClientServices clients;
     final Transactions transactions;
     final Scans scans;
+    final SettingChanges settings;
     final Backups backups;
     final Subscriptions subscriptions;
 
@@ -162,8 +164,9 @@ final class NodeParts {
 
         ReadRepairQueue readRepairQueue = new ReadRepairQueue();
         RoleTable roleTable = new RoleTable();
-        StoreCapacity capacity = new StoreCapacity(config, rows, slots.bytes());
+        StoreCapacity capacity = new StoreCapacity(config, rows, slots.bytes(), ports.shared().storeBytes());
         AccessTimes accessTimes = new AccessTimes(config);
+        settings = new SettingChanges(config, network, capacity, accessTimes);
         viewFetch = new ViewFetch(views);
         gossip = new GossipLink(config, ports.random(), peers, views, viewFetch, clock);
         Broker broker = new Broker(config, ports, views, peers, gossip::isSuspected);
@@ -270,7 +273,7 @@ final class NodeParts {
                 broker,
                 expiries);
         scans = new Scans(
-                config, ports, views, peers, primaryRoles, roleTable, rows, requests, clock);
+                config, ports, views, peers, primaryRoles, roleTable, rows, durableEffects, requests, clock);
         transactions = new Transactions(
                 config,
                 ports,
@@ -333,7 +336,7 @@ final class NodeParts {
         coordinator = new CoordinatorLink(
                 config, network, views, heartbeat, clock, moveThrottle, ports.journal());
         heartbeat.countWrites(requests.writes.committer::count);
-        users = new UserSync(network, ports.disk(), coordinator, clients::usersChanged);
+        users = new UserSync(network, ports.disk(), coordinator, this::usersChanged);
         requests.scripts.functions().use(users);
         backups = new Backups(
                 config,
@@ -387,6 +390,11 @@ final class NodeParts {
         peers.listen(frameSender);
         peers.listen(primaryRoles);
         peers.listen(requests.scripts);
+    }
+
+    private void usersChanged(Users changed) {
+        settings.apply(changed.settings());
+        clients.usersChanged(changed);
     }
 
     private NodeConfig.@Nullable Endpoint knownCoordinator() {

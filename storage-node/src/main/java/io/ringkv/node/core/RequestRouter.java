@@ -3,11 +3,9 @@ package io.ringkv.node.core;
 import io.ringkv.node.core.clients.ClientServices;
 import io.ringkv.node.core.cluster.PeerScripts;
 import io.ringkv.node.core.forward.Forwarded;
-import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.scan.Flushes;
 import io.ringkv.node.core.write.ScriptKill;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -79,6 +77,7 @@ final class RequestRouter {
                     parts.scans.request(now, connection, sequence, request);
                 }
             }
+            case WAIT_SYNC -> parts.scans.request(now, connection, sequence, request);
             case TRANSACTION -> parts.transactions.request(now, connection, sequence, request);
             case BACKUP -> parts.backups.request(now, connection, sequence, request);
             case FOLLOW -> parts.subscriptions.request(now, connection, sequence, request);
@@ -164,17 +163,12 @@ final class RequestRouter {
         }
     }
 
-    /** Older coordinators do not know the verb, and clients turn the notifications off although they are off. */
     private void setConfig(long now, long connection, long sequence, Request request) {
-        if (parts.views.view().format() >= Formats.MESSAGES) {
+        Reply own = parts.settings.replyDuringUpgrade(request, parts.views.view().format());
+        if (own == null) {
             parts.users.change(now, connection, sequence, request);
         } else {
-            parts.network.sendReply(
-                    connection,
-                    sequence,
-                    request.argumentCount() == 1
-                            ? Reply.ok()
-                            : OperationReplies.UNSUPPORTED_FORMAT);
+            parts.network.sendReply(connection, sequence, own);
         }
     }
 

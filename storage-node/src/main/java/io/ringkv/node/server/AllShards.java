@@ -1,5 +1,6 @@
 package io.ringkv.node.server;
 
+import io.ringkv.protocol.access.Settings;
 import io.ringkv.node.core.scrub.Repair;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -33,7 +34,8 @@ final class AllShards implements NodeWideRequests {
     @Override
     public boolean covers(Request request) {
         return switch (request.verb()) {
-            case STATS, INFO, SLOWLOG, REPAIR, EXPLAIN -> true;
+            case STATS, SLOWLOG, REPAIR, EXPLAIN -> true;
+            case INFO -> request.argumentCount() == 0 || !request.argument(0).equalsIgnoreCase(Settings.SECTION);
             case BACKUP ->
                 !request.has(Option.FORWARDED)
                         && request.argumentCount() == 2

@@ -3,7 +3,7 @@ package io.ringkv.node.server;
 import io.ringkv.hashing.Locations;
 import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.config.Durability;
-import io.ringkv.node.core.config.Eviction;
+import io.ringkv.protocol.access.Eviction;
 import io.ringkv.node.core.config.GossipSettings;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodeConfig;
@@ -133,7 +133,7 @@ public final class NodeOptions {
             defaultValue = "noeviction",
             paramLabel = "POLICY",
             description =
-                    "Eviction policy of a full store: noeviction refuses puts; allkeys-lru, volatile-lru and volatile-ttl evict keys as in Redis (default: ${DEFAULT-VALUE}).")
+                    "Eviction policy of a full store: noeviction refuses puts; allkeys-lru, allkeys-lfu, allkeys-random, volatile-lru, volatile-lfu, volatile-random and volatile-ttl evict keys as in Redis (default: ${DEFAULT-VALUE}).")
     private String eviction = "noeviction";
 
     @Option(
@@ -243,8 +243,8 @@ public final class NodeOptions {
 
     private @Nullable Integer shards(Problems problems, @Nullable StoreKind kind) {
         Integer count = shards == null ? null : problems.number("--shards", shards, 1, Shards.MAX);
-        if (count != null && count > 1 && (kind == StoreKind.MEMORY || maxStoreBytes != null)) {
-            problems.add("--shards=" + count + " " + ShardCount.ONLY_WITHOUT_LIMIT);
+        if (count != null && count > 1 && kind == StoreKind.MEMORY) {
+            problems.add("--shards=" + count + " " + ShardCount.ONLY_ON_DISK);
         }
         return count;
     }

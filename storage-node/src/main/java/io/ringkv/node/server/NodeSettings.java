@@ -1,7 +1,7 @@
 package io.ringkv.node.server;
 
 import io.ringkv.node.core.config.Durability;
-import io.ringkv.node.core.config.Eviction;
+import io.ringkv.protocol.access.Eviction;
 import io.ringkv.node.core.config.GossipSettings;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodeConfig;
@@ -58,9 +58,9 @@ public record NodeSettings(
         return store == StoreKind.MEMORY;
     }
 
-    /** A limit that was divided among shards would be reached early by one of them, and evict its keys. */
+    /** A store in memory has a fixed part of the heap. If that was divided, one shard would be full early. */
     boolean allowsShards() {
-        return storeLimit.bytesMax() == Long.MAX_VALUE;
+        return !inMemory();
     }
 
     public MemoryBudget newMemoryBudget() {

@@ -14,8 +14,8 @@ import java.util.List;
  * @param running that number, plus the shards of an earlier configuration that may still have data
  */
 record ShardCount(int configured, int running) {
-    static final String ONLY_WITHOUT_LIMIT =
-            "cannot be used with a store in memory or with a size limit; give --shards=1, and run several nodes";
+    static final String ONLY_ON_DISK =
+            "cannot be used with a store in memory; give --shards=1, and run several nodes";
 
     /** With this much heap for each, the state and the copies of all shards fit beside the memory budget. */
     private static final long HEAP_BYTES_PER_SHARD = 240L << 20;
@@ -60,7 +60,7 @@ record ShardCount(int configured, int running) {
     private void check(NodeSettings settings, long heapBytes) {
         if (configured > 1 && !settings.allowsShards()) {
             throw new ServerMain.OperatorError(
-                    "the data directory has " + configured + " shards, which " + ONLY_WITHOUT_LIMIT,
+                    "the data directory has " + configured + " shards, which " + ONLY_ON_DISK,
                     null);
         }
         long needed = running * HeapCheck.heapWithoutStore(settings.bounds().eventLoopValueBytes());

@@ -29,6 +29,15 @@ final class ShardReplies {
             "heap-used",
             "files-max",
             "store-bytes-max",
+            "store-bytes-peak",
+            "arch-bits",
+            "run-id",
+            "memory-total",
+            "memory-resident",
+            "cpu-user-ms",
+            "cpu-system-ms",
+            "clients-max",
+            "connections-rejected",
             "channels",
             "patterns",
             "shard-channels");
@@ -53,7 +62,7 @@ final class ShardReplies {
             }
         }
         return switch (request.verb()) {
-            case SLOWLOG -> newestRequests(request, replies);
+            case SLOWLOG -> SlowLog.isReset(request) ? replies.get(0) : newestRequests(request, replies);
             case EXPLAIN ->
                 Collections.max(
                         replies,
@@ -64,14 +73,14 @@ final class ShardReplies {
 
     private static Reply newestRequests(Request request, List<Reply> replies) {
         long wanted = request.argumentCount() == 0
-                ? SlowLog.REQUESTS_MAX
+                ? Long.MAX_VALUE
                 : Long.parseLong(request.argument(0));
         return replies.get(0)
                 .withItems(replies.stream()
                         .flatMap(reply -> reply.items().stream())
                         .sorted(Comparator.comparingLong((Item item) -> item.longField("at-ms", 0))
                                 .reversed())
-                        .limit(Math.min(wanted, SlowLog.REQUESTS_MAX))
+                        .limit(Math.min(wanted, replies.get(0).longField(SlowLog.LENGTH_MAX_FIELD, 0)))
                         .toList());
     }
 

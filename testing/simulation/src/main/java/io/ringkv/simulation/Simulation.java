@@ -1,7 +1,7 @@
 package io.ringkv.simulation;
 
 import io.ringkv.node.core.config.Durability;
-import io.ringkv.node.core.config.Eviction;
+import io.ringkv.protocol.access.Eviction;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.check.NoEarlyExpiry;

@@ -2,7 +2,7 @@ package io.ringkv.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.node.core.config.Eviction;
+import io.ringkv.protocol.access.Eviction;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.protocol.Option;

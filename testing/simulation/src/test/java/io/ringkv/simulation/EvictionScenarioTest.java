@@ -3,7 +3,7 @@ package io.ringkv.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.node.core.config.Eviction;
+import io.ringkv.protocol.access.Eviction;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.port.RowSpace;

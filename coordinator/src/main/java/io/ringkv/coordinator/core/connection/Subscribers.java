@@ -38,6 +38,12 @@ public final class Subscribers {
         }
     }
 
+    /** Saves the nodes the wait for their next heartbeat. */
+    public void announceUsers(long version) {
+        Push push = Push.of(Push.USERS).with("users", version);
+        nodes.forEach(connection -> network.push(connection, push));
+    }
+
     private void push(Set<Long> connections, View before, View view) {
         if (!connections.isEmpty()) {
             Push push = Push.of("VIEW")

@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.move;
 
+import io.ringkv.protocol.view.Assignment;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.Metadata;
@@ -205,7 +206,19 @@ public final class Colocator {
                     ? "colocated on " + manager.node()
                     : "moving to one primary";
         }
-        return "database 0 is " + place + ", because " + known.reason();
+        return "database 0 is " + place + ", because " + known.reason() + unlikePlan(view);
+    }
+
+    /** A plan names the preferred primary, to which colocated slots do not return after a failover. */
+    private String unlikePlan(View view) {
+        Assignment log = view.assignment(Slots.TRANSACTION_LOG);
+        if (log == null || !known.isColocated() || !ColocatedSlots.isComplete(view)) {
+            return "";
+        }
+        String preferred = log.voters().get(0).node();
+        return preferred.equals(log.primary())
+                ? ""
+                : "; it has left its preferred primary " + Shards.nodeOf(preferred) + ", and need not return";
     }
 
     /** Returns what happened and why; null if there is nothing to say. */

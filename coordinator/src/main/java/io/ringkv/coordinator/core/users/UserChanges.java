@@ -6,7 +6,6 @@ import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Proposals;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -14,7 +13,6 @@ import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.message.KeyEvents;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -93,22 +91,17 @@ public final class UserChanges {
     }
 
     private Decision decideSetting(Request request) {
-        if (!request.argument(0).equalsIgnoreCase(KeyEvents.NAME)) {
-            return Decision.refused(
-                    "the only setting is " + KeyEvents.NAME + "; nothing was changed");
-        }
-        if (metadata.view().format() < Formats.MESSAGES) {
-            return upgradePending("keyspace notifications");
-        }
         try {
-            Users next = metadata.users()
-                    .with(KeyEvents.parse(request.argumentCount() == 1 ? "" : request.argument(1)));
+            Users next = metadata.users().with(metadata.users().settings().with(request));
+            if (metadata.view().format() < next.settings().format()) {
+                return upgradePending("this setting");
+            }
             Reply done = Reply.ok().with("users", next.version());
             return next.version() == metadata.users().version()
                     ? Decision.replyOnly(done)
                     : new Decision(List.of(new MetadataRecord.UsersChanged(next)), done);
         } catch (IllegalArgumentException e) {
-            return Decision.refused(e.getMessage() + " Nothing was changed");
+            return Decision.refused(e.getMessage() + "; nothing was changed");
         }
     }
 

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Delays the reply to a change of the users until every node enforces it. Nodes fetch the users when a heartbeat reply
- * has a new version, and their next heartbeat confirms it. After a timeout, the reply names the nodes that have not
+ * Delays the reply to a change of the users until every node enforces it. Nodes fetch the users when a push or a
+ * heartbeat reply has a new version, and their next heartbeat confirms it. After a timeout, the reply names the nodes that have not
  * confirmed.
  */
 public final class UserPropagation {
@@ -47,7 +47,7 @@ public final class UserPropagation {
         pending.add(new Waiting(version, reply, onReply, now + ALL_UP_TIMEOUT_NANOS, true));
     }
 
-    public void tick(long now) {
+    public void endTurn(long now) {
         if (pending.isEmpty()) {
             return;
         }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** A command with its arguments, whose number fits its arity. The name is argument 0. Parsing errors have Redis' texts. */
 public final class Args implements Invocation {
@@ -201,6 +202,12 @@ public final class Args implements Invocation {
         if (size > limits.commandBytesMax()) {
             throw RespException.commandTooLarge(limits);
         }
+    }
+
+    /** Whether an option makes the command read the keys that it writes. */
+    public boolean hasReadOption() {
+        return IntStream.range(Math.abs(command.arity()), count())
+                .anyMatch(i -> command.readOptions().stream().anyMatch(option -> is(i, option, 0)));
     }
 
     /** Whether all keys are in this slot. */

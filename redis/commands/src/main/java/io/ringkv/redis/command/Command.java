@@ -187,12 +187,12 @@ public final class Command {
         return declared.usesOtherSlots.test(args, database);
     }
 
-    boolean readsPatterns() {
+    public boolean readsPatterns() {
         return declared.readsPatterns;
     }
 
-    public @Nullable String readOption() {
-        return declared.readOption;
+    public List<String> readOptions() {
+        return declared.readOptions;
     }
 
     /** Returns null for a command that only has subcommands. */

@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** Checks a Redis command against the ACL rules of a user, for clients and scripts alike. */
 public final class CommandPermissions {
@@ -52,7 +51,7 @@ public final class CommandPermissions {
                 }
             }
         }
-        boolean alsoReads = hasReadOption(args);
+        boolean alsoReads = args.hasReadOption();
         for (KeySpec spec : command.keySpecs()) {
             List<byte[]> keys = new ArrayList<>();
             spec.positions().addKeys(args.words(), keys);
@@ -64,12 +63,5 @@ public final class CommandPermissions {
             }
         }
         return null;
-    }
-
-    private static boolean hasReadOption(Args args) {
-        String readOption = args.command().readOption();
-        return readOption != null
-                && IntStream.range(Math.abs(args.command().arity()), args.count())
-                        .anyMatch(i -> args.option(i).equals(readOption));
     }
 }

@@ -61,9 +61,7 @@ public final class Declaration {
     @Nullable
     Merge merge;
 
-    @Nullable
-    String readOption;
-
+    List<String> readOptions = List.of();
     Function<Args, Databases> otherDatabases = args -> Databases.NONE;
     boolean usesDatabase;
 
@@ -190,9 +188,9 @@ public final class Declaration {
         return this;
     }
 
-    /** Declares an option, in lower case, with which the command also needs read permission on its keys. */
-    public Declaration readsWith(String option) {
-        readOption = option;
+    /** Declares the options, in lower case, with which the command also needs read permission on its keys. */
+    public Declaration readsWith(String... options) {
+        readOptions = List.of(options);
         return this;
     }
 

@@ -31,6 +31,8 @@ public enum Flag {
     NO_MULTI,
     /** The command adds to a list or stream, where a worker may wait for it. */
     PUSH,
+    /** The command does not count as a use of its keys, for eviction. */
+    NO_TOUCH,
     /** The arguments may contain a password. */
     SECRET;
 

@@ -1,5 +1,6 @@
 package io.ringkv.redis.command;
 
+import io.ringkv.protocol.Formats;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
@@ -43,6 +44,15 @@ public interface KeyStore extends PageStore {
     int valueBytesMax();
 
     StringLimits stringLimits();
+
+    /** Returns the format that the cluster has enabled. */
+    default int format() {
+        return Formats.NEWEST;
+    }
+
+    default KeyUsage usageOf(byte[] key) {
+        return KeyUsage.JUST_USED;
+    }
 
     RandomGenerator random();
 

@@ -153,6 +153,10 @@ public final class Keyspace {
         return store.find(key) != null;
     }
 
+    public KeyUsage usageOf(byte[] key) {
+        return store.usageOf(key);
+    }
+
     /** Returns null if the key does not exist. */
     public @Nullable ValueType type(byte[] key) {
         Row row = store.find(key);

@@ -7,6 +7,7 @@ import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -53,6 +54,10 @@ public final class ScriptExecutor {
     public byte[] call(List<byte[]> words, boolean resp3) {
         try {
             Args args = validate(words);
+            if (waitsForReplicas(args.command())) {
+                // The script's writes are stored only when it ends.
+                return ascii(args.name().equals("wait") ? ":0\r\n" : "*2\r\n:0\r\n:0\r\n");
+            }
             if (args.name().equals("select")) {
                 keys = new Keyspace(keys).inDatabase(args.database(1)).store();
             }
@@ -65,6 +70,26 @@ public final class ScriptExecutor {
         } catch (RespException e) {
             return executor.error(e.error());
         }
+    }
+
+    /** Serves {@code redis.acl_check_cmd}. */
+    public byte[] checkPermission(List<byte[]> words) {
+        Command command = table.find(words);
+        if (command == null) {
+            return executor.error("ERR Invalid command passed to redis.acl_check_cmd()");
+        }
+        if (!command.accepts(words.size())) {
+            return executor.error("ERR Wrong number of args calling Redis command from script");
+        }
+        return ascii(denialOf(new Args(command, words)) == null ? "#t\r\n" : "#f\r\n");
+    }
+
+    private static byte[] ascii(String reply) {
+        return reply.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private static boolean waitsForReplicas(Command command) {
+        return command.name().equals("wait") || command.name().equals("waitaof");
     }
 
     private static boolean isQuery(Command command) {
@@ -96,8 +121,12 @@ public final class ScriptExecutor {
                 || !(handler instanceof Handler.Data
                         || handler instanceof Handler.Local
                         || KeylessCommands.includes(command)
-                        || isQuery(command))) {
+                        || isQuery(command)
+                        || waitsForReplicas(command))) {
             throw new RespException("ERR This Redis command is not allowed from script");
+        }
+        if (command.format() > keys.format()) {
+            throw new RespException("ERR " + command + " needs a cluster whose members are all upgraded");
         }
         Args args = new Args(command, words);
         authorize(args);
@@ -118,10 +147,12 @@ public final class ScriptExecutor {
         return true;
     }
 
+    private @Nullable Denial denialOf(Args args) {
+        return user == null ? null : CommandPermissions.denial(user, args, Slots.databaseOf(keys.slot()));
+    }
+
     private void authorize(Args args) throws RespException {
-        Denial denial = user == null
-                ? null
-                : CommandPermissions.denial(user, args, Slots.databaseOf(keys.slot()));
+        Denial denial = denialOf(args);
         if (denial != null) {
             throw new RespException("ERR The user executing the script can't "
                     + switch (denial.kind()) {

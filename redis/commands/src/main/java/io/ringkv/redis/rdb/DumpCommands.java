@@ -16,15 +16,12 @@ import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.List;
 import java.util.zip.CheckedOutputStream;
 
-/** {@code DUMP} and {@code RESTORE}. A payload is {@code encoding 1 | value | version 2 | checksum 8}. */
+/** {@code DUMP} and {@code RESTORE}. The body of their {@link Payload} is {@code encoding 1 | value}. */
 public final class DumpCommands {
     public static final List<Command> ALL = CommandGroup.GENERIC.of(
             read("DUMP key", 2, DumpCommands::dump)
@@ -42,7 +39,6 @@ public final class DumpCommands {
     /** The approximate memory that a group, a consumer or a pending entry takes while it is converted. */
     static final int OBJECT_BYTES = 128;
 
-    private static final int FOOTER_BYTES = Short.BYTES + Long.BYTES;
     private static final int BYTES_PER_STEP = 16;
 
     /** The buffer, the payload and the reply each hold the value, and a growing buffer is up to half empty. */
@@ -177,15 +173,11 @@ public final class DumpCommands {
     }
 
     private static void parse(byte[] payload, Keyspace keys, ValueSink sink) throws RespException {
-        int end = payload.length - FOOTER_BYTES;
         keys.spend(payload.length / BYTES_PER_STEP);
-        ByteBuffer footer = ByteBuffer.wrap(payload).order(ByteOrder.LITTLE_ENDIAN);
-        Crc64 checksum = new Crc64();
-        checksum.update(payload, 0, payload.length - Long.BYTES);
-        if (end < 0 || footer.getLong(end + Short.BYTES) != checksum.getValue()) {
+        if (!Payload.isIntact(payload)) {
             throw new RespException("ERR DUMP payload version or checksum are wrong");
         }
-        RdbInput in = new RdbInput(new ByteArrayInputStream(payload, 0, end), length -> {
+        RdbInput in = Payload.body(payload, length -> {
             keys.spend(1 + length / BYTES_PER_STEP);
             // Each string is counted once, and with its length after decompression.
             keys.reserve(sink instanceof KeyspaceValues.Replacement ? 0 : length);
@@ -193,7 +185,7 @@ public final class DumpCommands {
 
         try {
             Encoding encoding =
-                    Encoding.of(in.unsignedByte(), Short.toUnsignedInt(footer.getShort(end)));
+                    Encoding.of(in.unsignedByte(), Payload.version(payload));
             StringLimits strings = keys.stringLimits();
             Limits limits = strings.protocol().withStringBytesMax(strings.lengthMax());
             String unsupported = ValueReader.read(in, encoding, limits, sink);
@@ -204,7 +196,7 @@ public final class DumpCommands {
                                         ? ". Raise --max-value-bytes"
                                         : ""));
             }
-            RdbException.require(in.position() == end, "the payload");
+            RdbException.require(in.position() == Payload.bodyBytes(payload), "the payload");
         } catch (IOException e) {
             throw new RespException(BAD_FORMAT);
         }

@@ -24,6 +24,7 @@ import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.CommandPermissions;
+import io.ringkv.redis.session.AclLog;
 import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;
@@ -56,6 +57,9 @@ public final class AclCommands {
                     session("LIST", 2, AclCommands::list)
                             .flags(ADMIN)
                             .summary("Lists the users with their rules."),
+                    session("LOG [count|RESET]", -2, AclCommands::log)
+                            .flags(ADMIN)
+                            .summary("Lists the commands and logins that this node has denied."),
                     session("SETUSER username [rule...]", -3, AclCommands::setUser)
                             .flags(ADMIN, SECRET)
                             .summary("Creates or changes a user."),
@@ -72,6 +76,7 @@ public final class AclCommands {
             .flags(NOSCRIPT, LOADING, STALE)
             .summary("Manages users and their permissions."));
 
+    private static final int LOG_DEFAULT_COUNT = 10;
     private static final int PASSWORD_BITS = 256;
     private static final int PASSWORD_BITS_MAX = 4096;
 
@@ -90,6 +95,20 @@ public final class AclCommands {
 
     private static void list(Call call) {
         replyList(call, users(call).map(user -> "user " + user).toList());
+    }
+
+    private static void log(Call call) throws RespException {
+        if (call.count() > 3) {
+            throw RespException.wrongArity(call.args().name());
+        }
+        AclLog log = call.client().server().aclLog();
+        if (call.args().is(2, "reset", 0)) {
+            log.clear();
+            call.ok();
+            return;
+        }
+        long count = call.count() == 2 ? LOG_DEFAULT_COUNT : Math.max(0, call.integer(2));
+        call.reply(out -> log.write(count, call.nowMs(), out));
     }
 
     private static void whoAmI(Call call) {

@@ -16,6 +16,7 @@ import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ClientFilter;
 import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.session.PauseOptions;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.session.Tracking;
 import io.ringkv.redis.wire.RespException;
@@ -32,7 +33,7 @@ public final class ClientCommands {
                             .flags(ADMIN)
                             .summary("Lists the clients of all nodes."),
                     session(
-                                    "KILL [address] [ID id] [TYPE type] [USER user] [ADDR address] [LADDR address] [SKIPME choice]",
+                                    "KILL [address] [ID id] [TYPE type] [USER user] [ADDR address] [LADDR address] [SKIPME choice] [MAXAGE seconds]",
                                     -3,
                                     ClientCommands::selectClients)
                             .flags(ADMIN)
@@ -40,6 +41,13 @@ public final class ClientCommands {
                     session("UNBLOCK id [TIMEOUT|ERROR]", -3, ClientCommands::selectClients)
                             .flags(ADMIN)
                             .summary("Ends the wait of a blocked client."),
+                    session("PAUSE milliseconds [WRITE|ALL]", -3, ClientCommands::pause)
+                            .flags(ADMIN)
+                            .summary("Holds the commands of the clients of all nodes, or only their writes."),
+                    session("UNPAUSE", 2, ClientCommands::pause).flags(ADMIN).summary("Ends a pause."),
+                    session("NO-TOUCH (ON|OFF)", 3, ClientCommands::noTouch)
+                            .flags(STATEFUL)
+                            .summary("Keeps the connection's commands from counting as uses of their keys."),
                     session("REPLY (ON|OFF|SKIP)", 3, ClientCommands::reply)
                             .flags(STATEFUL, NO_MULTI)
                             .summary("Turns replies on or off, or skips the next."),
@@ -121,6 +129,11 @@ public final class ClientCommands {
     /** The node replies with the number of clients, and for a list with their lines. */
     private static void selectClients(Call call) throws RespException {
         ClientFilter.parse(call.args(), 0);
+        for (int i = 2; i + 1 < call.count(); i += 2) {
+            if (call.option(i).equals("user") && call.login().users().find(call.text(i + 1)) == null) {
+                throw new RespException("ERR No such user '" + call.text(i + 1) + "'");
+            }
+        }
         call.send(List.of(call.toNode()), ReplyHandlers.single((reply, out) -> {
             long count = reply.longField("count", 0);
             if (call.option(1).equals("list")) {
@@ -134,6 +147,16 @@ public final class ClientCommands {
                 out.ok();
             }
         }));
+    }
+
+    private static void pause(Call call) throws RespException {
+        PauseOptions.parse(call.args());
+        call.sendAndPause(List.of(call.toNode()), ReplyHandlers.OK);
+    }
+
+    private static void noTouch(Call call) throws RespException {
+        call.client().noTouch(choice(call, "on", "off"));
+        call.ok();
     }
 
     private static void reply(Call call) throws RespException {

@@ -12,6 +12,7 @@ import static io.ringkv.redis.command.Flag.STATEFUL;
 import static io.ringkv.redis.command.Flag.UNRESTRICTED;
 import static io.ringkv.redis.session.SessionHandler.session;
 
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
@@ -59,8 +60,10 @@ public final class ConnectionCommands {
                     .flags(LOADING, STALE, FAST, UNRESTRICTED, STATEFUL)
                     .summary("Selects one of the databases 0 to 15."),
             session("WAIT replicas timeout", 3, ConnectionCommands::waitForReplicas)
-                    .flags(NOSCRIPT, UNRESTRICTED, STATEFUL)
+                    .flags(UNRESTRICTED, STATEFUL)
                     .summary("Returns how many replicas acknowledged the last write."),
+            session("WAITAOF local replicas timeout", 4, ConnectionCommands::waitForSyncs)
+                    .summary("Waits until all earlier writes are on the disks of their primaries and replicas."),
             session("READONLY", 1, readOnly(true))
                     .flags(LOADING, STALE, FAST, UNRESTRICTED, STATEFUL)
                     .summary("Allows stale reads from replicas."),
@@ -75,6 +78,9 @@ public final class ConnectionCommands {
 
     /** Bounds the memory of a connection, which keeps three such names. */
     private static final int NAME_BYTES_MAX = 512;
+
+    /** The longest timeout of any request. */
+    private static final long SYNC_MS_MAX = 60_000;
 
     private static final String HELLO_NEEDS_LOGIN =
             "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO"
@@ -244,6 +250,23 @@ public final class ConnectionCommands {
 
     private static void quit(Call call) throws RespException {
         call.send(Request.builder(Verb.QUIT), ReplyHandlers.OK);
+    }
+
+    private static void waitForSyncs(Call call) throws RespException {
+        call.integer(1);
+        call.args().integer(1, 0, 1, "value is out of range, value must between 0 and 1");
+        long replicas = call.args().notNegative(2);
+        call.integer(3);
+        long timeoutMs = call.args().integer(3, 0, Long.MAX_VALUE, "timeout is negative");
+        call.send(
+                Request.builder(Verb.WAIT_SYNC)
+                        .option(Option.COUNT, Math.min(replicas, Integer.MAX_VALUE))
+                        .option(Option.TIMEOUT, (timeoutMs == 0 ? SYNC_MS_MAX : Math.min(timeoutMs, SYNC_MS_MAX)) + "ms"),
+                ReplyHandlers.single((reply, out) -> {
+                    out.array(2);
+                    out.integer(reply.longField("local", 0));
+                    out.integer(reply.longField("replicas", 0));
+                }));
     }
 
     /** Never blocks, because a write is acknowledged only after enough replicas have it. */

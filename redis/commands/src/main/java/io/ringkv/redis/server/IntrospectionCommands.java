@@ -9,6 +9,7 @@ import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
+import io.ringkv.protocol.keys.Glob;
 import io.ringkv.redis.call.KeyPositions;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
@@ -22,10 +23,12 @@ import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -33,6 +36,8 @@ import java.util.stream.Stream;
 
 /** {@code COMMAND}: describes the command table. Clients in cluster mode find the keys of a command with it. */
 public final class IntrospectionCommands {
+    private static final int PATTERN_BYTES_MAX = 256;
+
     private final Supplier<CommandTable> table;
 
     /** @param table supplies the table later, because the table contains these commands */
@@ -49,20 +54,39 @@ public final class IntrospectionCommands {
                                         (args, nowMs, out) -> out.integer(
                                                 table.get().commands().size()))
                                 .summary("Returns the number of commands."),
-                        local("LIST", 2, this::list).summary("Lists the names of the commands."),
+                        local("LIST [FILTERBY (MODULE name|ACLCAT category|PATTERN pattern)]", -2, this::list).summary("Lists the names of the commands."),
                         local("INFO [name...]", -2, this::info)
                                 .summary(
                                         "Describes commands: arity, flags, keys and ACL categories."),
                         local("DOCS [name...]", -2, this::docs)
                                 .summary("Returns the documentation of commands."),
                         local("GETKEYS command argument...", -4, this::getKeys)
-                                .summary("Returns the keys of a command."))
+                                .summary("Returns the keys of a command."),
+                        local("GETKEYSANDFLAGS command argument...", -4, this::getKeysAndFlags)
+                                .summary("Returns the keys of a command, and how it accesses each."))
                 .flags(LOADING, STALE, UNRESTRICTED)
                 .summary("Describes all commands."));
     }
 
-    private void list(Args args, long nowMs, RespWriter out) {
-        List<Command> all = table.get().withSubcommands().toList();
+    private static Predicate<Command> filter(Args args) throws RespException {
+        if (args.count() == 2) {
+            return command -> true;
+        }
+        if (args.count() != 5 || !args.is(2, "filterby", 0) || args.bytes(4).length > PATTERN_BYTES_MAX) {
+            throw RespException.syntax();
+        }
+        String value = args.option(4);
+        Glob glob = new Glob(value.getBytes(StandardCharsets.UTF_8));
+        return switch (args.option(3)) {
+            case "module" -> command -> false;
+            case "aclcat" -> command -> command.acl().categories().contains(value);
+            case "pattern" -> command -> glob.matches(command.name().getBytes(StandardCharsets.UTF_8));
+            default -> throw RespException.syntax();
+        };
+    }
+
+    private void list(Args args, long nowMs, RespWriter out) throws RespException {
+        List<Command> all = table.get().withSubcommands().filter(filter(args)).toList();
         out.array(all.size());
         all.forEach(command -> out.bulk(command.name()));
     }
@@ -87,7 +111,7 @@ public final class IntrospectionCommands {
     private static void writeInfo(Command command, RespWriter out) {
         List<KeySpec> specs = command.keySpecs();
         List<KeyPositions> positions = specs.stream().map(KeySpec::positions).toList();
-        boolean movableKeys = positions.stream().anyMatch(KeyPositions::isMovable);
+        boolean movableKeys = command.readsPatterns() || positions.stream().anyMatch(KeyPositions::isMovable);
         List<String> flags = Stream.of(Flag.values())
                 .filter(flag -> flag.isReported() && command.has(flag))
                 .map(flag -> flag.name().toLowerCase(Locale.ROOT))
@@ -113,7 +137,7 @@ public final class IntrospectionCommands {
                 out);
         writeTips(command.merge(), out);
         out.set(specs.size());
-        specs.forEach(spec -> writeKeySpec(spec, command.readOption() != null, out));
+        specs.forEach(spec -> writeKeySpec(spec, !command.readOptions().isEmpty(), out));
         out.array(command.subcommands().size());
         command.subcommands().forEach(subcommand -> writeInfo(subcommand, out));
     }
@@ -219,6 +243,27 @@ public final class IntrospectionCommands {
     }
 
     private void getKeys(Args args, long nowMs, RespWriter out) throws RespException {
+        List<byte[]> keys = withKeys(args).keys();
+        out.array(keys.size());
+        keys.forEach(out::bulk);
+    }
+
+    private void getKeysAndFlags(Args args, long nowMs, RespWriter out) throws RespException {
+        Args inner = withKeys(args);
+        out.array(inner.keys().size());
+        for (KeySpec spec : inner.command().keySpecs()) {
+            List<byte[]> keys = new ArrayList<>();
+            spec.positions().addKeys(inner.words(), keys);
+            for (byte[] key : keys) {
+                out.array(2);
+                out.bulk(key);
+                writeSet(keyFlags(inner.hasReadOption() ? KeySpec.Access.READ_WRITE : spec.access()), out);
+            }
+        }
+    }
+
+    /** Returns the command that follows the subcommand. */
+    private Args withKeys(Args args) throws RespException {
         List<byte[]> words = args.words().subList(2, args.count());
         Command command = table.get().find(words);
         if (command == null) {
@@ -230,8 +275,6 @@ public final class IntrospectionCommands {
         if (!command.accepts(words.size())) {
             throw new RespException("ERR Invalid number of arguments specified for command");
         }
-        List<byte[]> keys = new Args(command, words).keys();
-        out.array(keys.size());
-        keys.forEach(out::bulk);
+        return new Args(command, words);
     }
 }

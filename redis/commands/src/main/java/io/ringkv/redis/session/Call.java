@@ -61,6 +61,10 @@ public final class Call {
         return session.transaction();
     }
 
+    public long nowMs() {
+        return session.nowMs();
+    }
+
     public CommandTable table() {
         return session.table();
     }

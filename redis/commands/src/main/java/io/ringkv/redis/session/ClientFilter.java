@@ -71,6 +71,10 @@ public final class ClientFilter {
                 hasId(args.integer(i + 1, 1, Long.MAX_VALUE, "client-id should be greater than 0"));
             case "type" -> ofType(args, i + 1);
             case "addr" -> client -> client.address().equals(value);
+            case "maxage" -> {
+                long seconds = args.integer(i + 1, 1, Long.MAX_VALUE, "maxage should be greater than 0");
+                yield client -> client.ageSeconds() >= seconds;
+            }
             case "laddr" -> client -> client.localAddress().equals(value);
             case "user" ->
                 client -> client.user() != null && client.user().name().equals(value);

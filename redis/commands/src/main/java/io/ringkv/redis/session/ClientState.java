@@ -2,6 +2,7 @@ package io.ringkv.redis.session;
 
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.WallClock;
@@ -56,6 +57,10 @@ public final class ClientState {
     private final WallClock clock;
     private final long connectedMs;
     private BooleanSupplier isServerBusy = () -> false;
+    private ServerState server = new ServerState();
+    private long bytesReceived;
+    private long bytesSent;
+    private long commands;
     private String name = "";
     private String library = "";
     private String libraryVersion = "";
@@ -71,6 +76,7 @@ public final class ClientState {
     private boolean silent;
     private boolean blocked;
     private boolean noEvict;
+    private boolean noTouch;
     private Subscriptions subscriptions = Subscriptions.NONE;
     private @Nullable Tracking tracking;
 
@@ -112,8 +118,31 @@ public final class ClientState {
     }
 
     /** @param isBusy whether the server must be able to pause this client between the slots of one command */
-    public void watchLoad(BooleanSupplier isBusy) {
+    public void join(ServerState shared, BooleanSupplier isBusy) {
+        server = shared;
         isServerBusy = isBusy;
+    }
+
+    public ServerState server() {
+        return server;
+    }
+
+    String localAddress() {
+        return localAddress;
+    }
+
+    public void countTraffic(long received, long sent) {
+        bytesReceived += received;
+        bytesSent += sent;
+    }
+
+    /** Adds a request that the user's rules deny to {@code ACL LOG}. */
+    public void logDenial(Denial denial, Login login, boolean inTransaction) {
+        server.aclLog().denied(denial, inTransaction, login.user().name(), info(0, login, 0).line(), clock.millis());
+    }
+
+    public void logFailedLogin(String user, Login login) {
+        server.aclLog().loginFailed(user, info(0, login, 0).line(), clock.millis());
     }
 
     boolean isServerBusy() {
@@ -176,6 +205,7 @@ public final class ClientState {
         resp3 = false;
         readOnly = false;
         noEvict = false;
+        noTouch = false;
         tracking = null;
         subscriptions = Subscriptions.NONE;
         replyMode(ReplyMode.ON);
@@ -219,17 +249,20 @@ public final class ClientState {
         // Redis treats the confirmation of a subscription as a message, and not as a reply.
         silent &= !(args.command().has(Flag.PUBSUB) && args.command().has(Flag.STATEFUL));
         lastCommand = args.name();
+        commands++;
         monitor.report(args, database, address);
     }
 
     /** Records a request of the text protocol that does not pass through a session. */
     public void received(Request request) {
         lastCommand = request.verb().name();
+        commands++;
         monitor.report(request, database, address);
     }
 
     void endCommand(boolean inTransaction) {
-        if (tracking != null && !inTransaction) {
+        // As in Redis, CLIENT CACHING outlasts the other CLIENT commands.
+        if (tracking != null && !inTransaction && !lastCommand.startsWith("client|")) {
             tracking.endCommand();
         }
     }
@@ -250,6 +283,15 @@ public final class ClientState {
 
     public void noEvict(boolean enabled) {
         noEvict = enabled;
+    }
+
+    /** Whether the connection's commands leave the access times of their keys unchanged. */
+    boolean noTouch() {
+        return noTouch;
+    }
+
+    public void noTouch(boolean enabled) {
+        noTouch = enabled;
     }
 
     public Subscriptions subscriptions() {
@@ -288,8 +330,9 @@ public final class ClientState {
     }
 
     public ClientInfo info(long connection, Login login, long idleSeconds) {
+        long ageSeconds = Math.max(0, clock.millis() - connectedMs) / 1000;
         String line = "id=" + id + " addr=" + address + " laddr=" + localAddress + " name=" + name
-                + " age=" + Math.max(0, clock.millis() - connectedMs) / 1000 + " idle="
+                + " age=" + ageSeconds + " idle="
                 + idleSeconds + " flags=" + flags()
                 + " db=" + database + " sub=" + subscriptions.channels + " psub="
                 + subscriptions.patterns
@@ -298,7 +341,7 @@ public final class ClientState {
                 + " user=" + login.user().name() + " redir="
                 + (tracking == null ? -1 : tracking.redirect())
                 + " resp=" + (resp3 ? 3 : 2) + " lib-name=" + library + " lib-ver=" + libraryVersion
-                + "\n";
+                + " tot-net-in=" + bytesReceived + " tot-net-out=" + bytesSent + " tot-cmds=" + commands + "\n";
         return new ClientInfo(
                 connection,
                 id,
@@ -306,6 +349,7 @@ public final class ClientState {
                 localAddress,
                 login.isAuthenticated() ? login.user() : null,
                 subscriptions.count() > 0,
+                ageSeconds,
                 line);
     }
 
@@ -315,7 +359,7 @@ public final class ClientState {
                 + (blocked ? "b" : "")
                 + (tracking == null ? "" : tracking.prefixes().isEmpty() ? "t" : "tB")
                 + (readOnly ? "r" : "")
-                + (noEvict ? "e" : "");
+                + (noEvict ? "e" : "") + (noTouch ? "T" : "");
         return flags.isEmpty() ? "N" : flags;
     }
 

@@ -59,6 +59,7 @@ final class CommandGuard {
         if (denial == null) {
             return null;
         }
+        client.logDenial(denial, login, session.transaction().isOpen());
         return switch (denial.kind()) {
             case COMMAND ->
                 "NOPERM this user has no permissions to run the '" + args.name() + "' command";

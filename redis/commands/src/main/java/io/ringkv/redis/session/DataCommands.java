@@ -70,6 +70,7 @@ final class DataCommands {
         boolean mayBeWhole = client.isInServer()
                 && !client.clusterMode()
                 && client.tracking() == null
+                && !client.noTouch()
                 && !client.usesText();
         if (mayBeWhole && PerPrimaryRequests.isWrite(args) && !client.isServerBusy()) {
             session.send(PerPrimaryRequests.of(Request.call(args)), ReplyHandlers.OK);

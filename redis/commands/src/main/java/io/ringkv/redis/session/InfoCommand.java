@@ -1,7 +1,6 @@
 package io.ringkv.redis.session;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -10,11 +9,11 @@ import io.ringkv.redis.command.Args;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -23,178 +22,250 @@ public final class InfoCommand {
     /** The Redis version whose commands RingKV implements. Some programs refuse to work with older ones. */
     public static final String REDIS_VERSION = "7.2.0";
 
-    /** The key counts, which come last, may be missing. */
-    private static final int REQUIRED_REPLIES = 3;
+    private static final List<String> SECTIONS = List.of(
+            "Server",
+            "Clients",
+            "Memory",
+            "Persistence",
+            "Stats",
+            "Replication",
+            "CPU",
+            "Modules",
+            "Commandstats",
+            "Cluster",
+            "Keyspace");
 
-    private InfoCommand() {}
+    private static final int SECONDS_PER_DAY = 86_400;
+
+    private final NodeReport node;
+    private final @Nullable Reply keyCounts;
+    private final ClientState client;
+    private final NodeReport atReset;
+    private final StringBuilder text = new StringBuilder();
+
+    private InfoCommand(List<Reply> replies, ClientState client) {
+        this.node = new NodeReport(replies);
+        this.keyCounts = replies.size() > NodeReport.REQUESTS.size() ? replies.get(replies.size() - 1) : null;
+        this.client = client;
+        this.atReset = client.server().atReset();
+    }
 
     public static void run(Call call) throws RespException {
-        boolean clusterMode = call.client().clusterMode();
         List<Request> requests = requests(call.args());
         call.send(
                 requests,
                 call.gather(
                         requests,
-                        REQUIRED_REPLIES,
-                        (all, out) -> out.verbatim(info(all, sections(call.args()), clusterMode))));
+                        NodeReport.REQUESTS.size(),
+                        (all, out) -> out.verbatim(new InfoCommand(all, call.client()).format(call.args()))));
     }
 
     /** Runs the command for a script, which can wait for each reply of its node. */
     public static void run(Args args, Function<Request, Reply> node, RespWriter out) {
         List<Reply> replies = requests(args).stream().map(node).toList();
         replies.stream()
-                .limit(REQUIRED_REPLIES)
+                .limit(NodeReport.REQUESTS.size())
                 .filter(Reply::isError)
                 .findFirst()
                 .ifPresentOrElse(
                         error -> out.error(ReplyHandlers.error(error)),
-                        () -> out.verbatim(info(replies, sections(args), false)));
+                        () -> out.verbatim(new InfoCommand(replies, new ClientState(0, "", false)).format(args)));
     }
 
-    private static List<String> sections(Args args) {
-        return IntStream.range(1, args.count()).mapToObj(args::option).toList();
+    private static boolean hasArgument(Args args, String name) {
+        return IntStream.range(1, args.count()).anyMatch(i -> args.is(i, name, 0));
+    }
+
+    private static boolean isRequested(Args args, String section) {
+        return hasArgument(args, section) || hasArgument(args, "all") || hasArgument(args, "everything");
+    }
+
+    private static boolean isIncluded(Args args, String section) {
+        boolean wantsDefaults = args.count() == 1 || hasArgument(args, "default");
+        return wantsDefaults && !section.equals("commandstats") || isRequested(args, section);
     }
 
     private static List<Request> requests(Args args) {
-        List<String> sections = sections(args);
-        List<Request> requests = new ArrayList<>();
-        requests.add(Request.builder(Verb.INFO).argument("process").build());
-        requests.add(Request.of(Verb.STATS));
-        requests.add(Request.builder(Verb.INFO).argument("commands").build());
-        boolean isDefault = sections.isEmpty() || sections.contains("default");
-        boolean isComplete = sections.contains("all") || sections.contains("everything");
-        if (isDefault || isComplete || sections.contains("keyspace")) {
+        List<Request> requests = new ArrayList<>(NodeReport.REQUESTS);
+        if (isIncluded(args, "keyspace")) {
             // The reply counts the other databases too.
             Request.Builder count =
                     Request.builder(Verb.COUNT).option(Option.DB, 0).option(Option.SAMPLE);
             // Clients send a plain INFO when they connect. It must not wait for a failover.
-            requests.add((isComplete || sections.contains("keyspace")
-                            ? count
-                            : count.option(Option.TIMEOUT, "200ms"))
-                    .build());
+            requests.add((isRequested(args, "keyspace") ? count : count.option(Option.TIMEOUT, "200ms")).build());
         }
         return requests;
     }
 
-    private static String info(List<Reply> replies, List<String> sections, boolean clusterMode) {
-        Reply process = replies.get(0);
-        Reply stats = replies.get(1);
-        Map<String, String> texts = new TreeMap<>();
-        String uptime = item(process, "uptime", "0s").replace("s", "");
-        texts.put(
-                "server",
-                lines(
-                        "redis_version:" + REDIS_VERSION,
-                        "redis_mode:" + (clusterMode ? "cluster" : "standalone"),
-                        "ringkv_version:" + item(process, "version", ""),
-                        "os:" + item(process, "os", ""),
-                        "process_id:" + item(process, "pid", "0"),
-                        "uptime_in_seconds:" + uptime));
-        texts.put(
-                "clients",
-                lines(
-                        "connected_clients:" + item(process, "clients", "0"),
-                        "blocked_clients:" + item(stats, "blocked-clients", "0"),
-                        "pubsub_clients:" + item(stats, "subscribers", "0"),
-                        "tracking_clients:" + item(stats, "tracking-clients", "0")));
-        texts.put(
-                "memory",
-                lines(
-                        "used_memory:" + item(stats, "store-bytes", "0"),
-                        "maxmemory:" + item(stats, "store-bytes-max", "0"),
-                        "maxmemory_policy:" + item(stats, "eviction", "noeviction")));
-        texts.put("persistence", lines("loading:0"));
-        texts.put(
-                "stats",
-                lines(
-                        "total_connections_received:" + item(process, "connections-received", "0"),
-                        "total_commands_processed:" + item(process, "commands", "0"),
-                        "total_writes_processed:" + item(stats, "writes", "0"),
-                        "total_reads_processed:" + item(stats, "reads", "0"),
-                        "expired_keys:" + item(stats, "expired", "0"),
-                        "evicted_keys:" + item(stats, "evicted", "0"),
-                        "keyspace_hits:" + item(stats, "hits", "0"),
-                        "keyspace_misses:" + item(stats, "misses", "0"),
-                        "pubsub_channels:" + item(stats, "channels", "0"),
-                        "pubsub_patterns:" + item(stats, "patterns", "0"),
-                        "pubsubshard_channels:" + item(stats, "shard-channels", "0"),
-                        "tracking_total_keys:" + item(stats, "tracked-keys", "0")));
-        boolean everything = sections.contains("all") || sections.contains("everything");
-        if (everything || sections.contains("commandstats")) {
-            texts.put("commandstats", commandStats(replies.get(2)));
-        }
-        texts.put("replication", lines("role:master"));
-        texts.put("cluster", lines("cluster_enabled:" + (clusterMode ? 1 : 0)));
-        texts.put("keyspace", replies.size() < 4 ? "" : keyspace(replies.get(3)));
-        StringBuilder text = new StringBuilder();
-        for (String name : List.of(
-                "server",
-                "clients",
-                "memory",
-                "persistence",
-                "stats",
-                "replication",
-                "commandstats",
-                "cluster",
-                "keyspace")) {
-            boolean isDefault = !name.equals("commandstats")
-                    && (sections.isEmpty() || sections.contains("default"));
-            if (everything || isDefault || sections.contains(name)) {
-                text.append(text.length() == 0 ? "" : "\r\n")
-                        .append("# ")
-                        .append(name.substring(0, 1).toUpperCase(Locale.ROOT))
-                        .append(name.substring(1))
-                        .append("\r\n")
-                        .append(texts.get(name));
+    private String format(Args args) {
+        for (String title : SECTIONS) {
+            String section = title.toLowerCase(Locale.ROOT);
+            if (isIncluded(args, section)) {
+                text.append(text.isEmpty() ? "# " : "\r\n# ").append(title).append("\r\n");
+                addSection(section);
             }
         }
         return text.toString();
     }
 
-    private static String commandStats(Reply commands) {
-        StringBuilder text = new StringBuilder();
-        for (Item command : commands.items()) {
-            long calls = command.longField("calls", 0);
-            long micros = command.longField("took-us", 0);
-            text.append(String.format(
-                    Locale.ROOT,
-                    "cmdstat_%s:calls=%d,usec=%d,usec_per_call=%.2f,rejected_calls=0,failed_calls=%d\r\n",
-                    command.word(0),
-                    calls,
-                    micros,
-                    (double) micros / calls,
-                    command.longField("failed", 0)));
+    private void addSection(String section) {
+        switch (section) {
+            case "server" -> server();
+            case "clients" -> clients();
+            case "memory" -> memory();
+            case "persistence" -> persistence();
+            case "stats" -> stats();
+            case "replication" -> replication();
+            case "cpu" -> {
+                seconds("used_cpu_sys", "cpu-system-ms");
+                seconds("used_cpu_user", "cpu-user-ms");
+            }
+            case "commandstats" -> node.commands().forEach(this::commandStats);
+            case "cluster" -> field("cluster_enabled", client.clusterMode() ? 1 : 0);
+            case "keyspace" -> keyspace();
+            default -> {
+                // There are no modules.
+            }
         }
-        return text.toString();
+    }
+
+    private void server() {
+        long uptime = Long.parseLong("0" + node.text("uptime").replace("s", ""));
+        field("redis_version", REDIS_VERSION);
+        field("redis_mode", client.clusterMode() ? "cluster" : "standalone");
+        field("ringkv_version", node.text("version"));
+        field("os", node.text("os"));
+        gauge("arch_bits", "arch-bits");
+        gauge("process_id", "pid");
+        gauge("run_id", "run-id");
+        if (!client.localAddress().isEmpty()) {
+            field("tcp_port", client.localAddress().substring(client.localAddress().lastIndexOf(':') + 1));
+        }
+        field("server_time_usec", node.number("clock") * 1000);
+        field("uptime_in_seconds", uptime);
+        field("uptime_in_days", uptime / SECONDS_PER_DAY);
+    }
+
+    private void clients() {
+        field("connected_clients", node.number("clients"));
+        gauge("maxclients", "clients-max");
+        field("blocked_clients", node.number("blocked-clients"));
+        field("pubsub_clients", node.number("subscribers"));
+        field("tracking_clients", node.number("tracking-clients"));
+    }
+
+    private void memory() {
+        bytes("used_memory", node.number("store-bytes"));
+        if (node.has("memory-resident")) {
+            bytes("used_memory_rss", node.number("memory-resident"));
+        }
+        bytes("used_memory_peak", node.peakBytes());
+        field("used_memory_dataset", node.number("store-bytes"));
+        if (node.has("memory-total")) {
+            bytes("total_system_memory", node.number("memory-total"));
+        }
+        bytes("maxmemory", node.number("store-bytes-max"));
+        field("maxmemory_policy", node.has("eviction") ? node.text("eviction") : "noeviction");
+    }
+
+    /** A node writes no RDB file and rewrites no AOF, so tools that wait for either need not. */
+    private void persistence() {
+        field("loading", 0);
+        field("async_loading", 0);
+        field("rdb_changes_since_last_save", node.number("writes"));
+        field("rdb_bgsave_in_progress", 0);
+        field("aof_rewrite_in_progress", 0);
+        field("aof_rewrite_scheduled", 0);
+    }
+
+    private void stats() {
+        counter("total_connections_received", "connections-received");
+        counter("total_commands_processed", "commands");
+        field("instantaneous_ops_per_sec", node.number("commands-per-second"));
+        counter("total_net_input_bytes", "bytes-received");
+        counter("total_net_output_bytes", "bytes-sent");
+        counter("rejected_connections", "connections-rejected");
+        counter("total_writes_processed", "writes");
+        counter("total_reads_processed", "reads");
+        counter("expired_keys", "expired");
+        counter("evicted_keys", "evicted");
+        counter("keyspace_hits", "hits");
+        counter("keyspace_misses", "misses");
+        field("pubsub_channels", node.number("channels"));
+        field("pubsub_patterns", node.number("patterns"));
+        field("pubsubshard_channels", node.number("shard-channels"));
+        field("tracking_total_keys", node.number("tracked-keys"));
+        AclLog denied = client.server().aclLog();
+        field("acl_access_denied_auth", denied.count("auth"));
+        field("acl_access_denied_cmd", denied.count("command"));
+        field("acl_access_denied_key", denied.count("key"));
+        field("acl_access_denied_channel", denied.count("channel"));
+    }
+
+    /** The replicas of a slot are not replicas in Redis' sense, to which a client could connect. */
+    private void replication() {
+        field("role", "master");
+        field("connected_slaves", 0);
+    }
+
+    private void commandStats(String command) {
+        long calls = node.since(atReset, command, "calls");
+        long micros = node.since(atReset, command, "took-us");
+        if (calls > 0) {
+            field(
+                    "cmdstat_" + command,
+                    String.format(
+                            Locale.ROOT,
+                            "calls=%d,usec=%d,usec_per_call=%.2f,rejected_calls=0,failed_calls=%d",
+                            calls,
+                            micros,
+                            (double) micros / calls,
+                            node.since(atReset, command, "failed")));
+        }
     }
 
     /** Lists the databases that have keys; none while a primary is unavailable. */
-    private static String keyspace(Reply count) {
-        StringBuilder text = new StringBuilder();
-        for (int database = 0; database < Slots.DATABASES; database++) {
-            long keys = count.longField(database == 0 ? "keys" : "db" + database, 0);
+    private void keyspace() {
+        for (int database = 0; keyCounts != null && database < Slots.DATABASES; database++) {
+            long keys = keyCounts.longField(database == 0 ? "keys" : "db" + database, 0);
             if (keys > 0) {
-                String fieldPrefix = database == 0 ? "" : "db" + database + "-";
-                text.append(lines("db" + database + ":keys=" + keys + ",expires="
-                        + count.longField(fieldPrefix + "expires", 0) + ",avg_ttl="
-                        + count.longField(fieldPrefix + "avg-ttl-ms", 0)));
+                String prefix = database == 0 ? "" : "db" + database + "-";
+                field(
+                        "db" + database,
+                        "keys=" + keys + ",expires=" + keyCounts.longField(prefix + "expires", 0) + ",avg_ttl="
+                                + keyCounts.longField(prefix + "avg-ttl-ms", 0));
             }
         }
-        return text.toString();
     }
 
-    private static String lines(String... all) {
-        return String.join("\r\n", all) + "\r\n";
+    private void field(String name, Object value) {
+        text.append(name).append(':').append(value).append("\r\n");
     }
 
-    /** Returns the value of a {@code * name value} item of the reply to {@code INFO} or {@code STATS}. */
-    public static String item(Reply reply, String name, String orElse) {
-        for (Item item : reply.items()) {
-            List<String> words = item.line().words();
-            if (words.size() == 2 && words.get(0).equals(name)) {
-                return words.get(1);
-            }
+    /** Leaves the field out if the node's platform cannot tell its value. */
+    private void gauge(String name, String source) {
+        if (node.has(source)) {
+            field(name, node.text(source));
         }
-        return orElse;
+    }
+
+    private void seconds(String name, String millis) {
+        if (node.has(millis)) {
+            field(name, String.format(Locale.ROOT, "%.6f", node.number(millis) / 1000.0));
+        }
+    }
+
+    private void counter(String name, String source) {
+        field(name, Math.max(0, node.number(source) - atReset.number(source)));
+    }
+
+    private void bytes(String name, long bytes) {
+        int power = (Long.SIZE - 1 - Long.numberOfLeadingZeros(bytes | 1)) / 10;
+        field(name, bytes);
+        field(
+                name + "_human",
+                power == 0
+                        ? bytes + "B"
+                        : String.format(Locale.ROOT, "%.2f%c", bytes / Math.pow(1024, power), " KMGTPE".charAt(power)));
     }
 }

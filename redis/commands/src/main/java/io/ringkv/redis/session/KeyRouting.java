@@ -3,11 +3,12 @@ package io.ringkv.redis.session;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.Args;
 import io.ringkv.redis.wire.RespException;
 
 import java.util.List;
 
-/** Adds the options that a connection's mode implies to its data requests: cluster mode and {@code READONLY}. */
+/** Adds the options that a connection's mode implies to its data requests: cluster mode, {@code READONLY} and {@code NO-TOUCH}. */
 final class KeyRouting {
     static final String CROSS_SLOT = "CROSSSLOT Keys in request don't hash to the same slot";
 
@@ -46,6 +47,13 @@ final class KeyRouting {
     }
 
     static Request withOptions(Request request, ClientState client) {
+        boolean staysUntouched = client.noTouch()
+                && request.verb().supports(Option.NO_TOUCH)
+                && !(request.invocation() instanceof Args args && args.name().equals("touch"));
+        return routed(staysUntouched ? request.toBuilder().option(Option.NO_TOUCH).build() : request, client);
+    }
+
+    private static Request routed(Request request, ClientState client) {
         boolean fromReplica =
                 readsFromReplicas(client) && !request.writes() && request.verb() != Verb.WATCH;
         if (!client.clusterMode() && !fromReplica || !request.verb().isData()) {

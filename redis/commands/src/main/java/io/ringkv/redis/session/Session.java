@@ -91,6 +91,10 @@ public final class Session {
         this.splitReads = new SplitReads(outbox, pending);
     }
 
+    long nowMs() {
+        return clock.millis();
+    }
+
     CommandTable table() {
         return table;
     }

@@ -10,6 +10,7 @@ import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,8 +27,8 @@ public final class Tracking {
     private boolean optOut;
     private boolean noLoop;
 
-    /** The number of commands, the current one included, to which {@code CLIENT CACHING} applies. */
-    private int cachingCommands;
+    /** Whether {@code CLIENT CACHING} applies to the next command. */
+    private boolean hasCachingChoice;
 
     private Tracking() {}
 
@@ -83,6 +84,20 @@ public final class Tracking {
         if (prefixes.size() > PREFIXES_MAX) {
             throw new RespException("ERR a client may track at most " + PREFIXES_MAX + " prefixes");
         }
+        requireNoOverlap();
+    }
+
+    /** A key with two of the prefixes would be invalidated twice. In sorted order, a prefix precedes its extensions. */
+    private void requireNoOverlap() throws RespException {
+        List<byte[]> sorted = prefixes.stream().sorted(Arrays::compareUnsigned).toList();
+        for (int i = 1; i < sorted.size(); i++) {
+            byte[] shorter = sorted.get(i - 1);
+            if (Arrays.mismatch(shorter, sorted.get(i)) == shorter.length) {
+                throw new RespException("ERR Prefix '" + new String(shorter, StandardCharsets.UTF_8)
+                        + "' overlaps with another provided prefix '" + new String(sorted.get(i), StandardCharsets.UTF_8)
+                        + "'. Prefixes for a single client must not overlap.");
+            }
+        }
     }
 
     /** Takes over the prefixes of the connection's earlier options, which must have the same mode. */
@@ -118,7 +133,7 @@ public final class Tracking {
                         "on",
                         broadcast ? "bcast" : "",
                         optIn ? "optin" : optOut ? "optout" : "",
-                        cachingCommands == 0 ? "" : optIn ? "caching-yes" : "caching-no",
+                        !hasCachingChoice ? "" : optIn ? "caching-yes" : "caching-no",
                         noLoop ? "noloop" : "")
                 .filter(flag -> !flag.isEmpty())
                 .toList();
@@ -131,17 +146,17 @@ public final class Tracking {
                     + " is only valid when tracking is enabled in " + (yes ? "OPTIN" : "OPTOUT")
                     + " mode.");
         }
-        cachingCommands = 2;
+        hasCachingChoice = true;
     }
 
     /** Ends a command, or a whole transaction. */
     void endCommand() {
-        cachingCommands = Math.max(0, cachingCommands - 1);
+        hasCachingChoice = false;
     }
 
     /** Whether the keys that the current command reads are tracked. */
     boolean coversCommand() {
-        return optIn ? cachingCommands > 0 : !broadcast && cachingCommands == 0;
+        return optIn ? hasCachingChoice : !broadcast && !hasCachingChoice;
     }
 
     /** Returns the request that tracks the keys of a read or a script; null if there are none to track. */

@@ -1,5 +1,6 @@
 package io.ringkv.redis.types;
 
+import io.ringkv.redis.command.Flag;
 import static io.ringkv.redis.command.Declaration.read;
 import static io.ringkv.redis.command.Declaration.write;
 import static io.ringkv.redis.command.Flag.FAST;
@@ -60,7 +61,7 @@ public final class ExpiryCommands {
     private static Declaration getter(String syntax, ExpiryUnit unit) {
         return read(syntax, 2, (args, keys, out) -> ttl(args, keys, out, unit))
                 .key(1, READ)
-                .flags(FAST);
+                .flags(FAST, Flag.NO_TOUCH);
     }
 
     private static void expire(Args args, Keyspace keys, RespWriter out, ExpiryUnit unit)

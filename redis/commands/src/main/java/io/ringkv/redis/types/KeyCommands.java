@@ -5,6 +5,7 @@ import static io.ringkv.redis.command.Declaration.read;
 import static io.ringkv.redis.command.Declaration.write;
 import static io.ringkv.redis.command.Flag.DENYOOM;
 import static io.ringkv.redis.command.Flag.FAST;
+import static io.ringkv.redis.command.Flag.NO_TOUCH;
 import static io.ringkv.redis.command.KeySpec.Access.METADATA;
 import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
@@ -39,7 +40,7 @@ public final class KeyCommands {
             read("EXISTS key...", -2, KeyCommands::exists)
                     .keys(1, METADATA)
                     .acrossSlots(Declaration.Merge.SUM)
-                    .flags(FAST)
+                    .flags(FAST, NO_TOUCH)
                     .summary("Returns how many of the keys exist."),
             read("TOUCH key...", -2, KeyCommands::exists)
                     .keys(1, METADATA)
@@ -48,7 +49,7 @@ public final class KeyCommands {
                     .summary("Marks keys as recently used and returns how many exist."),
             read("TYPE key", 2, KeyCommands::type)
                     .key(1, METADATA)
-                    .flags(FAST)
+                    .flags(FAST, NO_TOUCH)
                     .summary("Returns the type of a key."),
             write("RENAME key newkey", 3, KeyCommands::rename)
                     .key(1, READ_WRITE)
@@ -82,22 +83,12 @@ public final class KeyCommands {
                                     .summary("Returns 1 for an existing key."),
                             read("IDLETIME key", 3, KeyCommands::idletime)
                                     .key(2, METADATA)
-                                    .summary("Returns 0 for an existing key."),
+                                    .summary("Returns the seconds since the key was last used."),
                             read("FREQ key", 3, KeyCommands::freq)
                                     .key(2, METADATA)
-                                    .summary("Fails, because there is no LFU eviction."))
+                                    .summary("Returns the access counter of LFU eviction."))
+                    .flags(NO_TOUCH)
                     .summary("Inspects a key."));
-
-    /** Redis has {@code MEMORY} among the server commands, outside the ACL category {@code @keyspace}. */
-    public static final List<Command> MEMORY = CommandGroup.SERVER.of(container(
-                    "MEMORY",
-                    read("USAGE key [SAMPLES count]", -3, KeyCommands::memoryUsage)
-                            .key(2, METADATA)
-                            .summary("Estimates the bytes that a key takes."))
-            .summary("Inspects memory usage."));
-
-    /** The approximate size of a row without its key and value. */
-    private static final int ROW_OVERHEAD_BYTES = 128;
 
     private static final String SAME_OBJECTS = "ERR source and destination objects are the same";
 
@@ -196,39 +187,30 @@ public final class KeyCommands {
         out.integer(moves);
     }
 
-    /** Access times are kept only for eviction, and only approximately. */
     private static void idletime(Args args, Keyspace keys, RespWriter out) {
         if (keys.exists(args.bytes(2))) {
-            out.integer(0);
+            out.integer(keys.usageOf(args.bytes(2)).idleMs() / 1000);
         } else {
             out.nil();
         }
     }
 
     private static void freq(Args args, Keyspace keys, RespWriter out) throws RespException {
-        if (keys.exists(args.bytes(2))) {
+        if (!keys.exists(args.bytes(2))) {
+            out.nil();
+            return;
+        }
+        int frequency = keys.usageOf(args.bytes(2)).frequency();
+        if (frequency < 0) {
             throw new RespException(
                     "ERR An LFU maxmemory policy is not selected, access frequency not tracked.");
         }
-        out.nil();
+        out.integer(frequency);
     }
 
     private static void refcount(Args args, Keyspace keys, RespWriter out) {
         if (keys.exists(args.bytes(2))) {
             out.integer(1);
-        } else {
-            out.nil();
-        }
-    }
-
-    private static void memoryUsage(Args args, Keyspace keys, RespWriter out) throws RespException {
-        boolean hasSamples = args.count() == 5 && args.option(3).equals("samples");
-        if (args.count() > 3 && (!hasSamples || args.integer(4) < 0)) {
-            throw RespException.syntax();
-        }
-        byte[] key = args.bytes(2);
-        if (keys.exists(key)) {
-            out.integer(ROW_OVERHEAD_BYTES + key.length + keys.estimateBytes(key));
         } else {
             out.nil();
         }

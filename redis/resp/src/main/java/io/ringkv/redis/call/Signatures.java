@@ -34,6 +34,7 @@ public final class Signatures {
             acl|getuser 3
             acl|help 2
             acl|list 2
+            acl|log -2
             acl|setuser -3
             acl|users 2
             acl|whoami 2
@@ -63,12 +64,15 @@ public final class Signatures {
             client|kill -3
             client|list -2
             client|no-evict 3 stateful
+            client|no-touch 3 stateful
+            client|pause -3
             client|reply 3 stateful
             client|setinfo 4 stateful
             client|setname 3 stateful
             client|tracking -3 stateful
             client|trackinginfo 2
             client|unblock -3
+            client|unpause 2
             cluster -2
             cluster|countkeysinslot 3
             cluster|getkeysinslot 4
@@ -83,12 +87,15 @@ public final class Signatures {
             command|count 2
             command|docs -2
             command|getkeys -4
+            command|getkeysandflags -4
             command|help 2
             command|info -2
-            command|list 2
+            command|list -2
             config -2
             config|get -3
             config|help 2
+            config|resetstat 2
+            config|rewrite 2
             config|set -4
             copy -3 writes key=1 key=2
             dbsize 1
@@ -159,6 +166,12 @@ public final class Signatures {
             incrbyfloat 3 writes key=1
             info -1
             keys 2
+            latency -2
+            latency|help 2
+            latency|histogram -2
+            latency|history 3
+            latency|latest 2
+            latency|reset -2
             lcs -3 key=1 key=2
             lindex 3 key=1
             linsert 5 writes key=1
@@ -175,8 +188,14 @@ public final class Signatures {
             ltrim 4 writes key=1
             memory -2
             memory|help 2
+            memory|malloc-stats 2
+            memory|purge 2
+            memory|stats 2
             memory|usage -3 key=2
             mget -2 keys=1,end,1
+            module -2
+            module|help 2
+            module|list 2
             monitor 1 stateful
             move 3 writes key=1
             mset -3 writes keys=1,end,2
@@ -214,6 +233,7 @@ public final class Signatures {
             readwrite 1 stateful
             rename 3 writes key=1 key=2
             renamenx 3 writes key=1 key=2
+            replicaof 3
             reset 1 stateful
             restore -4 writes key=1
             role 1
@@ -242,10 +262,12 @@ public final class Signatures {
             sintercard -3 keys=2,counted,1
             sinterstore -3 writes key=1 keys=2,end,1
             sismember 3 key=1
+            slaveof 3
             slowlog -2
             slowlog|get -2
             slowlog|help 2
             slowlog|len 2
+            slowlog|reset 2
             smembers 2 key=1
             smismember -3 key=1
             smove 4 writes key=1 key=2
@@ -271,6 +293,7 @@ public final class Signatures {
             unsubscribe -1 stateful
             unwatch 1 stateful
             wait 3 stateful
+            waitaof 4
             watch -2 stateful keys=1,end,1
             xack -4 writes key=1
             xadd -5 writes key=1

@@ -1,10 +1,11 @@
 package io.ringkv.runtime.stats;
 
 import io.ringkv.protocol.Item;
+import io.ringkv.redis.session.ServerState;
 
-/** What a whole process has done recently, for {@code HISTORY}, {@code EVENTS} and {@code HOT_KEYS}. Thread-safe. */
+/** What a whole process has done recently, for {@code HISTORY}, {@code EVENTS}, {@code HOT_KEYS} and Redis' logs. Thread-safe. */
 public record Activity(
-        Timeline history, Timeline events, HotKeys hotKeys, TransactionPrefixes prefixes) {
+        Timeline history, Timeline events, HotKeys hotKeys, TransactionPrefixes prefixes, ServerState server) {
     private static final int EVENT_CHARS_MAX = 1_000;
 
     public Activity() {
@@ -12,7 +13,8 @@ public record Activity(
                 new Timeline(),
                 new Timeline(),
                 new HotKeys(System.nanoTime()),
-                new TransactionPrefixes(System.nanoTime()));
+                new TransactionPrefixes(System.nanoTime()),
+new ServerState());
     }
 
     /** Keeps a line of the journal. */

@@ -4,9 +4,15 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.runtime.process.Version;
 
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * {@code INFO process}: the runtime environment of this process, with the same fields for every kind of process.
@@ -17,9 +23,21 @@ public final class ProcessInfo {
 
     private static final String VERSION = Version.number();
 
+    /** Tells this run of the process from earlier ones. As in Redis, it has 40 hexadecimal digits. */
+    private static final String RUN_ID = HexFormat.of().formatHex(randomBytes(20));
+
+    /** Linux reports CPU times in hundredths of a second. */
+    private static final int MILLIS_PER_CLOCK_TICK = 10;
+
     private ProcessInfo() {}
 
-    public static Reply reply(ClientCounts clients) {
+    private static byte[] randomBytes(int count) {
+        byte[] bytes = new byte[count];
+        ThreadLocalRandom.current().nextBytes(bytes);
+        return bytes;
+    }
+
+    public static Reply reply(ClientCounts clients, List<Item> connectionLimit) {
         Runtime runtime = Runtime.getRuntime();
         List<Item> items = new ArrayList<>(List.of(
                 Item.of("version", VERSION),
@@ -33,7 +51,37 @@ public final class ProcessInfo {
                 Item.of("heap-used", Long.toString(runtime.totalMemory() - runtime.freeMemory())),
                 Item.of("files-max", Long.toString(openFilesMax()))));
         items.addAll(clients.items());
+        items.addAll(connectionLimit);
+        items.add(Item.of("run-id", RUN_ID));
+        items.add(Item.of("arch-bits", System.getProperty("sun.arch.data.model", "64")));
+        items.addAll(resourceUsage());
         return Reply.ok().withItems(items).with("section", SECTION);
+    }
+
+    /** Returns what Linux reports, which the JVM does not; nothing on other systems. */
+    private static List<Item> resourceUsage() {
+        try {
+            String stat = Files.readString(Path.of("/proc/self/stat"), StandardCharsets.ISO_8859_1);
+            // The fields after the process name, which may contain anything.
+            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+            return List.of(
+                    Item.of("cpu-user-ms", Long.toString(Long.parseLong(fields[11]) * MILLIS_PER_CLOCK_TICK)),
+                    Item.of("cpu-system-ms", Long.toString(Long.parseLong(fields[12]) * MILLIS_PER_CLOCK_TICK)),
+                    Item.of("memory-resident", Long.toString(bytesIn("/proc/self/status", "VmRSS:"))),
+                    Item.of("memory-total", Long.toString(bytesIn("/proc/meminfo", "MemTotal:"))));
+        } catch (IOException notLinux) {
+            return List.of();
+        }
+    }
+
+    private static long bytesIn(String file, String label) throws IOException {
+        String text = Files.readString(Path.of(file), StandardCharsets.ISO_8859_1);
+        int start = text.indexOf(label);
+        int end = text.indexOf("kB", start);
+        if (start < 0 || end < 0) {
+            throw new IOException(file + " has no " + label);
+        }
+        return Long.parseLong(text.substring(start + label.length(), end).strip()) << 10;
     }
 
     private static String property(String name) {

@@ -7,6 +7,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.server.LatencyCommands;
 import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
@@ -93,22 +94,32 @@ public final class RequestCounts {
 
     /** Returns an item for each command that was used. {@code PUT} counts as {@code SET}, whose short path it is. */
     public Reply reply() {
-        Map<String, long[]> sums = new TreeMap<>();
+        Map<String, Map<String, Long>> sums = new TreeMap<>();
         byName.forEach((name, counts) -> {
-            long[] sum =
-                    sums.computeIfAbsent(name.equals("put") ? "set" : name, any -> new long[3]);
-            sum[0] += LongStream.of(counts.buckets).sum();
-            sum[1] += counts.nanos / 1_000;
-            sum[2] += LongStream.of(counts.errors).sum();
+            if (LongStream.of(counts.buckets).sum() > 0) {
+                addTo(sums.computeIfAbsent(name.equals("put") ? "set" : name, any -> new LinkedHashMap<>()), counts);
+            }
         });
-        List<Item> items = sums.entrySet().stream()
-                .filter(sum -> sum.getValue()[0] > 0)
-                .map(sum -> Item.of(sum.getKey())
-                        .with("calls", sum.getValue()[0])
-                        .with("took-us", sum.getValue()[1])
-                        .with("failed", sum.getValue()[2]))
-                .toList();
+        List<Item> items = new ArrayList<>();
+        sums.forEach((name, counters) -> {
+            Item item = Item.of(name);
+            for (Map.Entry<String, Long> counter : counters.entrySet()) {
+                item = item.with(counter.getKey(), counter.getValue());
+            }
+            items.add(item);
+        });
         return Reply.ok().withItems(items).with("section", SECTION);
+    }
+
+    private static void addTo(Map<String, Long> sums, CommandCounters counts) {
+        sums.merge("calls", LongStream.of(counts.buckets).sum(), Long::sum);
+        sums.merge("took-us", counts.nanos / 1_000, Long::sum);
+        sums.merge("failed", LongStream.of(counts.errors).sum(), Long::sum);
+        for (int i = 0; i < BUCKET_BOUNDS_MICROS.length; i++) {
+            if (counts.buckets[i] > 0) {
+                sums.merge(LatencyCommands.BUCKET_PREFIX + BUCKET_BOUNDS_MICROS[i], counts.buckets[i], Long::sum);
+            }
+        }
     }
 
     public List<LoopStats.CommandStats> read() {

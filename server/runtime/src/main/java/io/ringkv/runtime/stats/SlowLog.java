@@ -1,13 +1,15 @@
 package io.ringkv.runtime.stats;
 
-import io.ringkv.protocol.Item;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-
-import org.jspecify.annotations.Nullable;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.access.Settings;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The most recent requests of one process that took longer than a threshold. The log is bounded and in memory only, so
@@ -15,36 +17,67 @@ import java.util.List;
  */
 public final class SlowLog {
     public static final Duration SLOW_AFTER = Duration.ofMillis(100);
-    public static final int REQUESTS_MAX = 128;
 
-    private final @Nullable SlowRequest[] last = new @Nullable SlowRequest[REQUESTS_MAX];
-    private final long slowAfterNanos;
-    private long count;
+    /** The reply field with {@code slowlog-max-len}. */
+    public static final String LENGTH_MAX_FIELD = "length-max";
 
-    /** @param slowAfter zero keeps every request */
+    /** The newest is first. */
+    private final Deque<SlowRequest> requests = new ArrayDeque<>();
+
+    private final long defaultNanos;
+    private long slowAfterNanos;
+    private long lengthMax;
+
+    /** @param slowAfter applies unless the cluster has a setting; zero keeps every request */
     public SlowLog(Duration slowAfter) {
-        slowAfterNanos = slowAfter.toNanos();
+        defaultNanos = slowAfter.toNanos();
+        use(Settings.NONE);
+    }
+
+    /** Returns the settings with this log's default. */
+    public Settings withDefaults(Settings settings) {
+        return settings.orElse(Setting.SLOWLOG_LOG_SLOWER_THAN, defaultNanos / 1_000);
+    }
+
+    public void use(Settings settings) {
+        long micros = withDefaults(settings).number(Setting.SLOWLOG_LOG_SLOWER_THAN);
+        slowAfterNanos = micros < 0 ? -1 : TimeUnit.MICROSECONDS.toNanos(micros);
+        lengthMax = settings.number(Setting.SLOWLOG_MAX_LEN);
+        trim();
     }
 
     boolean isSlow(long tookNanos) {
-        return tookNanos >= slowAfterNanos;
+        return tookNanos >= slowAfterNanos && slowAfterNanos >= 0;
     }
 
     void add(SlowRequest request) {
-        last[(int) (count % REQUESTS_MAX)] = request;
-        count++;
+        requests.addFirst(request);
+        trim();
     }
 
-    /** {@code SLOWLOG}: at most this many requests, the newest first. */
-    public Reply reply(long countMax) {
-        List<Item> items = new ArrayList<>();
-        long oldest = Math.max(0, count - Math.min(countMax, REQUESTS_MAX));
-        for (long i = count - 1; i >= oldest; i--) {
-            SlowRequest request = last[(int) (i % REQUESTS_MAX)];
-            if (request != null) {
-                items.add(request.item());
-            }
+    private void trim() {
+        while (requests.size() > lengthMax) {
+            requests.removeLast();
         }
-        return Reply.ok().withItems(items).with("slow-after-ms", slowAfterNanos / 1_000_000);
+    }
+
+    public static boolean isReset(Request request) {
+        return request.argumentCount() == 1 && request.argument(0).equalsIgnoreCase("RESET");
+    }
+
+    /** Serves {@code SLOWLOG}. */
+    public Reply reply(Request request) {
+        if (isReset(request)) {
+            requests.clear();
+            return Reply.ok();
+        }
+        String count = request.argumentCount() == 0 ? Long.toString(lengthMax) : request.argument(0);
+        if (!count.matches("[0-9]{1,9}")) {
+            return Reply.error(ErrorCode.BAD_ARGUMENT, "SLOWLOG needs a whole number: how many requests to list");
+        }
+        return Reply.ok()
+                .withItems(requests.stream().limit(Long.parseLong(count)).map(SlowRequest::item).toList())
+                .with("slow-after-ms", Math.floorDiv(slowAfterNanos, 1_000_000))
+                .with(LENGTH_MAX_FIELD, lengthMax);
     }
 }

@@ -30,8 +30,12 @@ class RequestTimesTest {
         return Request.builder(Verb.GET).argument(key).build();
     }
 
+    private Reply newest(int count) {
+        return log.reply(Request.builder(Verb.SLOWLOG).argument(Integer.toString(count)).build());
+    }
+
     private List<String> keys() {
-        return log.reply(999).items().stream().map(item -> item.word(1)).toList();
+        return newest(999).items().stream().map(item -> item.word(1)).toList();
     }
 
     @Test
@@ -43,8 +47,8 @@ class RequestTimesTest {
         times.finished(1, System.nanoTime(), Reply.ok());
         times.finished(2, System.nanoTime(), Reply.ok());
         assertThat(keys()).containsExactly("b", "a");
-        assertThat(log.reply(1).items()).hasSize(1);
-        assertThat(log.reply(1).field("slow-after-ms")).isEqualTo("60000");
+        assertThat(newest(1).items()).hasSize(1);
+        assertThat(newest(1).field("slow-after-ms")).isEqualTo("60000");
     }
 
     @Test
@@ -58,7 +62,7 @@ class RequestTimesTest {
                 .build();
         times.started(0, LONG_AGO, put);
         times.finished(0, System.nanoTime(), Reply.error(ErrorCode.TIMEOUT, "too few"));
-        Item item = log.reply(1).items().get(0);
+        Item item = newest(1).items().get(0);
         assertThat(item.word(0)).isEqualTo("PUT");
         assertThat(item.word(1)).startsWith("k\\x0Axxx").endsWith("...").hasSizeLessThan(60);
         assertThat(item.field("status")).isEqualTo("TIMEOUT");
@@ -107,7 +111,7 @@ class RequestTimesTest {
         times.clientDisconnected();
         times.clientDisconnected();
         assertThat(keys()).containsExactly("a");
-        assertThat(log.reply(1).items().get(0).field("status")).isEqualTo("LEFT");
+        assertThat(newest(1).items().get(0).field("status")).isEqualTo("LEFT");
     }
 
     @Test
@@ -133,6 +137,6 @@ class RequestTimesTest {
             times.started(i, LONG_AGO, get("k" + i));
             times.finished(i, System.nanoTime(), Reply.ok());
         }
-        assertThat(keys()).hasSize(SlowLog.REQUESTS_MAX).startsWith("k999").endsWith("k872");
+        assertThat(keys()).hasSize(128).startsWith("k999").endsWith("k872");
     }
 }

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.clients;
 
+import io.ringkv.redis.session.PauseOptions;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -31,7 +32,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** Executes {@code CLIENT LIST}, {@code KILL} and {@code UNBLOCK} on this node and on all nodes that it is connected to. */
+/** Executes {@code CLIENT LIST}, {@code KILL}, {@code UNBLOCK} and {@code PAUSE} on this node and on all nodes that it is connected to. */
 final class ClientDirectory {
     private static final Reply TOO_LONG = Reply.error(
             ErrorCode.TOO_LARGE,
@@ -86,9 +87,18 @@ final class ClientDirectory {
         }
     }
 
+    static boolean changesPause(Args args) {
+        return args.name().equals("client|pause") || args.name().equals("client|unpause");
+    }
+
     private Reply runHere(Args args, long callerId) {
         List<ClientInfo> selected;
         try {
+            if (changesPause(args)) {
+                PauseOptions pause = PauseOptions.parse(args);
+                network.pauseClients(pause.nanos(), pause.onlyWrites());
+                return Reply.ok().withBlock(new byte[0]);
+            }
             selected = network.clients().stream()
                     .filter(ClientFilter.parse(args, callerId))
                     .toList();

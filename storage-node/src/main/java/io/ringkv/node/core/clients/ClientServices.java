@@ -169,6 +169,8 @@ public final class ClientServices implements StatsSource {
                 Reply formatError = requests.formatError(call);
                 if (formatError != null) {
                     respond.accept(formatError);
+                } else if (ClientDirectory.changesPause(args)) {
+                    directory.request(connection, call, respond);
                 } else if (args.blocks()) {
                     blocked.add(now, connection, sequence, call);
                 } else if (args.name().equals("client|tracking")) {
@@ -281,7 +283,7 @@ public final class ClientServices implements StatsSource {
     }
 
     public void usersChanged(Users users) {
-        keyEvents = users.keyEvents();
+        keyEvents = users.settings().keyEvents();
         requests.writes.messages.setKeyEvents(keyEvents);
         broker.subscribers().usersChanged();
     }

@@ -175,6 +175,10 @@ public record NodeBounds(
     }
 
     /** Adapts the limits to a memory store, which makes a row cache useless. */
+    public boolean hasStoreInMemory() {
+        return storeReserveBytes > 0;
+    }
+
     public NodeBounds withStoreInMemory(long reserveBytes) {
         return new NodeBounds(
                 0,

@@ -1,5 +1,9 @@
 package io.ringkv.node.core.config;
 
+import java.util.Objects;
+import io.ringkv.protocol.access.Settings;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.access.Eviction;
 /**
  * The size limit for a node's rows, including its replicas of other primaries' slots.
  *
@@ -7,4 +11,22 @@ package io.ringkv.node.core.config;
  */
 public record StoreLimit(long bytesMax, Eviction eviction) {
     public static final StoreLimit NONE = new StoreLimit(Long.MAX_VALUE, Eviction.NOEVICTION);
+
+    public boolean isLimited() {
+        return bytesMax != Long.MAX_VALUE;
+    }
+
+    /**
+     * Returns this limit of a node's options, as the cluster's settings override it.
+     *
+     * @param isInMemory whether the store has a fixed part of the heap, which no setting can enlarge
+     */
+    public StoreLimit with(Settings settings, boolean isInMemory) {
+        long wanted = settings.orElse(Setting.MAXMEMORY, bytesMax).number(Setting.MAXMEMORY);
+        long bytes = wanted == 0 ? Long.MAX_VALUE : wanted;
+        String policy = settings.find(Setting.MAXMEMORY_POLICY);
+        return new StoreLimit(
+                isInMemory ? Math.min(bytes, bytesMax) : bytes,
+                policy == null ? eviction : Objects.requireNonNull(Eviction.named(policy)));
+    }
 }

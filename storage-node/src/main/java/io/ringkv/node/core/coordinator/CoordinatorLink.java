@@ -281,7 +281,9 @@ public final class CoordinatorLink {
 
     public void push(long now, Push push) {
         lastReceivedAt = now;
-        if (feed.isNextDelta(push)) {
+        if (push.event().equals(Push.USERS)) {
+            onUsersVersion.accept(push.longField("users", 0));
+        } else if (feed.isNextDelta(push)) {
             handleRejectionIfAny(now, feed.applyDelta(push));
         } else {
             send(Request.builder(Verb.GET_VIEW), this::onViewReply);

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.maintenance;
 
-import io.ringkv.node.core.config.Eviction;
+import io.ringkv.protocol.access.Eviction;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.AccessTimes;
@@ -40,7 +40,6 @@ final class EvictionCandidates {
      */
     record Victim(PrimaryRole role, Key key, Row row, long idleMs) {}
 
-    private final Eviction policy;
     private final int slotRequestIdsMax;
     private final Rows rows;
     private final AccessTimes accessTimes;
@@ -50,14 +49,22 @@ final class EvictionCandidates {
 
     private final byte[] @Nullable [] lastSampledKey = new byte[SlotSet.SLOTS][];
     private final SampledSlots slots = new SampledSlots(this::mayHaveEvictable);
+    private Eviction policy = Eviction.NOEVICTION;
     private @Nullable PrimaryRole skipped;
 
     EvictionCandidates(NodeConfig config, Rows rows, AccessTimes accessTimes, WritePath writes) {
         this.writes = writes;
-        this.policy = config.storeLimit().eviction();
         this.slotRequestIdsMax = config.bounds().slotRequestIdsMax();
         this.rows = rows;
         this.accessTimes = accessTimes;
+    }
+
+    /** The ranks of different policies cannot be compared. */
+    void usePolicy(Eviction current) {
+        if (current != policy) {
+            policy = current;
+            pool.clear();
+        }
     }
 
     /**
@@ -92,9 +99,9 @@ final class EvictionCandidates {
 
     /** An evicted value may leave its request id behind, so a slot with too many request ids is not evicted from. */
     private boolean mayHaveEvictable(PrimaryRole role) {
-        boolean any = policy == Eviction.ALLKEYS_LRU
-                ? role.slot().counts().keys() > 0
-                : role.slot().counts().firstExpiryMs() != Long.MAX_VALUE;
+        boolean any = policy.isVolatile()
+                ? role.slot().counts().firstExpiryMs() != Long.MAX_VALUE
+                : role.slot().counts().keys() > 0;
         if (any && role.isInTransaction()) {
             skipped = role;
         }
@@ -122,7 +129,7 @@ final class EvictionCandidates {
                 bytes += row.bytes().length;
                 lastSampledKey[slot] = key.bytes();
                 if (row.holdsKey()
-                        && (policy == Eviction.ALLKEYS_LRU || row.expiryMs() != Row.NEVER)) {
+                        && (!policy.isVolatile() || row.expiryMs() != Row.NEVER)) {
                     addToPool(new Candidate(
                             role, key, row.version(), rank(now, nowMs, slot, key, row)));
                 }
@@ -133,10 +140,16 @@ final class EvictionCandidates {
 
     /** Expired values are evicted before all others. */
     private long rank(long now, long nowMs, int slot, Key key, Row row) {
-        if (row.expiryMs() != Row.NEVER && row.expiryMs() <= nowMs) {
+        if (row.hasExpiredAt(nowMs)) {
             return Long.MIN_VALUE;
         }
-        return policy == Eviction.VOLATILE_TTL ? row.expiryMs() : accessTimes.of(now, slot, key);
+        return switch (policy.order()) {
+            case TTL -> row.expiryMs();
+            case LFU -> accessTimes.frequency(now, slot, key);
+            // The order changes about every second, so that no key stays for ever.
+            case RANDOM -> (key.hash() ^ now >> 30) * 0x9E3779B97F4A7C15L >>> 1;
+            case LRU, NONE -> accessTimes.of(now, slot, key);
+        };
     }
 
     private void addToPool(Candidate candidate) {
@@ -161,7 +174,7 @@ final class EvictionCandidates {
             if (row != null
                     && row.version().equals(candidate.version)
                     && rank(now, nowMs, slot, candidate.key, row) <= candidate.rank) {
-                long idleMs = accessTimes.usesLru()
+                long idleMs = policy.order() == Eviction.Order.LRU
                         ? AccessTimes.millisSince(now, accessTimes.of(now, slot, candidate.key))
                         : 0;
                 return new Victim(candidate.role, candidate.key, row, idleMs);

@@ -3,7 +3,7 @@ package io.ringkv.node.core.maintenance;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.node.core.config.Eviction;
+import io.ringkv.protocol.access.Eviction;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.StoreLimit;
@@ -45,8 +45,6 @@ public final class Evictions implements StatsSource {
     /** If the excess has not fallen for this long, the colder keys are not on the node that is full. */
     private static final long SPARE_NANOS_MAX = 2_000_000_000L;
 
-    private final boolean usesLru;
-    private final StoreLimit limit;
     private final StoreCapacity capacity;
     private final SlotTable slots;
     private final PrimaryRoles roles;
@@ -83,8 +81,6 @@ public final class Evictions implements StatsSource {
             PageCollector collector,
             FlushedKeyCollector flushedKeys,
             ClusterClock clock) {
-        this.limit = config.storeLimit();
-        this.usesLru = accessTimes.usesLru();
         this.capacity = capacity;
         this.slots = slots;
         this.roles = roles;
@@ -99,10 +95,11 @@ public final class Evictions implements StatsSource {
 
     @Override
     public Reply addStats(Reply stats) {
-        boolean limited = limit.bytesMax() != Long.MAX_VALUE;
+        StoreLimit limit = capacity.limit();
         return stats.withItem(StatsSource.count("evicted", evicted))
                 .withItem(StatsSource.count("store-bytes", capacity.usedBytes()))
-                .withItem(StatsSource.count("store-bytes-max", limited ? limit.bytesMax() : 0))
+                .withItem(StatsSource.count("store-bytes-peak", capacity.peakBytes()))
+                .withItem(StatsSource.count("store-bytes-max", limit.isLimited() ? limit.bytesMax() : 0))
                 .withItem(Item.of("eviction", limit.eviction().optionName()));
     }
 
@@ -110,10 +107,13 @@ public final class Evictions implements StatsSource {
      * Frees the space required by this turn's writes and by the excess that other nodes report, in parts per million.
      */
     public void endTurn(long now) {
-        capacity.updateFull();
+        capacity.endTurn();
         if (!capacity.evicts()) {
             return;
         }
+        Eviction policy = capacity.limit().eviction();
+        candidates.usePolicy(policy);
+        boolean usesLru = policy.order() == Eviction.Order.LRU;
         long overLimitPpm = capacity.overLimit();
         for (Peer peer : peers.all()) {
             overLimitPpm = Math.max(overLimitPpm, peer.storeOverLimit().take());
@@ -125,7 +125,8 @@ public final class Evictions implements StatsSource {
         }
         boolean mustFree = overLimitPpm > 0 && now >= nothingEvictableUntil;
         if (mustFree) {
-            free(now, 1 + (long) ((double) primaryBytes(now) * overLimitPpm / MILLION), idleMsMin);
+            double fraction = (double) Math.min(overLimitPpm, MILLION) / MILLION;
+            free(now, 1 + (long) (primaryBytes(now) * fraction), idleMsMin);
         }
         if (usesLru && (mustFree || now >= nextReportAt)) {
             reportColdest(now);
@@ -190,7 +191,7 @@ public final class Evictions implements StatsSource {
                     ROWS_PER_SAMPLE);
             awaited = read == 0 ? candidates.skipped() : null;
             capacity.nothingEvictable(
-                    read == 0 && awaited == null && limit.eviction() != Eviction.ALLKEYS_LRU);
+                    read == 0 && awaited == null && capacity.limit().eviction().isVolatile());
             if (read == 0) {
                 nothingEvictableUntil = now + CACHE_NANOS;
                 return;

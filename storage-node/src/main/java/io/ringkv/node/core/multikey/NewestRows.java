@@ -1,5 +1,6 @@
 package io.ringkv.node.core.multikey;
 
+import io.ringkv.redis.command.KeyUsage;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.script.StoppedException;
@@ -17,6 +18,11 @@ public interface NewestRows {
     /** Returns the newest row of a key, which may be a tombstone; null if the key has none. */
     @Nullable
     Row find(Key key);
+
+    /** An operation that has locked its keys has just used them. */
+    default KeyUsage usageOf(Key key) {
+        return KeyUsage.JUST_USED;
+    }
 
     /** Returns the newest rows of several keys without their values, in the order of the keys. */
     default List<@Nullable Row> findWithoutValues(List<Key> keys) {

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.multikey;
 
+import io.ringkv.redis.command.KeyUsage;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.keys.KeyRange;
@@ -365,6 +366,10 @@ public final class OperationRows {
                 written.stream().map(entry -> entry.key.bytes()).toList(),
                 rows::keysFrom,
                 action);
+    }
+
+    KeyUsage usageOf(byte[] key) {
+        return rows.usageOf(keyOf(key));
     }
 
     long keyCount() {

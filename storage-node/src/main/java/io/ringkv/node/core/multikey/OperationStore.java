@@ -1,5 +1,6 @@
 package io.ringkv.node.core.multikey;
 
+import io.ringkv.redis.command.KeyUsage;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.redis.collection.StringLimits;
@@ -34,6 +35,16 @@ public interface OperationStore extends KeyStore {
     default long cursorOf(byte[] key) {
         int slot = Slots.of(Slots.databaseOf(slot()), key);
         return new Key(slot, key).scanCursor(slot);
+    }
+
+    @Override
+    default KeyUsage usageOf(byte[] key) {
+        return rowsOf(key).usageOf(key);
+    }
+
+    @Override
+    default int format() {
+        return limits().format();
     }
 
     @Override

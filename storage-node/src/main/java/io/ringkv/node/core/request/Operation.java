@@ -1,5 +1,7 @@
 package io.ringkv.node.core.request;
 
+import io.ringkv.redis.command.Flag;
+import io.ringkv.redis.command.Args;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.forward.Forwarded;
@@ -115,6 +117,12 @@ public record Operation(
                 sender,
                 null,
                 whole);
+    }
+
+    /** Whether the operation counts as a use of its keys. */
+    public boolean touchesKeys() {
+        return !(request.optionCount() > 0 && request.has(Option.NO_TOUCH))
+                && !(request.invocation() instanceof Args args && args.command().has(Flag.NO_TOUCH));
     }
 
     public boolean isForwarded() {

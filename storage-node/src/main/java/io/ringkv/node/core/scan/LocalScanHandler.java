@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Executes the part of a scan, count or delete that concerns this primary's slots, for the node that received the
+ * Executes the part of a scan, count, delete or sync that concerns this primary's slots, for the node that received the
  * client's request.
  */
 final class LocalScanHandler {
@@ -32,6 +32,7 @@ final class LocalScanHandler {
     private final LocalKeyReader keys;
     private final KeySamples samples;
     private final MultiSlotReadBarrier readBarrier;
+    private final SyncWaits syncWaits;
     private final RequestPath requests;
 
     LocalScanHandler(
@@ -41,7 +42,9 @@ final class LocalScanHandler {
             LocalKeyReader keys,
             KeySamples samples,
             MultiSlotReadBarrier readBarrier,
+            SyncWaits syncWaits,
             RequestPath requests) {
+        this.syncWaits = syncWaits;
         this.views = views;
         this.roles = roles;
         this.roleTable = roleTable;
@@ -75,6 +78,11 @@ final class LocalScanHandler {
             onReply.accept(refusal);
             return;
         }
+        if (request.verb() == Verb.WAIT_SYNC) {
+            // A primary that has been replaced would have synced without the newest writes.
+            readBarrier.add(now, deadline, Reply.ok(), confirmed -> awaitSyncs(deadline, request, confirmed, onReply));
+            return;
+        }
         if (request.verb() == Verb.COUNT) {
             readBarrier.add(now, deadline, count(now, request), onReply);
             return;
@@ -86,6 +94,14 @@ final class LocalScanHandler {
             return;
         }
         readBarrier.add(now, deadline, scan(now, request).toReply(), onReply);
+    }
+
+    private void awaitSyncs(long deadline, Request request, Reply confirmation, Consumer<Reply> onReply) {
+        if (confirmation.isError()) {
+            onReply.accept(confirmation);
+        } else {
+            syncWaits.add(roles.all(), request.longOption(Option.COUNT, 0), deadline, onReply);
+        }
     }
 
     private PartialScan scan(long now, Request request) {

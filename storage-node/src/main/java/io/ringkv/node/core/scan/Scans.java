@@ -1,5 +1,6 @@
 package io.ringkv.node.core.scan;
 
+import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.DurableView;
@@ -44,6 +45,7 @@ public final class Scans {
     private final RequestPath requests;
     private final RandomGenerator random;
     private final MultiSlotReadBarrier readBarrier;
+    private final SyncWaits syncWaits;
     private final LocalScanHandler local;
     private final Primaries primaries;
     private final CursorNumbers cursorNumbers = new CursorNumbers();
@@ -57,6 +59,7 @@ public final class Scans {
             PrimaryRoles roles,
             RoleTable roleTable,
             Rows rows,
+            DurableEffects durableEffects,
             RequestPath requests,
             ClusterClock clock) {
         this.config = config;
@@ -69,7 +72,8 @@ public final class Scans {
         WholeStrings strings = new WholeStrings(rows, config.bounds().limits().valueBytesMax());
         LocalKeyReader keys = new LocalKeyReader(roleTable, strings, requests.writes, clock);
         KeySamples samples = new KeySamples(rows, clock, this.random);
-        local = new LocalScanHandler(views, roles, roleTable, keys, samples, readBarrier, requests);
+        syncWaits = new SyncWaits(durableEffects, peers, config.bounds().hasStoreInMemory());
+        local = new LocalScanHandler(views, roles, roleTable, keys, samples, readBarrier, syncWaits, requests);
         primaries = new Primaries(config, views, peers, local::request);
     }
 
@@ -128,10 +132,11 @@ public final class Scans {
 
     private ScatterGatherRequest newRequest(long now, Request request) {
         long timeout = request.nanosOption(Option.TIMEOUT, config.timing().requestTimeoutNanos());
-        return request.verb() == Verb.COUNT
-                ? new ScatterGatherCount(primaries, random, request, now + timeout)
-                : new ScatterGatherScan(
-                        primaries, cursorNumbers, request, now, now + timeout, config.bounds());
+        return switch (request.verb()) {
+            case COUNT -> new ScatterGatherCount(primaries, random, request, now + timeout);
+            case WAIT_SYNC -> new ScatterGatherSync(primaries, request, now + timeout);
+            default -> new ScatterGatherScan(primaries, cursorNumbers, request, now, now + timeout, config.bounds());
+        };
     }
 
     public void tick(long now) {
@@ -147,6 +152,7 @@ public final class Scans {
 
     /** Starts the next rounds. They may write, so call this before everything else at the end of an event loop turn. */
     public void beginTurnEnd(long now) {
+        syncWaits.beginTurnEnd();
         memory.resize(heldBytes());
         for (int i = 0; i < pending.size(); i++) {
             ScatterGatherRequest request = pending.get(i).request;
@@ -177,6 +183,7 @@ public final class Scans {
     /** Sends the replies that are confirmed. */
     public void endTurn(long now) {
         readBarrier.endTurn(now);
+        syncWaits.endTurn(now);
         for (Iterator<PendingScan> all = pending.iterator(); all.hasNext(); ) {
             PendingScan scan = all.next();
             Reply result = scan.request.result();
@@ -191,7 +198,7 @@ public final class Scans {
     /** Whether a round can start immediately. */
     public boolean hasPendingWork() {
 
-        return !pending.isEmpty()
+        return syncWaits.hasPendingWork() || !pending.isEmpty()
                 && IntStream.range(0, pending.size()).anyMatch(this::mayStartRound);
     }
 

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.script;
 
+import io.ringkv.redis.rdb.Payload;
 import io.ringkv.node.core.coordinator.UserSync;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -133,7 +134,11 @@ public final class Functions {
         try {
             if (source != null && LibraryChange.is(request, "LOAD")) {
                 Libraries.Policy policy = LibraryChange.policy(request);
-                change = () -> load(source, policy);
+                change = () -> load(List.of(source), policy);
+            } else if (source != null && LibraryChange.is(request, "RESTORE") && source.length <= 2 * Libraries.BYTES_MAX && Payload.isIntact(source)) {
+                Libraries.Policy policy = LibraryChange.policy(request);
+                List<byte[]> sourcesOfDump = Payload.libraries(source);
+                change = () -> load(sourcesOfDump, policy);
             } else {
                 LibraryChange.validate(request);
                 change = () -> store().change(request, this::finish);
@@ -144,16 +149,16 @@ public final class Functions {
         change.run();
     }
 
-    private void load(byte[] source, Libraries.Policy policy) {
+    private void load(List<byte[]> librarySources, Libraries.Policy policy) {
         compiler.compile(
-                (scripts, budget) -> scripts.library(source, budget),
-                new BackgroundCompiler.CompileCallback<Library>() {
+                (scripts, budget) -> librarySources.stream().map(source -> scripts.library(source, budget)).toList(),
+                new BackgroundCompiler.CompileCallback<List<Library>>() {
                     @Override
-                    public void compiled(Library library) {
+                    public void compiled(List<Library> libraries) {
                         Request change;
                         try {
                             change = LibraryChange.restore(
-                                    new Libraries(List.of(library)).encode(), policy);
+                                    new Libraries(libraries).encode(), policy);
                         } catch (IllegalArgumentException e) {
                             finish(LibraryChange.refusal(e));
                             return;
@@ -161,8 +166,8 @@ public final class Functions {
                         store().change(
                                         change,
                                         reply -> finish(
-                                                reply.isOk()
-                                                        ? reply.with("library", library.name())
+                                                reply.isOk() && libraries.size() == 1
+                                                        ? reply.with("library", libraries.get(0).name())
                                                         : reply));
                     }
 

@@ -266,6 +266,11 @@ public final class Scripts {
         }
 
         @Override
+        public byte[] checkPermission(List<byte[]> command) {
+            return commands.checkPermission(command);
+        }
+
+        @Override
         public void log(int level, String text) {
             // Ignored: a retried request may run the script again, so its log lines would be
             // misleading.

@@ -101,7 +101,9 @@ final class PrimaryExecutor {
         if (gate.replyFromCache(operation, role)) {
             return;
         }
-        accessTimes.recordAccess(now, operation.key());
+        if (operation.touchesKeys()) {
+            accessTimes.recordAccess(now, operation.key());
+        }
         if (operation.isWrite()) {
             rows.flushIfLarge();
             writes.single.execute(now, operation, role);

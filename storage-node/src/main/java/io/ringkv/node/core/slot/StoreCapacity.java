@@ -1,6 +1,7 @@
 package io.ringkv.node.core.slot;
 
-import io.ringkv.node.core.config.Eviction;
+import io.ringkv.node.shared.SharedStoreBytes;
+import io.ringkv.protocol.access.Eviction;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.core.rows.Rows;
@@ -29,26 +30,43 @@ public final class StoreCapacity {
     /** If this node has nothing to evict, it tolerates 1/64 of the limit while other primaries find keys to evict. */
     private static final int SMALL_MARGIN_DIVISOR = 64;
 
-    private final StoreLimit limit;
+    private final NodeConfig config;
     private final Rows rows;
     private final StoredBytes stored;
-    private final long reserveBytes;
-    private final long evictionLagMax;
+    private final SharedStoreBytes ofAllShards;
+    private StoreLimit limit = StoreLimit.NONE;
+    private long reserveBytes;
+    private long evictionLagMax;
+
+    /** This shard's part of {@link #ofAllShards}. */
+    private long sharedBytes;
+
     private boolean nothingEvictable;
     private boolean full;
     private boolean isDiskExhausted;
     private long coldestIdleMs;
 
-    public StoreCapacity(NodeConfig config, Rows rows, StoredBytes stored) {
-        this.limit = config.storeLimit();
+    public StoreCapacity(NodeConfig config, Rows rows, StoredBytes stored, SharedStoreBytes ofAllShards) {
+        this.config = config;
         this.rows = rows;
         this.stored = stored;
+        this.ofAllShards = ofAllShards;
+        limit(config.storeLimit());
+    }
+
+    public StoreLimit limit() {
+        return limit;
+    }
+
+    public void limit(StoreLimit newLimit) {
+        limit = newLimit;
+        nothingEvictable = false;
         // A memory store refuses puts within the reserve, so eviction must start before the reserve
         // is reached.
-        this.reserveBytes = config.bounds().storeReserveBytes() * (evicts() ? 2 : 1);
+        long reserve = config.bounds().storeReserveBytes();
+        reserveBytes = reserve + (evicts() ? Math.min(reserve, config.storeLimit().bytesMax() / 4) : 0);
         double values = 2.0 * config.bounds().limits().valueBytesMax();
-        this.evictionLagMax =
-                MILLION / EVICTION_LAG_DIVISOR + (long) (values / limit.bytesMax() * MILLION);
+        evictionLagMax = MILLION / EVICTION_LAG_DIVISOR + (long) (values / limit.bytesMax() * MILLION);
     }
 
     public void diskExhausted(boolean isExhausted) {
@@ -61,12 +79,13 @@ public final class StoreCapacity {
     }
 
     public boolean evicts() {
-        return limit.eviction() != Eviction.NOEVICTION;
+        return limit.isLimited() && limit.eviction() != Eviction.NOEVICTION;
     }
 
     /** Returns the space for further values, negative while the store is over its limit. */
     private long bytesFree() {
-        return Math.min(rows.bytesLeft() - reserveBytes, limit.bytesMax() - stored.sum());
+        long ofOtherShards = limit.isLimited() ? ofAllShards.sum() - sharedBytes : 0;
+        return Math.min(rows.bytesLeft() - reserveBytes, limit.bytesMax() - stored.sum() - ofOtherShards);
     }
 
     /** Returns how far the store is over its limit, in parts per million of the limit. */
@@ -100,8 +119,12 @@ public final class StoreCapacity {
         return overLimit == 0 ? result : result.with(OVER_LIMIT_FIELD, overLimit);
     }
 
-    /** Updates whether the node is reported as full, with hysteresis. */
-    public void updateFull() {
+    /** Tells the other shards what this one stores, and updates whether the node is reported as full, with hysteresis. */
+    public void endTurn() {
+        if (stored.sum() != sharedBytes) {
+            ofAllShards.add(stored.sum() - sharedBytes);
+            sharedBytes = stored.sum();
+        }
         boolean staysFull = evicts()
                 ? overLimit() > toleratedOverLimit() / 2
                 : bytesFree() < limit.bytesMax() / SMALL_MARGIN_DIVISOR;
@@ -112,11 +135,15 @@ public final class StoreCapacity {
         return full;
     }
 
-    /** Returns the bytes that count for the limit. */
+    /** Returns this shard's bytes that count for the limit. */
     public long usedBytes() {
-        long unlimited = Long.MAX_VALUE;
-        return limit.bytesMax() == unlimited
-                ? stored.sum()
-                : limit.bytesMax() - Math.min(rows.bytesLeft(), limit.bytesMax() - stored.sum());
+        return config.bounds().hasStoreInMemory() && limit.bytesMax() == config.storeLimit().bytesMax()
+                ? Math.max(stored.sum(), limit.bytesMax() - rows.bytesLeft())
+                : stored.sum();
+    }
+
+    /** Returns the most that all shards have stored since the process started. */
+    public long peakBytes() {
+        return ofAllShards.peak();
     }
 }

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.write;
 
+import io.ringkv.redis.command.KeyUsage;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
@@ -98,8 +99,17 @@ public final class MultiKeyWrites {
             }
         }
         long nowMs = clock.millis(now);
-        NewestRows newest =
-                key -> key.equals(operation.key()) ? first : rows.find(operation.slot(), key);
+        NewestRows newest = new NewestRows() {
+            @Override
+            public @Nullable Row find(Key key) {
+                return key.equals(operation.key()) ? first : rows.find(operation.slot(), key);
+            }
+
+            @Override
+            public KeyUsage usageOf(Key key) {
+                return accessTimes.usageOf(now, operation.slot(), key);
+            }
+        };
         if (!isKnownToBeLong(now, operation)) {
             MultiKeyEvaluator.Decision decision =
                     evaluateNow(operation, newRows(newest, SlotLogPosition.of(role), nowMs));
@@ -214,7 +224,12 @@ public final class MultiKeyWrites {
                         replyBytes + (isLargePop ? COPIES_PER_POP * replies.heldBytes() : 0))) {
             return;
         }
-        decision.rows().keys().forEach(key -> accessTimes.recordAccess(now, key));
+        for (Key key : decision.rows().keys()) {
+            // The first key was recorded before the evaluation.
+            if (!key.equals(operation.key()) && operation.touchesKeys()) {
+                accessTimes.recordAccess(now, key);
+            }
+        }
         if (operation.isWrite() && !Operation.isMultiKey(operation.request())) {
             Row previous = rows.findReplaced(operation.slot(), operation.key());
             committer.commitPagedChange(operation, role, previous, decision);

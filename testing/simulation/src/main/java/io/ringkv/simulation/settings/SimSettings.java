@@ -2,7 +2,7 @@ package io.ringkv.simulation.settings;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Durability;
-import io.ringkv.node.core.config.Eviction;
+import io.ringkv.protocol.access.Eviction;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;

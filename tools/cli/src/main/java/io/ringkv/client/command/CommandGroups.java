@@ -3,6 +3,7 @@ package io.ringkv.client.command;
 import io.ringkv.client.bench.BenchCommand;
 import io.ringkv.client.command.admin.AcceptLossCommand;
 import io.ringkv.client.command.admin.AcknowledgeLossCommand;
+import io.ringkv.client.command.admin.ConfigCommand;
 import io.ringkv.client.command.admin.CoordinatorsCommand;
 import io.ringkv.client.command.admin.DrainCommand;
 import io.ringkv.client.command.admin.RebalanceCommand;
@@ -108,6 +109,7 @@ final class CommandGroups {
                             SetReplicasCommand.class,
                             RebalanceCommand.class,
                             CoordinatorsCommand.class,
+                            ConfigCommand.class,
                             UsersCommand.class,
                             LogLevelCommand.class)),
             new Group(

@@ -177,10 +177,12 @@ final class Restorer {
         } catch (IOException e) {
             throw unreadable(e);
         }
-        if (!saved.keyEvents().isEmpty()) {
+        // The other settings suit the machines of the old cluster.
+        KeyEvents keyEvents = saved.settings().keyEvents();
+        if (!keyEvents.isEmpty()) {
             Reply unused = cluster.sendChecked(Request.builder(Verb.SET_CONFIG)
                     .argument(KeyEvents.NAME)
-                    .argument(saved.keyEvents().toString())
+                    .argument(keyEvents.toString())
                     .build());
         }
         Libraries libraries = saved.libraries();

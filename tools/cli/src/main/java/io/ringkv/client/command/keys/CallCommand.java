@@ -76,11 +76,15 @@ public final class CallCommand implements Callable<Integer> {
     /** Sends a command, prints the reply, and returns the exit code. */
     static int run(CommonOptions options, Request request) {
         try (Cluster cluster = Cluster.of(options)) {
-            Reply reply = Cluster.throwIfError(CallReplies.withStatus(cluster.send(request)));
-            new ReplyWriter(options.streams().out(), options.context().stdoutIsTerminal())
-                    .write(request, reply, options.output(OutputFormat.table));
-            return ExitCode.of(reply);
+            return run(options, cluster, request);
         }
+    }
+
+    public static int run(CommonOptions options, Cluster cluster, Request request) {
+        Reply reply = Cluster.throwIfError(CallReplies.withStatus(cluster.send(request)));
+        new ReplyWriter(options.streams().out(), options.context().stdoutIsTerminal())
+                .write(request, reply, options.output(OutputFormat.table));
+        return ExitCode.of(reply);
     }
 
     /** Returns the request for a command. Throws a {@link CommandException} if the command needs a connection of its own. */

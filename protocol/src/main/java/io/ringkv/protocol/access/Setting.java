@@ -1,0 +1,139 @@
+package io.ringkv.protocol.access;
+
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.message.KeyEvents;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A parameter of the cluster that {@code CONFIG SET} changes. Names, values and errors are those of Redis. */
+public enum Setting {
+    NOTIFY_KEYSPACE_EVENTS("", text -> KeyEvents.parse(text).toString()),
+    MAXMEMORY(null, Setting::bytes),
+    MAXMEMORY_POLICY(null, Setting::policy),
+    MAXCLIENTS(null, integer(1, Integer.MAX_VALUE)),
+    TIMEOUT("0", integer(0, Integer.MAX_VALUE)),
+    SLOWLOG_LOG_SLOWER_THAN(null, integer(-1, Long.MAX_VALUE)),
+    SLOWLOG_MAX_LEN("128", integer(0, 10_000)),
+    LATENCY_MONITOR_THRESHOLD("0", integer(0, Long.MAX_VALUE)),
+
+    // The remaining settings have no effect. They are kept because programs set them and read them back.
+    BUSY_REPLY_THRESHOLD("5000", integer(0, Long.MAX_VALUE), "lua-time-limit"),
+    HASH_MAX_LISTPACK_ENTRIES("512", integer(0, Long.MAX_VALUE), "hash-max-ziplist-entries"),
+    HASH_MAX_LISTPACK_VALUE("64", Setting::bytes, "hash-max-ziplist-value"),
+    HLL_SPARSE_MAX_BYTES("3000", Setting::bytes),
+    LIST_COMPRESS_DEPTH("0", integer(0, Integer.MAX_VALUE)),
+    LIST_MAX_LISTPACK_SIZE("-2", integer(Integer.MIN_VALUE, Integer.MAX_VALUE), "list-max-ziplist-size"),
+    SET_MAX_INTSET_ENTRIES("512", integer(0, Long.MAX_VALUE)),
+    SET_MAX_LISTPACK_ENTRIES("128", integer(0, Long.MAX_VALUE)),
+    SET_MAX_LISTPACK_VALUE("64", integer(0, Long.MAX_VALUE)),
+    STREAM_NODE_MAX_BYTES("4096", Setting::bytes),
+    STREAM_NODE_MAX_ENTRIES("100", integer(0, Long.MAX_VALUE)),
+    ZSET_MAX_LISTPACK_ENTRIES("128", integer(0, Long.MAX_VALUE), "zset-max-ziplist-entries"),
+    ZSET_MAX_LISTPACK_VALUE("64", Setting::bytes, "zset-max-ziplist-value");
+
+    private static final Pattern BYTES = Pattern.compile("([0-9]{1,19})([kmg]?)(b?)");
+
+    private final @Nullable String defaultValue;
+
+    @SuppressWarnings("ImmutableEnumChecker") // The parsers have no state.
+    private final UnaryOperator<String> parser;
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final List<String> names;
+
+    Setting(@Nullable String defaultValue, UnaryOperator<String> parser, String... olderNames) {
+        this.defaultValue = defaultValue;
+        this.parser = parser;
+        this.names = Stream.concat(
+                        Stream.of(name().toLowerCase(Locale.ROOT).replace('_', '-')), Stream.of(olderNames))
+                .toList();
+    }
+
+    /** Returns the setting that has this name, in any case; null if there is none. */
+    public static @Nullable Setting named(String name) {
+        String lower = name.toLowerCase(Locale.ROOT);
+        return Stream.of(values())
+                .filter(setting -> setting.names.contains(lower))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the current name, followed by the older ones. */
+    public List<String> names() {
+        return names;
+    }
+
+    /** Returns null if each node has its own default, from its options or its machine. */
+    public @Nullable String defaultValue() {
+        return defaultValue;
+    }
+
+    public boolean hasEffect() {
+        return compareTo(BUSY_REPLY_THRESHOLD) < 0;
+    }
+
+    /** Returns the first format whose members know the setting. */
+    public int format() {
+        return this == NOTIFY_KEYSPACE_EVENTS ? Formats.MESSAGES : Formats.SETTINGS;
+    }
+
+    /**
+     * Returns the value as {@code CONFIG GET} shows it.
+     *
+     * @throws IllegalArgumentException if it is invalid
+     */
+    public String parse(String text) {
+        return parser.apply(text);
+    }
+
+    private static UnaryOperator<String> integer(long min, long max) {
+        return text -> {
+            if (!text.matches("-?[0-9]{1,19}") || new BigInteger(text).bitLength() >= Long.SIZE) {
+                throw new IllegalArgumentException("argument couldn't be parsed into an integer");
+            }
+            long number = Long.parseLong(text);
+            if (number < min || number > max) {
+                throw new IllegalArgumentException(
+                        "argument must be between " + min + " and " + max + " inclusive");
+            }
+            return Long.toString(number);
+        };
+    }
+
+    /** As in Redis, {@code 1k} is 1,000 and {@code 1kb} is 1,024. */
+    private static String bytes(String text) {
+        Matcher parts = BYTES.matcher(text.toLowerCase(Locale.ROOT));
+        if (parts.matches()) {
+            int power = parts.group(2).isEmpty() ? 0 : "kmg".indexOf(parts.group(2)) + 1;
+            BigInteger unit = BigInteger.valueOf(parts.group(3).isEmpty() ? 1_000 : 1_024);
+            BigInteger bytes = new BigInteger(parts.group(1)).multiply(unit.pow(power));
+            if (bytes.bitLength() < Long.SIZE) {
+                return bytes.toString();
+            }
+        }
+        throw new IllegalArgumentException("argument must be a memory value");
+    }
+
+    private static String policy(String text) {
+        Eviction policy = Eviction.named(text);
+        if (policy == null) {
+            throw new IllegalArgumentException("argument(s) must be one of the following: "
+                    + Stream.of(Eviction.values()).map(Eviction::optionName).collect(Collectors.joining(", ")));
+        }
+        return policy.optionName();
+    }
+
+    @Override
+    public String toString() {
+        return names.get(0);
+    }
+}

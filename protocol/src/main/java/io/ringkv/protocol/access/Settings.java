@@ -1,0 +1,90 @@
+package io.ringkv.protocol.access;
+
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.message.KeyEvents;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+
+/** The values of the settings that have been set, each as {@link Setting#parse} returns it. Immutable. */
+public record Settings(Map<Setting, String> values) {
+    public static final Settings NONE = new Settings(new EnumMap<>(Setting.class));
+
+    /** The section of {@code INFO} that lists the settings. */
+    public static final String SECTION = "config";
+
+    public Settings {
+        values = Collections.unmodifiableMap(new EnumMap<>(values));
+    }
+
+    /** Returns the value, or the default; null if that depends on the node. */
+    public @Nullable String find(Setting setting) {
+        return values.containsKey(setting) ? values.get(setting) : setting.defaultValue();
+    }
+
+    /** The setting must have a value or a default. */
+    public long number(Setting setting) {
+        return Long.parseLong(Objects.requireNonNull(find(setting)));
+    }
+
+    public KeyEvents keyEvents() {
+        return KeyEvents.parse(values.getOrDefault(Setting.NOTIFY_KEYSPACE_EVENTS, ""));
+    }
+
+    /**
+     * @param text null for the default
+     * @throws IllegalArgumentException if the value is invalid
+     */
+    public Settings with(Setting setting, @Nullable String text) {
+        Map<Setting, String> next = new EnumMap<>(Setting.class);
+        next.putAll(values);
+        String value = text == null ? null : setting.parse(text);
+        if (value == null || value.equals(setting.defaultValue())) {
+            next.remove(setting);
+        } else {
+            next.put(setting, value);
+        }
+        return new Settings(next);
+    }
+
+    /** Gives the setting this value unless it has one. */
+    public Settings orElse(Setting setting, long value) {
+        return values.containsKey(setting) ? this : with(setting, Long.toString(value));
+    }
+
+    /**
+     * Applies a {@code SET_CONFIG} request: names with their values, or one name that gets its default.
+     *
+     * @throws IllegalArgumentException with a message for the client
+     */
+    public Settings with(Request change) {
+        int count = change.argumentCount();
+        if (count > 1 && count % 2 != 0) {
+            throw new IllegalArgumentException(change.argument(count - 1) + " has no value");
+        }
+        Settings next = this;
+        for (int i = 0; i < count; i += 2) {
+            Setting setting = Setting.named(change.argument(i));
+            if (setting == null) {
+                throw new IllegalArgumentException(
+                        "there is no setting " + change.argument(i) + "; kv config lists them");
+            }
+            try {
+                next = next.with(setting, count == 1 ? null : change.argument(i + 1));
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(setting + ": " + e.getMessage(), e);
+            }
+        }
+        return next;
+    }
+
+    /** Returns the first format whose members can read these settings. */
+    public int format() {
+        return values.keySet().stream().mapToInt(Setting::format).reduce(Formats.FIRST, Math::max);
+    }
+}

@@ -1,0 +1,70 @@
+package io.ringkv.redis.rdb;
+
+import io.ringkv.protocol.access.Libraries;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongConsumer;
+
+/** The frame of Redis' {@code DUMP} and {@code FUNCTION DUMP}: {@code body | version 2 | checksum 8}. */
+public final class Payload {
+    private static final int FOOTER_BYTES = Short.BYTES + Long.BYTES;
+
+    private Payload() {}
+
+    public static boolean isIntact(byte[] payload) {
+        if (payload.length < FOOTER_BYTES) {
+            return false;
+        }
+        Crc64 checksum = new Crc64();
+        checksum.update(payload, 0, payload.length - Long.BYTES);
+        return littleEndian(payload).getLong(payload.length - Long.BYTES) == checksum.getValue();
+    }
+
+    private static ByteBuffer littleEndian(byte[] payload) {
+        return ByteBuffer.wrap(payload).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    static int bodyBytes(byte[] payload) {
+        return payload.length - FOOTER_BYTES;
+    }
+
+    static int version(byte[] payload) {
+        return Short.toUnsignedInt(littleEndian(payload).getShort(bodyBytes(payload)));
+    }
+
+    /** @param onString is told the length of each string before it is read */
+    static RdbInput body(byte[] payload, LongConsumer onString) {
+        return new RdbInput(new ByteArrayInputStream(payload, 0, bodyBytes(payload)), onString);
+    }
+
+    /**
+     * Returns the sources in an intact payload of {@code FUNCTION DUMP}.
+     *
+     * @throws IllegalArgumentException with the error for the client
+     */
+    public static List<byte[]> libraries(byte[] payload) {
+        List<byte[]> sources = new ArrayList<>();
+        RdbInput in = body(payload, length -> {});
+        int bytesLeft = Libraries.BYTES_MAX;
+        try {
+            while (in.position() < bodyBytes(payload)) {
+                RdbException.require(in.unsignedByte() == RdbReader.FUNCTION, "a library");
+                byte[] source = in.string(bytesLeft);
+                if (source == null || source.length == 0) {
+                    throw new IllegalArgumentException("ERR a library is empty, or all together have more than "
+                            + (Libraries.BYTES_MAX >> 10) + " KiB; nothing was changed");
+                }
+                bytesLeft -= source.length;
+                sources.add(source);
+            }
+        } catch (IOException e) {
+            throw new IllegalArgumentException("ERR given type is not a function", e);
+        }
+        return sources;
+    }
+}

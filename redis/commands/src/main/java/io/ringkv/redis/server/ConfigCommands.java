@@ -1,0 +1,141 @@
+package io.ringkv.redis.server;
+
+import static io.ringkv.redis.command.Declaration.container;
+import static io.ringkv.redis.command.Declaration.local;
+import static io.ringkv.redis.command.Flag.ADMIN;
+import static io.ringkv.redis.command.Flag.LOADING;
+import static io.ringkv.redis.command.Flag.NOSCRIPT;
+import static io.ringkv.redis.command.Flag.SECRET;
+import static io.ringkv.redis.command.Flag.STALE;
+import static io.ringkv.redis.session.SessionHandler.session;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.access.Settings;
+import io.ringkv.protocol.keys.Glob;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.session.Call;
+import io.ringkv.redis.session.NodeReport;
+import io.ringkv.redis.session.ReplyHandlers;
+import io.ringkv.redis.wire.RespException;
+
+import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** {@code CONFIG}. */
+public final class ConfigCommands {
+    public static final List<Command> ALL = CommandGroup.SERVER.of(container(
+                    "CONFIG",
+                    session("GET pattern...", -3, ConfigCommands::get)
+                            .flags(ADMIN)
+                            .summary("Returns the settings that this node uses."),
+                    session("SET (parameter value)...", -4, ConfigCommands::set)
+                            .flags(ADMIN, SECRET)
+                            .summary("Changes settings of the whole cluster, durably."),
+                    session("RESETSTAT", 2, ConfigCommands::resetStatistics)
+                            .flags(ADMIN)
+                            .summary("Resets the counters that INFO reports for this node."),
+                    local("REWRITE", 2, (args, nowMs, out) -> out.ok())
+                            .flags(ADMIN)
+                            .summary("Has no effect, because CONFIG SET is durable."))
+            .flags(NOSCRIPT, LOADING, STALE)
+            .summary("Reads and changes settings."));
+
+    private static final int PATTERN_BYTES_MAX = 256;
+
+    private ConfigCommands() {}
+
+    /** Returns the parameters of Redis that cannot change. Some clients set them to these values when they connect. */
+    private static Map<String, String> fixedParameters() {
+        Map<String, String> parameters = new TreeMap<>();
+        parameters.put("appendonly", "yes");
+        parameters.put("databases", Integer.toString(Slots.DATABASES));
+        parameters.put("save", "");
+        return parameters;
+    }
+
+    private static void get(Call call) throws RespException {
+        if (call.count() > Verb.SET_CONFIG.shape().max()
+                || call.args().from(2).stream().anyMatch(pattern -> pattern.length > PATTERN_BYTES_MAX)) {
+            throw new RespException("ERR there are too many patterns, or one is too long");
+        }
+        List<Glob> patterns = IntStream.range(2, call.count())
+                .mapToObj(i -> new Glob(call.option(i).getBytes(StandardCharsets.UTF_8)))
+                .toList();
+        call.send(Request.builder(Verb.INFO).argument(Settings.SECTION), ReplyHandlers.single((settings, out) -> {
+            Map<String, String> matching = fixedParameters();
+            for (Item item : settings.items()) {
+                Setting setting = Setting.named(item.word(0));
+                if (setting != null) {
+                    setting.names().forEach(name -> matching.put(name, item.word(1)));
+                }
+            }
+            matching.keySet()
+                    .removeIf(name -> patterns.stream().noneMatch(glob -> glob.matches(name.getBytes(StandardCharsets.UTF_8))));
+            out.map(matching.size());
+            matching.forEach((name, value) -> {
+                out.bulk(name);
+                out.bulk(value);
+            });
+        }));
+    }
+
+    private static void set(Call call) throws RespException {
+        if (call.count() % 2 != 0) {
+            throw RespException.wrongArity(call.args().name());
+        }
+        Map<Setting, String> changes = new EnumMap<>(Setting.class);
+        for (int i = 2; i < call.count(); i += 2) {
+            Setting setting = Setting.named(call.text(i));
+            try {
+                if (setting == null) {
+                    requireUnchanged(call, i);
+                } else if (changes.put(setting, setting.parse(call.text(i + 1))) != null) {
+                    throw new IllegalArgumentException("duplicate parameter");
+                }
+            } catch (IllegalArgumentException e) {
+                throw new RespException("ERR CONFIG SET failed (possibly related to argument '"
+                        + call.text(i) + "') - " + e.getMessage());
+            }
+        }
+        if (changes.isEmpty()) {
+            call.ok();
+            return;
+        }
+        Request.Builder request = Request.builder(Verb.SET_CONFIG);
+        changes.forEach((setting, value) -> {
+            request.argument(setting.toString());
+            // Older coordinators cannot read an empty argument, and a name alone means the same.
+            if (!value.isEmpty() || changes.size() > 1) {
+                request.argument(value);
+            }
+        });
+        call.send(request, ReplyHandlers.OK);
+    }
+
+    private static void requireUnchanged(Call call, int i) throws RespException {
+        String value = fixedParameters().get(call.option(i));
+        if (value == null) {
+            throw new RespException(
+                    "ERR Unknown option or number of arguments for CONFIG SET - '" + call.text(i) + "'");
+        }
+        if (!value.equals(call.text(i + 1))) {
+            throw new IllegalArgumentException("can't set immutable config");
+        }
+    }
+
+    private static void resetStatistics(Call call) throws RespException {
+        call.sendAndPause(NodeReport.REQUESTS, call.gather(NodeReport.REQUESTS, (replies, out) -> {
+            call.client().server().resetStatistics(new NodeReport(replies));
+            out.ok();
+        }));
+    }
+}
