@@ -86,6 +86,9 @@ public final class Formats {
     /** The first format whose members can pause clients, wait for syncs, and leave access times unchanged. */
     public static final int CLIENT_CONTROL = 4;
 
+    /** The first format whose members can store deadlines of hash fields, JSON documents and Bloom filters. */
+    public static final int REDIS_8_VALUES = 4;
+
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 
     private Formats() {}

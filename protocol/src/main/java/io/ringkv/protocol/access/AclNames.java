@@ -61,6 +61,12 @@ public final class AclNames {
             zrevrangebylex zrevrangebyscore zrevrank zscan zscore zunion zunionstore
             """));
 
+    /** The commands that rules could name in format 3, but that its members cannot run. */
+    private static final Set<String> RUN_IN_FORMAT_4 = new TreeSet<>(words("""
+            client|pause client|unpause hexpire hexpireat hexpiretime hgetdel hgetex hpersist hpexpire hpexpireat
+            hpexpiretime hpttl hsetex httl
+            """));
+
     private AclNames() {}
 
     private static List<String> words(String text) {
@@ -72,8 +78,13 @@ public final class AclNames {
         return FORMAT_2.contains(name) || FORMAT_3.contains(name);
     }
 
-    /** Returns the first format whose members know the command. */
+    /** Returns the first format whose members can read a rule for the command. */
     public static int format(String name) {
         return FORMAT_2.contains(name) ? 2 : 3;
+    }
+
+    /** Returns the first format whose members can run the command for each other. */
+    public static int formatToRun(String name) {
+        return RUN_IN_FORMAT_4.contains(name) ? 4 : format(name);
     }
 }

@@ -115,6 +115,11 @@ public interface Network extends ClientNetwork {
         // A process that accepts no connections has nothing to configure.
     }
 
+    /** From now on, clients are told of the commands that this format has. */
+    default void useFormat(int format) {
+        // A process that accepts no connections tells nobody.
+    }
+
     /** Holds the requests of clients, or only their writes, for this long. A time of 0 ends the pause. */
     default void pauseClients(long nanos, boolean onlyWrites) {
         // A process that accepts no connections has nothing to hold.

@@ -51,7 +51,7 @@ public record CollectionPart(
     /** Returns the commands that build a type; the first one adds elements. */
     public static List<String> commandNames(ValueType type) {
         return switch (type) {
-            case HASH -> List.of("HSET");
+            case HASH -> List.of("HSET", ExpiringField.COMMAND);
             case LIST -> List.of("RPUSH");
             case SET -> List.of("SADD");
             case ZSET -> List.of("ZADD");
@@ -91,6 +91,11 @@ public record CollectionPart(
     /** Returns the commands as a server takes them. */
     public List<List<byte[]>> commandsWithKey() {
         return commands.stream().map(command -> withKey(command, key)).toList();
+    }
+
+    /** Whether the part has something that format 3 cannot store. */
+    public boolean needsFormat4() {
+        return commands.stream().anyMatch(command -> ExpiringField.ofCommand(command) != null);
     }
 
     public boolean isFirst() {

@@ -5,6 +5,7 @@ import io.ringkv.protocol.record.ValueType;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -19,6 +20,7 @@ public record KeyEvents(String flags) {
     public static final char EXPIRED = 'x';
     public static final char EVICTED = 'e';
     public static final char NEW_KEY = 'n';
+    public static final String FIELDS_EXPIRED = "hexpired";
 
     private static final String ALIAS_A = "g$lshzxetd";
     private static final String ALL = ALIAS_A + "nKE";
@@ -50,6 +52,16 @@ public record KeyEvents(String flags) {
     /** Returns the event for giving a key this expiry time. */
     public static String ofExpiry(long expiryMs, long nowMs) {
         return expiryMs == Row.NEVER ? "persist" : expiryMs <= nowMs ? "del" : "expire";
+    }
+
+    /** Passes on the class and the name of each event for deleting a key that has expired at this time. */
+    public static void ofExpired(Row row, long nowMs, BiConsumer<Character, String> events) {
+        if (row.hasReachedExpiryAt(nowMs)) {
+            events.accept(EXPIRED, "expired");
+        } else {
+            events.accept(classOf(ValueType.HASH), FIELDS_EXPIRED);
+            events.accept(GENERIC, "del");
+        }
     }
 
     public boolean isEmpty() {

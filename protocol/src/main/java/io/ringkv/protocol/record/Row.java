@@ -10,7 +10,7 @@ import java.util.zip.CRC32C;
  * replicas and to every disk. The checksum covers slot, key and row, so it also reveals a row under a wrong key.
  *
  * <pre>
- *   term 8 | sequence 8 | kind 1 | flags 1 | [expiry ms 8] | [request id 24] | value | crc32c 4
+ *   term 8 | sequence 8 | kind 1 | flags 1 | [expiry ms 8] | [request id 24] | [field expiry 24] | value | crc32c 4
  * </pre>
  *
  * The primary of the slot decides when a key with an expiry has expired, and then deletes the key.
@@ -21,6 +21,7 @@ public final class Row {
     private static final int HAS_EXPIRY = 1;
     private static final int HAS_REQUEST_ID = 2;
     private static final int HAS_PAGES = 4;
+    private static final int HAS_FIELD_EXPIRY = 8;
     private static final int IS_FLUSHED = 64;
     private static final byte FLUSH = 0;
     private static final byte PUT = 1;
@@ -84,7 +85,7 @@ public final class Row {
             case ZSET -> ZSET;
             case STREAM -> STREAM;
         };
-        return encode(version, kind, id, expiryMs, value.bytes(), value.hasPages())
+        return encode(version, kind, id, expiryMs, value.bytes(), value.hasPages(), value.fieldExpiry())
                 .sealed(slot, key);
     }
 
@@ -159,7 +160,7 @@ public final class Row {
             @Nullable RequestId id,
             long expiryMs,
             byte[] value) {
-        return encode(version, kind, id, expiryMs, value, false).sealed(slot, key);
+        return encode(version, kind, id, expiryMs, value, false, null).sealed(slot, key);
     }
 
     /** Leaves the checksum to {@link #sealed}. */
@@ -169,21 +170,27 @@ public final class Row {
             @Nullable RequestId id,
             long expiryMs,
             byte[] value,
-            boolean hasPages) {
+            boolean hasPages,
+            @Nullable FieldExpiry fieldExpiry) {
         int idAt = FIXED_BYTES + (expiryMs == NEVER ? 0 : Long.BYTES);
-        int headerBytes = idAt + (id == null ? 0 : RequestId.BYTES);
+        int fieldExpiryAt = idAt + (id == null ? 0 : RequestId.BYTES);
+        int headerBytes = fieldExpiryAt + (fieldExpiry == null ? 0 : FieldExpiry.BYTES);
         byte[] row = new byte[headerBytes + value.length + CHECKSUM_BYTES];
         Bytes.putLong(row, 0, version.term());
         Bytes.putLong(row, 8, version.sequence());
         row[16] = kind;
         row[17] = (byte) ((id == null ? 0 : HAS_REQUEST_ID)
                 | (expiryMs == NEVER ? 0 : HAS_EXPIRY)
-                | (hasPages ? HAS_PAGES : 0));
+                | (hasPages ? HAS_PAGES : 0)
+| (fieldExpiry == null ? 0 : HAS_FIELD_EXPIRY));
         if (expiryMs != NEVER) {
             Bytes.putLong(row, FIXED_BYTES, expiryMs);
         }
         if (id != null) {
             putRequestId(row, idAt, id);
+        }
+        if (fieldExpiry != null) {
+            fieldExpiry.write(row, fieldExpiryAt);
         }
         System.arraycopy(value, 0, row, headerBytes, value.length);
         return new Row(row);
@@ -309,7 +316,8 @@ public final class Row {
                         requestId(),
                         1,
                         hasPages() ? value() : EMPTY,
-                        hasPages())
+                        hasPages(),
+                        null)
                 .bytes;
         expired[17] |= IS_FLUSHED;
         return new Row(expired, length).sealed(slot, key);
@@ -351,8 +359,36 @@ public final class Row {
         return (bytes[17] & HAS_EXPIRY) == 0 ? NEVER : Bytes.getLong(bytes, FIXED_BYTES);
     }
 
-    public boolean hasExpiredAt(long nowMs) {
+    /** Returns null unless the row holds a hash in which some field has a deadline. */
+    public @Nullable FieldExpiry fieldExpiry() {
+        return (bytes[17] & HAS_FIELD_EXPIRY) == 0 ? null : FieldExpiry.read(bytes, valueOffset() - FieldExpiry.BYTES);
+    }
+
+    /** Returns when the key or one of its fields expires, or {@link #NEVER}. */
+    public long nextExpiryMs() {
+        FieldExpiry fields = fieldExpiry();
         long expiryMs = expiryMs();
+        return fields != null && (expiryMs == NEVER || fields.firstMs() < expiryMs) ? fields.firstMs() : expiryMs;
+    }
+
+    /** Whether the key is gone, because it has expired or all its fields have. */
+    public boolean hasExpiredAt(long nowMs) {
+        FieldExpiry fields = fieldExpiry();
+        return isDue(expiryMs(), nowMs) || fields != null && isDue(fields.lastMs(), nowMs);
+    }
+
+    /** Whether the key has expired by its own expiry time, and not with its last field. */
+    public boolean hasReachedExpiryAt(long nowMs) {
+        return isDue(expiryMs(), nowMs);
+    }
+
+    /** Whether a reader at this time sees the key or some field as expired, and the row does not say so yet (rule D3). */
+    public boolean hasUnrecordedExpiryAt(long nowMs) {
+        FieldExpiry fields = fieldExpiry();
+        return hasExpiredAt(nowMs) || fields != null && fields.firstMs() <= nowMs && fields.expiredThroughMs() < nowMs;
+    }
+
+    private static boolean isDue(long expiryMs, long nowMs) {
         return expiryMs != NEVER && expiryMs <= nowMs;
     }
 
@@ -390,7 +426,8 @@ public final class Row {
     private static int valueOffset(int flags) {
         return FIXED_BYTES
                 + ((flags & HAS_EXPIRY) == 0 ? 0 : Long.BYTES)
-                + ((flags & HAS_REQUEST_ID) == 0 ? 0 : RequestId.BYTES);
+                + ((flags & HAS_REQUEST_ID) == 0 ? 0 : RequestId.BYTES)
+                + ((flags & HAS_FIELD_EXPIRY) == 0 ? 0 : FieldExpiry.BYTES);
     }
 
     /** Returns the row itself, not a copy; callers must not change it. */

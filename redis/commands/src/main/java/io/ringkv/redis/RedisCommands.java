@@ -27,6 +27,7 @@ import io.ringkv.redis.stream.StreamCommands;
 import io.ringkv.redis.stream.StreamInfo;
 import io.ringkv.redis.types.CounterCommands;
 import io.ringkv.redis.types.ExpiryCommands;
+import io.ringkv.redis.types.FieldExpiryCommands;
 import io.ringkv.redis.types.HashCommands;
 import io.ringkv.redis.types.KeyCommands;
 import io.ringkv.redis.types.LcsCommand;
@@ -48,6 +49,7 @@ public final class RedisCommands {
                     StringCommands.ALL,
                     CounterCommands.ALL,
                     HashCommands.ALL,
+FieldExpiryCommands.ALL,
                     ListCommands.ALL,
                     ListPopCommands.ALL,
                     SetCommands.ALL,

@@ -44,7 +44,7 @@ import java.util.function.Function;
 class RespCodecTest {
     private static final String HELLO_3 =
             "%7\r\n$6\r\nserver\r\n$5\r\nredis\r\n$7\r\nversion\r\n$5\r\n"
-                    + "7.2.0"
+                    + "7.4.0"
                     + "\r\n$5\r\nproto\r\n:3\r\n$2\r\nid\r\n:7\r\n$4\r\nmode\r\n$10\r\nstandalone\r\n"
                     + "$4\r\nrole\r\n$6\r\nmaster\r\n$7\r\nmodules\r\n*0\r\n";
 

@@ -217,6 +217,11 @@ final class Connections implements Network {
         idleNanosMax = TimeUnit.SECONDS.toNanos(settings.number(Setting.TIMEOUT));
     }
 
+    @Override
+    public void useFormat(int format) {
+        shards.activity().server().useFormat(format);
+    }
+
     ClientPause pause() {
         return pause;
     }

@@ -259,7 +259,7 @@ final class NodeParts {
         sessionFloors = new SessionFloors(primaryRoles, requests.writes, clock, config.timing());
         purges = new Purges(primaryRoles, rows, requests.writes, config);
         expiries =
-                new Expiries(primaryRoles, roleTable, rows, requests.writes, clock, config, memory);
+                new Expiries(primaryRoles, roleTable, rows, requests.writes, data::submitMaintenance, clock, config, memory);
         clients = new ClientServices(
                 config,
                 ports,
@@ -387,6 +387,7 @@ final class NodeParts {
         views.listen((now, before, view) -> requests.viewAdopted(now));
         views.listen((now, before, view) -> clients.viewAdopted(now));
         views.listen(accessTimes::adopted);
+        views.listen((now, before, view) -> network.useFormat(view.format()));
         peers.listen(frameSender);
         peers.listen(primaryRoles);
         peers.listen(requests.scripts);

@@ -1,6 +1,7 @@
 package io.ringkv.redis.collection;
 
 import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.protocol.keys.ExpiringField;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
@@ -27,7 +28,7 @@ public final class CollectionDump {
     private final byte[] key;
     private final String command;
 
-    /** The arguments of each element. Those of a stream or a string are whole commands. */
+    /** The arguments of each element. They are whole commands unless all elements have the same command. */
     private final Iterator<List<byte[]>> elements;
 
     public CollectionDump(byte[] key, Row row, PageReader pages) {
@@ -35,7 +36,7 @@ public final class CollectionDump {
         Head trees = new Head(new PageBuffer(pages), row.value());
         this.key = key;
         this.command = switch (type) {
-            case HASH -> "HSET";
+            case HASH -> row.fieldExpiry() == null ? "HSET" : "";
             case LIST -> "RPUSH";
             case SET -> "SADD";
             case ZSET -> "ZADD";
@@ -44,7 +45,7 @@ public final class CollectionDump {
         this.elements = switch (type) {
             case STREAM -> new StreamDump(key, new StreamValue(trees));
             case STRING -> ranges(key, new StringValue(new PageBuffer(pages), row));
-            default -> elements(type, trees).iterator();
+            default -> (command.isEmpty() ? fields(key, new HashValue(trees)) : elements(type, trees)).iterator();
         };
     }
 
@@ -55,6 +56,13 @@ public final class CollectionDump {
                                 string.extents(0, string.length()).spliterator(), false))
                 .map(extent -> CollectionPart.withKey(extent.toCommand(), key))
                 .iterator();
+    }
+
+    /** Expired fields are included, because skipping millions of them would be one long step. */
+    private static Iterable<List<byte[]>> fields(byte[] key, HashValue hash) {
+        return Iterables.map(
+                hash.entries(),
+                field -> CollectionPart.withKey(ExpiringField.toCommand(field.key(), field.value(), hash.deadline(field.key())), key));
     }
 
     private static Iterable<List<byte[]>> elements(ValueType type, Head head) {

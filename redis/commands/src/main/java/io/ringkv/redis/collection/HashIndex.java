@@ -27,6 +27,10 @@ record HashIndex(Tree tree) {
         return tree.remove(withHash(key));
     }
 
+    long rank(byte[] key) {
+        return tree.rank(withHash(key));
+    }
+
     /** Passes on about {@code count} entries from a cursor on. Returns the next cursor; 0 at the end. */
     long scan(long cursor, long count, Consumer<Entry> visitor) {
         if (cursor >>> Integer.SIZE != 0) {

@@ -39,7 +39,7 @@ public final class Command {
         }
         this.keySpecs = List.copyOf(declared.keySpecs);
         this.acl = new AclCommand(name, categories(), has(Flag.UNRESTRICTED));
-        this.format = AclNames.format(name);
+        this.format = AclNames.formatToRun(name);
         this.event = declared.event == null ? name.replace('|', '-') : declared.event;
         List<Declaration> children = new ArrayList<>(declared.subcommands);
         if (!children.isEmpty()) {

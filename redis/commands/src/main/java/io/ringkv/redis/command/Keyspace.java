@@ -4,6 +4,7 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
+import io.ringkv.protocol.record.FieldExpiry;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.ValueType;
@@ -26,6 +27,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -39,8 +41,12 @@ public final class Keyspace {
     /** Every number and every HyperLogLog is shorter. */
     private static final int PARSED_BYTES_MAX = 64 << 10;
 
-    /** @param replaces whether the head is a new value, and not the successor of the key's old one */
-    private record Opened(byte[] key, ValueType type, Head head, long expiryMs, boolean replaces) {}
+    /**
+     * @param replaces whether the head is a new value, and not the successor of the key's old one
+     * @param fieldExpiry returns the summary of a hash's deadlines after the command
+     */
+    private record Opened(
+            byte[] key, ValueType type, Head head, long expiryMs, boolean replaces, Supplier<@Nullable FieldExpiry> fieldExpiry) {}
 
     private final KeyStore store;
     private final boolean ownsPages;
@@ -120,6 +126,11 @@ public final class Keyspace {
     /** See {@link KeyStore#valueBytesMax}. */
     public int valueBytesMax() {
         return store.valueBytesMax();
+    }
+
+    /** Returns the format that the cluster has enabled. */
+    public int format() {
+        return store.format();
     }
 
     public StringLimits stringLimits() {
@@ -318,7 +329,7 @@ public final class Keyspace {
         if (row.hasPages()) {
             Head head = new Head(from.pages(source), value.bytes());
             head.copyPages(pages(destination));
-            replacement = new Opened(destination, value.type(), head, row.expiryMs(), true);
+            replacement = new Opened(destination, value.type(), head, row.expiryMs(), true, value::fieldExpiry);
         } else {
             store.put(destination, value, row.expiryMs());
         }
@@ -350,12 +361,23 @@ public final class Keyspace {
     }
 
     public HashValue openHash(byte[] key) throws RespException {
-        return new HashValue(open(key, ValueType.HASH));
+        return new HashValue(open(key, ValueType.HASH), fieldsNowMs(store.find(key)));
     }
 
     /** Opens an existing hash for reading, without holding its memory until the command ends. */
     public HashValue peekHash(byte[] key) {
-        return new HashValue(new Head(pages(key), existing(key).value()));
+        Row row = existing(key);
+        return new HashValue(new Head(pages(key), row.value()), fieldsNowMs(row));
+    }
+
+    /** Fields that an earlier primary has seen expire stay expired, even if this one's clock is behind. */
+    private long fieldsNowMs(@Nullable Row hash) {
+        FieldExpiry fields = hash == null ? null : hash.fieldExpiry();
+        return fields == null ? nowMs() : Math.max(nowMs(), fields.expiredThroughMs());
+    }
+
+    private Supplier<@Nullable FieldExpiry> fieldExpiryOf(ValueType type, Head head, @Nullable Row before) {
+        return type == ValueType.HASH ? () -> new HashValue(head, fieldsNowMs(before)).fieldExpiry() : () -> null;
     }
 
     public HashValue openSet(byte[] key) throws RespException {
@@ -384,7 +406,7 @@ public final class Keyspace {
 
     public Head replace(byte[] key, ValueType type, long expiryMs) {
         Head head = new Head(pages(key), Entry.empty());
-        replacement = new Opened(key, type, head, expiryMs, true);
+        replacement = new Opened(key, type, head, expiryMs, true, fieldExpiryOf(type, head, null));
         return head;
     }
 
@@ -405,7 +427,7 @@ public final class Keyspace {
         Head head = new Head(pages(key), stored);
         opened.put(
                 ByteBuffer.wrap(key),
-                new Opened(key, type, head, row == null ? NO_EXPIRY : row.expiryMs(), false));
+                new Opened(key, type, head, row == null ? NO_EXPIRY : row.expiryMs(), false, fieldExpiryOf(type, head, row)));
         return head;
     }
 
@@ -434,7 +456,7 @@ public final class Keyspace {
         Head head = collection.head;
         // The flag also tells the head of a string from its bytes.
         boolean hasPages = head.hasPages() || collection.type == ValueType.STRING;
-        StoredValue value = new StoredValue(collection.type, head.encode(), hasPages);
+        StoredValue value = new StoredValue(collection.type, head.encode(), hasPages, collection.fieldExpiry.get());
         if (!head.isEmpty() || !collection.replaces && exists(collection.key)) {
             addEvent(collection.type, event, collection.key);
         }
@@ -447,6 +469,10 @@ public final class Keyspace {
             store.put(collection.key, value, collection.expiryMs);
         } else {
             store.update(collection.key, value, collection.expiryMs);
+            if (value.fieldExpiry() != null && !exists(collection.key)) {
+                // Only expired fields were left.
+                store.addEvent(KeyEvents.GENERIC, "del", collection.key);
+            }
         }
     }
 

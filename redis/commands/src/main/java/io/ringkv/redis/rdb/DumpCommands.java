@@ -3,7 +3,9 @@ package io.ringkv.redis.rdb;
 import static io.ringkv.redis.command.Declaration.read;
 import static io.ringkv.redis.command.Declaration.write;
 
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.StreamId;
 import io.ringkv.redis.collection.StringLimits;
@@ -46,9 +48,10 @@ public final class DumpCommands {
 
     private static final String BAD_FORMAT = "ERR Bad data format";
 
-    /** No server stores an empty collection, except a stream, which has its counters. */
-    private static final class Emptiness implements ValueSink {
+    /** Finds the format that a value needs, and whether it is empty. No server stores an empty collection, except a stream. */
+    private static final class Inspection implements ValueSink {
         private boolean isEmpty = true;
+        private int format = Formats.COLLECTIONS;
 
         @Override
         public void element(byte[] element) {
@@ -61,8 +64,9 @@ public final class DumpCommands {
         }
 
         @Override
-        public void field(byte[] name, byte[] value) {
+        public void field(byte[] name, byte[] value, long deadlineMs) {
             isEmpty = false;
+            format = deadlineMs == Row.NEVER ? format : Formats.REDIS_8_VALUES;
         }
 
         @Override
@@ -92,7 +96,7 @@ public final class DumpCommands {
                 super.write(bytes, from, length);
             }
         };
-        ValueWriter value = new ValueWriter(buffer);
+        ValueWriter value = new ValueWriter(buffer, type == ValueType.HASH && keys.openHash(args.bytes(1)).hasDeadlines());
         KeyspaceValues.read(keys, args.bytes(1), type, value);
         Limits limits = keys.stringLimits().protocol();
         if (buffer.size() > limits.commandBytesMax() - 2L * limits.keyBytesMax()) {
@@ -128,10 +132,13 @@ public final class DumpCommands {
         }
         long expiryMs = expiryMs(args.integer(2), isAbsolute ? 0 : keys.nowMs());
         // The first pass finds every error, so that none interrupts the write.
-        Emptiness value = new Emptiness();
+        Inspection value = new Inspection();
         parse(args.bytes(3), keys, value);
         if (value.isEmpty) {
             throw new RespException(BAD_FORMAT);
+        }
+        if (value.format > keys.format()) {
+            throw new RespException("ERR this value needs a cluster whose members are all upgraded; nothing was applied");
         }
         if (expiryMs != Keyspace.NO_EXPIRY && expiryMs <= keys.nowMs()) {
             keys.delete(key);

@@ -28,10 +28,10 @@ final class KeyspaceValues {
         sink.begin(type);
         switch (type) {
             case STRING -> read(keys, keys.openString(key), sink);
-            case HASH ->
-                keys.openHash(key)
-                        .entries()
-                        .forEach(entry -> sink.field(entry.key(), entry.value()));
+            case HASH -> {
+                HashValue hash = keys.openHash(key);
+                hash.entries().forEach(entry -> sink.field(entry.key(), entry.value(), hash.deadline(entry.key())));
+            }
             case SET -> keys.openSet(key).entries().forEach(entry -> sink.element(entry.key()));
             case LIST -> {
                 ListValue list = keys.openList(key);
@@ -132,8 +132,10 @@ final class KeyspaceValues {
         }
 
         @Override
-        public void field(byte[] name, byte[] value) {
-            new HashValue(head()).put(name, value);
+        public void field(byte[] name, byte[] value, long deadlineMs) {
+            HashValue hash = new HashValue(head(), keys.nowMs());
+            hash.put(name, value);
+            hash.setDeadline(name, deadlineMs);
         }
 
         @Override

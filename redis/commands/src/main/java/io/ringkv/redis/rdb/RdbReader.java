@@ -12,9 +12,6 @@ import java.util.regex.Pattern;
 
 /** Reads an RDB file key by key, and leaves the input right after its end. */
 public final class RdbReader {
-
-    public static final String FIELD_EXPIRY = "hash with expiring fields";
-
     static final int FUNCTION = 245;
     static final int EXPIRY_MS = 252;
     static final int SELECT = 254;

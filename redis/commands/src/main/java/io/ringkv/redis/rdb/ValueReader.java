@@ -1,6 +1,7 @@
 package io.ringkv.redis.rdb;
 
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.rdb.PackedList.Layout;
@@ -200,44 +201,36 @@ final class ValueReader {
     }
 
     private void field() throws IOException {
-        field(string(), string());
+        field(string(), string(), Row.NEVER);
     }
 
     private void field(PackedList list) throws IOException {
-        field(string(list), string(list));
+        field(string(list), string(list), Row.NEVER);
     }
 
-    private void field(byte[] name, byte[] value) {
-        sink.field(name, value);
+    private void field(byte[] name, byte[] value, long deadlineMs) throws RdbException {
+        RdbException.require(deadlineMs >= 0, "the deadline of a field");
+        sink.field(name, value, deadlineMs);
     }
 
-    /** A hash keeps such an encoding after its last expiry time is removed. */
     private void fieldsWithExpiry(Encoding encoding) throws IOException {
         if (encoding == Encoding.VALKEY_HASH_WITH_EXPIRY) {
-            repeat(() -> {
-                field();
-                refuseIfExpires(in.littleEndian(Long.BYTES) != -1);
-            });
+            repeat(() -> field(string(), string(), valkeyDeadline()));
             return;
         }
-        // The earliest expiry time.
-        in.skip(Long.BYTES);
+        long earliestMs = in.littleEndian(Long.BYTES);
         if (encoding == Encoding.HASH_WITH_EXPIRY) {
             repeat(() -> {
-                refuseIfExpires(in.number() != 0);
-                field();
+                long distance = in.number();
+                field(string(), string(), distance == 0 ? Row.NEVER : earliestMs + distance - 1);
             });
         } else {
-            packed(Layout.LISTPACK, list -> {
-                field(list);
-                refuseIfExpires(list.nextNumber() != 0);
-            });
+            packed(Layout.LISTPACK, list -> field(string(list), string(list), list.nextNumber()));
         }
     }
 
-    private void refuseIfExpires(boolean expires) {
-        if (expires) {
-            refuse(RdbReader.FIELD_EXPIRY);
-        }
+    private long valkeyDeadline() throws IOException {
+        long deadlineMs = in.littleEndian(Long.BYTES);
+        return deadlineMs == -1 ? Row.NEVER : Math.max(1, deadlineMs);
     }
 }

@@ -1,5 +1,6 @@
 package io.ringkv.redis.rdb;
 
+import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.collection.ConsumerGroup;
@@ -24,7 +25,8 @@ public interface ValueSink {
 
     default void extent(Extent extent) {}
 
-    default void field(byte[] name, byte[] value) {}
+    /** @param deadlineMs {@link Row#NEVER} for none */
+    default void field(byte[] name, byte[] value, long deadlineMs) {}
 
     default void scored(byte[] member, double score) {}
 

@@ -15,6 +15,7 @@ import java.io.OutputStream;
 public final class ValueWriter implements ValueSink {
     private final RdbOutput body;
     private final StreamWriter stream;
+    private final boolean hasDeadlines;
     private ValueType type = ValueType.STRING;
     private long count;
 
@@ -24,7 +25,9 @@ public final class ValueWriter implements ValueSink {
     private int stringPosition;
     private long compressedBytes;
 
-    public ValueWriter(OutputStream buffer) {
+    /** @param hasDeadlines whether the value is a hash with deadlines, whose encoding needs Redis 7.4 */
+    public ValueWriter(OutputStream buffer, boolean hasDeadlines) {
+        this.hasDeadlines = hasDeadlines;
         body = new RdbOutput(buffer);
         stream = new StreamWriter(body);
     }
@@ -54,7 +57,10 @@ public final class ValueWriter implements ValueSink {
     }
 
     @Override
-    public void field(byte[] name, byte[] value) {
+    public void field(byte[] name, byte[] value, long deadlineMs) {
+        if (hasDeadlines) {
+            body.number(deadlineMs);
+        }
         element(name);
         body.string(value);
     }
@@ -93,7 +99,7 @@ public final class ValueWriter implements ValueSink {
     Encoding encoding() {
         return switch (type) {
             case STRING -> Encoding.STRING;
-            case HASH -> Encoding.HASH;
+            case HASH -> hasDeadlines ? Encoding.HASH_WITH_EXPIRY : Encoding.HASH;
             case LIST -> Encoding.LIST;
             case SET -> Encoding.SET;
             case ZSET -> Encoding.ZSET;
@@ -103,6 +109,10 @@ public final class ValueWriter implements ValueSink {
 
     /** Completes the buffer, and writes what must precede it. */
     void finish(RdbOutput before) {
+        if (hasDeadlines) {
+            // The deadlines are stored as 1 plus their distance from this time.
+            before.littleEndian(1, Long.BYTES);
+        }
         if (stringLength > 0) {
             extent(new Extent(stringLength, new byte[0]));
             before.unsignedByte(RdbInput.COMPRESSED).number(compressedBytes).number(stringLength);

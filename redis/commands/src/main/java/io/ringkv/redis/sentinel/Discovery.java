@@ -5,7 +5,7 @@ import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.Sentinel;
 import io.ringkv.protocol.view.View;
 import io.ringkv.redis.command.Args;
-import io.ringkv.redis.session.InfoCommand;
+import io.ringkv.redis.session.ServerState;
 import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
@@ -113,7 +113,7 @@ record Discovery(String self, List<String> names, View view, Member master) {
     private String info() {
         StringJoiner lines = new StringJoiner("\r\n", "", "\r\n");
         lines.add("# Server")
-                .add("redis_version:" + InfoCommand.REDIS_VERSION)
+                .add("redis_version:" + new ServerState().redisVersion())
                 .add("redis_mode:sentinel");
         lines.add("").add("# Sentinel").add("sentinel_masters:" + names.size());
         for (int i = 0; i < names.size(); i++) {

@@ -23,7 +23,6 @@ import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ClientState;
-import io.ringkv.redis.session.InfoCommand;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.session.SessionHandler;
 import io.ringkv.redis.wire.RespException;
@@ -128,7 +127,7 @@ public final class ConnectionCommands {
         client.resp3(resp3);
         if (auth == null || ignoresCredentials(call)) {
             client.name(name);
-            call.reply(out -> writeHello(client.id(), useResp3, mode, out));
+            call.reply(out -> writeHello(client, useResp3, mode, out));
             return;
         }
         String newName = name;
@@ -138,22 +137,22 @@ public final class ConnectionCommands {
                 out.error(ReplyHandlers.error(reply));
             } else {
                 client.name(newName);
-                writeHello(client.id(), useResp3, mode, out);
+                writeHello(client, useResp3, mode, out);
             }
             return true;
         });
     }
 
-    private static void writeHello(long id, boolean useResp3, String mode, RespWriter out) {
+    private static void writeHello(ClientState client, boolean useResp3, String mode, RespWriter out) {
         out.map(7);
         out.bulk("server");
         out.bulk("redis");
         out.bulk("version");
-        out.bulk(InfoCommand.REDIS_VERSION);
+        out.bulk(client.server().redisVersion());
         out.bulk("proto");
         out.integer(useResp3 ? 3 : 2);
         out.bulk("id");
-        out.integer(id);
+        out.integer(client.id());
         out.bulk("mode");
         out.bulk(mode);
         out.bulk("role");

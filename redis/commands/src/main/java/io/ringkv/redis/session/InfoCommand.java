@@ -19,9 +19,6 @@ import java.util.stream.IntStream;
 
 /** {@code INFO}, with the sections and fields that clients and tools read. */
 public final class InfoCommand {
-    /** The Redis version whose commands RingKV implements. Some programs refuse to work with older ones. */
-    public static final String REDIS_VERSION = "7.2.0";
-
     private static final List<String> SECTIONS = List.of(
             "Server",
             "Clients",
@@ -131,7 +128,7 @@ public final class InfoCommand {
 
     private void server() {
         long uptime = Long.parseLong("0" + node.text("uptime").replace("s", ""));
-        field("redis_version", REDIS_VERSION);
+        field("redis_version", client.server().redisVersion());
         field("redis_mode", client.clusterMode() ? "cluster" : "standalone");
         field("ringkv_version", node.text("version"));
         field("os", node.text("os"));

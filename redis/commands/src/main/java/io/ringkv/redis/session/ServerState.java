@@ -1,10 +1,22 @@
 package io.ringkv.redis.session;
 
+import io.ringkv.protocol.Formats;
+
 /** What the connections of one server process share besides the data. Thread-safe. */
 public final class ServerState {
     private final AclLog aclLog = new AclLog();
     private final LatencyMonitor latency = new LatencyMonitor();
     private volatile NodeReport atReset = NodeReport.EMPTY;
+    private volatile int format = Formats.NEWEST;
+
+    public void useFormat(int enabled) {
+        format = enabled;
+    }
+
+    /** Returns the newest Redis version whose data commands are all available. Clients choose their commands by it. */
+    public String redisVersion() {
+        return format < Formats.REDIS_8_VALUES ? "7.2.0" : "7.4.0";
+    }
 
     public AclLog aclLog() {
         return aclLog;

@@ -43,6 +43,16 @@ public final class Head {
         return new Page(roots(stored).get(0)).count();
     }
 
+    /** Whether the head has this tree. It may be empty. */
+    public boolean hasTree(int number) {
+        return number < trees.size();
+    }
+
+    /** Accounts for memory that the command holds until it ends. */
+    public void reserve(long bytes) {
+        pages.reserve(bytes);
+    }
+
     public Tree tree(int number) {
         while (trees.size() <= number) {
             trees.add(new Tree(pages, new Page(0)));

@@ -1,6 +1,5 @@
 package io.ringkv.redis.types;
 
-import io.ringkv.redis.command.Flag;
 import static io.ringkv.redis.command.Declaration.read;
 import static io.ringkv.redis.command.Declaration.write;
 import static io.ringkv.redis.command.Flag.FAST;
@@ -12,9 +11,12 @@ import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Declaration;
+import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.EnumSet;
 import java.util.List;
@@ -79,18 +81,25 @@ public final class ExpiryCommands {
         out.integer(changes);
     }
 
+    /** Returns null unless the option, in lower case, is a condition. */
+    static @Nullable ExpiryCondition condition(String option) {
+        return switch (option) {
+            case "nx" -> ExpiryCondition.NONE;
+            case "xx" -> ExpiryCondition.SOME;
+            case "gt" -> ExpiryCondition.SOONER;
+            case "lt" -> ExpiryCondition.LATER;
+            default -> null;
+        };
+    }
+
     private static Set<ExpiryCondition> conditions(Args args) throws RespException {
         Set<ExpiryCondition> conditions = EnumSet.noneOf(ExpiryCondition.class);
         for (int i = 3; i < args.count(); i++) {
-            conditions.add(
-                    switch (args.option(i)) {
-                        case "nx" -> ExpiryCondition.NONE;
-                        case "xx" -> ExpiryCondition.SOME;
-                        case "gt" -> ExpiryCondition.SOONER;
-                        case "lt" -> ExpiryCondition.LATER;
-                        default ->
-                            throw new RespException("ERR Unsupported option " + args.text(i));
-                    });
+            ExpiryCondition condition = condition(args.option(i));
+            if (condition == null) {
+                throw new RespException("ERR Unsupported option " + args.text(i));
+            }
+            conditions.add(condition);
         }
         if (conditions.contains(ExpiryCondition.NONE) && conditions.size() > 1) {
             throw new RespException(

@@ -35,15 +35,9 @@ final class ExpiryOption {
         if (hasKeyword()) {
             return i;
         }
-        unit = switch (next) {
-            case "ex" -> ExpiryUnit.EX;
-            case "px" -> ExpiryUnit.PX;
-            case "exat" -> ExpiryUnit.EXAT;
-            case "pxat" -> ExpiryUnit.PXAT;
-            default -> throw RespException.syntax();
-        };
+        unit = ExpiryUnit.named(next);
         timeIndex = i + 1;
-        if (timeIndex == args.count()) {
+        if (unit == null || timeIndex == args.count()) {
             throw RespException.syntax();
         }
         return timeIndex;

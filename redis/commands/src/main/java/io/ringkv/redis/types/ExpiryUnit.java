@@ -4,6 +4,8 @@ import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
 
+import org.jspecify.annotations.Nullable;
+
 /** How a command gives an expiry time: in seconds or milliseconds, from now or since 1970. Named after the options of {@code SET}. */
 enum ExpiryUnit {
     EX(1000, true),
@@ -13,6 +15,9 @@ enum ExpiryUnit {
 
     /** The longest time to live, 292 years, whose nanoseconds still fit a long. A longer one is accepted and shortened. */
     private static final long TTL_MS_MAX = Long.MAX_VALUE / 1_000_000;
+
+    /** The latest deadline of a field that Redis accepts, in the year 4199. */
+    private static final long DEADLINE_MS_MAX = (1L << 46) - 1;
 
     private final long millis;
     private final boolean relative;
@@ -40,6 +45,35 @@ enum ExpiryUnit {
             throw invalid(args);
         }
         return parse(args, i, nowMs);
+    }
+
+    /** Returns the unit of an option such as {@code ex}, in lower case; null for another word. */
+    static @Nullable ExpiryUnit named(String option) {
+        return switch (option) {
+            case "ex" -> EX;
+            case "px" -> PX;
+            case "exat" -> EXAT;
+            case "pxat" -> PXAT;
+            default -> null;
+        };
+    }
+
+    /** Like {@link #parse}, for the deadline of a hash field. */
+    long parseDeadline(Args args, int i, long nowMs) throws RespException {
+        long number = args.integer(i);
+        if (number < 0) {
+            throw new RespException("ERR invalid expire time, must be >= 0");
+        }
+        long fromMs = relative ? nowMs : 0;
+        if (number > (DEADLINE_MS_MAX - fromMs) / millis) {
+            throw invalid(args);
+        }
+        return Math.max(1, fromMs + number * millis);
+    }
+
+    /** Like {@link #format}, but rounds up, as Redis does for hash fields. */
+    long formatDeadline(long timeMs, long nowMs) {
+        return ((relative ? timeMs - nowMs : timeMs) + millis - 1) / millis;
     }
 
     /** Converts milliseconds since 1970 into this unit, rounded to the nearest. */

@@ -168,7 +168,7 @@ public final class HashCommands {
             throw new RespException("ERR hash value is not an integer");
         }
         long sum = CounterCommands.sum(WholeNumber.parse(value), increment);
-        hash.put(args.bytes(2), WholeNumber.text(sum));
+        hash.update(args.bytes(2), WholeNumber.text(sum));
         out.integer(sum);
     }
 
@@ -186,7 +186,7 @@ public final class HashCommands {
             throw new RespException("ERR hash value is not a float");
         }
         byte[] sum = CounterCommands.sum(value, args.bytes(3));
-        hash.put(args.bytes(2), sum);
+        hash.update(args.bytes(2), sum);
         out.bulk(sum);
     }
 

@@ -35,7 +35,11 @@ final class ObjectEncodings {
                         keys.length(key) > EMBSTR_BYTES_MAX
                                 ? "raw"
                                 : ofShortString(Objects.requireNonNull(keys.get(key)));
-                    case HASH -> ofHash(keys.openHash(key));
+                    case HASH -> {
+                        HashValue hash = keys.openHash(key);
+                        String encoding = ofHash(hash);
+                        yield hash.hasDeadlines() && encoding.equals("listpack") ? "listpackex" : encoding;
+                    }
                     case LIST ->
                         keys.estimateBytes(key) <= LISTPACK_LIST_BYTES_MAX
                                 ? "listpack"

@@ -97,7 +97,7 @@ public final class ClientCall implements Invocation {
 
     @Override
     public int format() {
-        return AclNames.format(name());
+        return AclNames.formatToRun(name());
     }
 
     @Override

@@ -227,7 +227,7 @@ public final class Evictions implements StatsSource {
 
     private void evict(EvictionCandidates.Victim next, long nowMs) {
         if (next.row().hasExpiredAt(nowMs)) {
-            writes.internal.expire(next.role(), next.key(), next.row());
+            writes.internal.expire(next.role(), next.key(), next.row(), nowMs);
         } else {
             writes.internal.evict(next.role(), next.key(), next.row());
             evicted++;

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.maintenance;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
@@ -12,10 +13,13 @@ import io.ringkv.node.core.slot.SlotCounts;
 import io.ringkv.node.core.write.WritePath;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.types.FieldExpiryCommands;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,13 +28,13 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 
 /**
  * Active expiry: deletes expired values that no client accesses, to free their disk space. Slots are scanned one after
  * the other, a few rows per event loop turn, so that requests are not delayed however many values expire at the same
  * time. Once clients depend on when keys expire, the scans also look ahead and fill an {@link ExpiryQueue}.
+ * Hashes with expiring fields always go through that queue, and lose their expired fields by ordinary commands.
  */
 public final class Expiries implements StatsSource {
     private static final int ROWS_PER_TURN = 100;
@@ -43,6 +47,17 @@ public final class Expiries implements StatsSource {
     private static final int QUICK_ROWS_MAX = 20_000;
 
     private static final long RETRY_MS = 100;
+
+    /** What the command that removes expired fields counts against {@link #ROWS_PER_TURN}. */
+    private static final int ROWS_PER_SMALL_HASH = 5;
+
+    private static final int ROWS_PER_LARGE_HASH = 50;
+
+    /** Executes a request of this node itself, whose reply is not needed. */
+    @FunctionalInterface
+    public interface OwnRequests {
+        void submit(long now, Request request);
+    }
 
     private static final class Scan {
         final PrimaryRole role;
@@ -69,6 +84,7 @@ public final class Expiries implements StatsSource {
     private long quickRowsLeft;
     private final Rows rows;
     private final WritePath writes;
+    private final OwnRequests ownRequests;
     private final ClusterClock clock;
     private final long backlogBytesMax;
     /** The slots that have a scan. */
@@ -87,6 +103,7 @@ public final class Expiries implements StatsSource {
             RoleTable roleTable,
             Rows rows,
             WritePath writes,
+            OwnRequests ownRequests,
             ClusterClock clock,
             NodeConfig config,
             MemoryAccount memory) {
@@ -99,6 +116,7 @@ public final class Expiries implements StatsSource {
         this.backlogBytesMax = config.bounds().peerBacklogBytes() / 4;
         this.rows = rows;
         this.writes = writes;
+        this.ownRequests = ownRequests;
         this.clock = clock;
     }
 
@@ -123,16 +141,23 @@ public final class Expiries implements StatsSource {
     }
 
     public void keyChanged(PrimaryRole role, Key key, Row row) {
-        if (isPrompt && row.expiryMs() != Row.NEVER && row.expiryMs() <= tickMs + lookAheadMs) {
-            queue.put(role.slotNumber(), key, row.expiryMs());
+        if (belongsInQueue(row, tickMs)) {
+            queue.put(role.slotNumber(), key, row.nextExpiryMs());
+            isQueueDue |= row.nextExpiryMs() <= tickMs;
         } else if (isPrompt) {
             queue.remove(key);
         }
     }
 
+    private boolean belongsInQueue(Row row, long nowMs) {
+        return (isPrompt || row.fieldExpiry() != null)
+                && row.nextExpiryMs() != Row.NEVER
+                && row.nextExpiryMs() <= nowMs + lookAheadMs;
+    }
+
     public void tick(long now) {
         tickMs = clock.millis(now);
-        isQueueDue = isPrompt;
+        isQueueDue = true;
         queue.shrink();
         for (PrimaryRole role : passes.due(now)) {
             if (role.slot().counts().firstExpiryMs() <= tickMs + (isPrompt ? lookAheadMs : 0)) {
@@ -169,8 +194,11 @@ public final class Expiries implements StatsSource {
 
     public void endTurn(long now) {
         int rowsLeft = ROWS_PER_TURN;
-        for (int i = 0; i < ROWS_PER_TURN && isQueueDue; i++) {
-            isQueueDue = expireNextQueued();
+        int cost = 0;
+        while (cost < ROWS_PER_TURN && isQueueDue) {
+            ExpiryQueue.Entry next = queue.poll(tickMs);
+            isQueueDue = next != null;
+            cost += next == null ? 0 : expire(now, next);
         }
         while (rowsLeft > 0 && !scans.isEmpty() && !paused) {
             Scan scan = scans.element();
@@ -197,22 +225,28 @@ public final class Expiries implements StatsSource {
         return role.active() && !role.switchingTerm() && !role.hasEnded() && !writes.isLocked(role);
     }
 
-    /** Returns false if no queued key has expired. */
-    private boolean expireNextQueued() {
-        ExpiryQueue.Entry next = queue.poll(tickMs);
-        PrimaryRole role = next == null ? null : roleTable.of(next.slot());
-        if (next == null || role == null) {
-            return next != null;
+    /** Returns the cost, in rows. */
+    private int expire(long now, ExpiryQueue.Entry next) {
+        PrimaryRole role = roleTable.of(next.slot());
+        if (role == null) {
+            return 1;
         }
         if (!serves(role) || !role.followersKeepUp(backlogBytesMax)) {
             queue.put(next.slot(), next.key(), tickMs + RETRY_MS);
-            return true;
+            return 1;
         }
         Row row = rows.find(next.slot(), next.key());
-        if (row != null && row.hasExpiredAt(tickMs)) {
-            writes.internal.expire(role, next.key(), row);
+        if (row == null || row.nextExpiryMs() == Row.NEVER || row.nextExpiryMs() > tickMs) {
+            return 1;
         }
-        return true;
+        if (row.hasExpiredAt(tickMs)) {
+            writes.internal.expire(role, next.key(), row, tickMs);
+            return 1;
+        }
+        // If fields remain, this write queues the key again. If it fails, the next scan does.
+        Request removal = Request.call(FieldExpiryCommands.removalOfExpired(next.key().bytes()));
+        ownRequests.submit(now, removal.toBuilder().option(Option.NO_TOUCH).build().in(Slots.databaseOf(next.slot())));
+        return row.hasPages() ? ROWS_PER_LARGE_HASH : ROWS_PER_SMALL_HASH;
     }
 
     /** Continues the scan of the slot. Returns the number of rows read, at least one. */
@@ -235,19 +269,9 @@ public final class Expiries implements StatsSource {
                     scan.lastKey = PageKeys.skipFrom(cursor.key());
                     return count;
                 }
-                long expiryMs = Row.of(cursor.row()).expiryMs();
-                if (expiryMs != Row.NEVER && expiryMs > nowMs) {
-                    scan.earliestRemainingMs = Math.min(scan.earliestRemainingMs, expiryMs);
-                    if (isPrompt && expiryMs <= nowMs + lookAheadMs) {
-                        Key key = new Key(slot, cursor.key());
-                        keyChanged(
-                                role,
-                                key,
-                                Objects.requireNonNullElse(
-                                        rows.find(slot, key), Row.of(cursor.row())));
-                    }
-                } else if (expiryMs != Row.NEVER) {
-                    expire(role, new Key(slot, cursor.key()), expiryMs);
+                Row scanned = Row.of(cursor.row());
+                if (scanned.nextExpiryMs() != Row.NEVER) {
+                    examine(scan, cursor.key(), scanned, nowMs);
                 }
             }
         }
@@ -258,11 +282,20 @@ public final class Expiries implements StatsSource {
         return Math.max(1, count);
     }
 
-    /** Expires the row that was scanned, unless a write in this turn has replaced it. */
-    private void expire(PrimaryRole role, Key key, long expiryMs) {
-        Row newest = rows.find(role.slot().number(), key);
-        if (newest != null && newest.expiryMs() == expiryMs) {
-            writes.internal.expire(role, key, newest);
+    private void examine(Scan scan, byte[] name, Row scanned, long nowMs) {
+        boolean hasExpired = scanned.hasExpiredAt(nowMs);
+        if (!hasExpired) {
+            scan.earliestRemainingMs = Math.min(scan.earliestRemainingMs, scanned.nextExpiryMs());
+        }
+        if (hasExpired || belongsInQueue(scanned, nowMs)) {
+            Key key = new Key(scan.role.slotNumber(), name);
+            // A write in this turn may have replaced the row that was scanned.
+            Row newest = rows.find(scan.role.slotNumber(), key);
+            if (newest != null && newest.hasExpiredAt(nowMs)) {
+                writes.internal.expire(scan.role, key, newest, nowMs);
+            } else if (newest != null) {
+                keyChanged(scan.role, key, newest);
+            }
         }
     }
 }

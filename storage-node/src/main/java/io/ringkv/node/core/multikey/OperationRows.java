@@ -180,13 +180,14 @@ public final class OperationRows {
     }
 
     /**
-     * Returns the values that had expired when they were read. They must be deleted even if nothing else is written.
+     * Returns the values that had expired when they were read, wholly or in some fields. That must be recorded even if
+     * nothing else is written.
      */
     public Map<Key, Row> expired() {
         Map<Key, Row> expired = new LinkedHashMap<>();
         for (Entry entry : entries.values()) {
             Row before = entry.before;
-            if (before != null && before.hasExpiredAt(nowMs)) {
+            if (before != null && before.hasUnrecordedExpiryAt(nowMs)) {
                 expired.put(entry.key, before);
             }
         }
@@ -221,6 +222,8 @@ public final class OperationRows {
         }
         if (row != null && row.hasExpiredAt(nowMs)) {
             expire(entry);
+        } else if (row != null && row.hasUnrecordedExpiryAt(nowMs) && position.rules().isEnabled(Rule.G6)) {
+            write(entry, StoredValue.of(row).withFieldsExpiredThrough(nowMs), row.expiryMs());
         }
         return entry;
     }

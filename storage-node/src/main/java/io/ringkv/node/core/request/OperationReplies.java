@@ -43,6 +43,9 @@ public final class OperationReplies {
     /** The connection of the requests that this node sends to itself. */
     public static final long LOCAL = -2;
 
+    /** The connection of those among them whose replies are dropped. */
+    public static final long MAINTENANCE = -3;
+
     /** The reply to a write whose first attempt has no reply. */
     public static final Reply CONNECTION_BROKE = Reply.error(
             ErrorCode.TIMEOUT,
@@ -233,6 +236,9 @@ public final class OperationReplies {
 
     /** Only a request that has not become an operation is answered with this directly. */
     public void send(long connection, long sequence, Reply reply) {
+        if (connection == MAINTENANCE) {
+            return;
+        }
         if (connection == LOCAL) {
             Objects.requireNonNull(localReceiver).accept(reply, sequence);
         } else if (FrameReceiver.isFramed(sequence)) {

@@ -54,6 +54,8 @@ public final class DataRequests implements LongOperations.Listener {
     /** The time of the last retry. Operations that are queued again between two retries count as waiting since then. */
     private long lastRetryAt;
 
+    private long maintenanceRequests;
+
     DataRequests(
             String self,
             LocalSlots storage,
@@ -106,6 +108,12 @@ public final class DataRequests implements LongOperations.Listener {
         } else {
             arrive(now, admission.admit(now, connection, sequence, received, forwarded, null));
         }
+    }
+
+    /** Executes a request of this node itself, and drops its reply. */
+    public void submitMaintenance(long now, Request request) {
+        admit(now, OperationReplies.MAINTENANCE, ++maintenanceRequests, request, null);
+        routeArrivals(now);
     }
 
     /** @param operation null if it was refused */

@@ -65,7 +65,7 @@ public final class SlotCounts {
     }
 
     /**
-     * Returns a time before which no value of the slot expires. It may be too early, because overwritten values still
+     * Returns a time before which no value or field of the slot expires. It may be too early, because overwritten values still
      * count.
      */
     public long firstExpiryMs() {
@@ -83,8 +83,8 @@ public final class SlotCounts {
             unpurged += row.version().compareTo(marks.purged()) > 0 ? 1 : 0;
         } else {
             addLive(key, row.isBelow(marks.flushed()), 1);
-            if (row.expiryMs() != Row.NEVER) {
-                firstExpiryMs = Math.min(firstExpiryMs, row.expiryMs());
+            if (row.nextExpiryMs() != Row.NEVER) {
+                firstExpiryMs = Math.min(firstExpiryMs, row.nextExpiryMs());
             }
         }
     }

@@ -361,7 +361,7 @@ public final class Committer {
     /** Commits writes that were evaluated together. There is one result for each of the first ones. */
     void commitGroup(
             List<Operation> writes, PrimaryRole role, OperationRows rows, List<Reply> results) {
-        internal.countExpirations(rows.expired().values());
+        internal.countExpirations(rows);
         if (rows.count() == 0) {
             for (int i = 0; i < results.size(); i++) {
                 reads.add(writes.get(i), role, rows.highestSequenceRead(), results.get(i));
@@ -391,7 +391,7 @@ public final class Committer {
         expired.forEach((key, row) -> {
             // A flush is in the log already, and one read may find very many of its keys.
             if (!row.isFlushed()) {
-                internal.expire(role, key, row);
+                internal.expire(role, key, row, rows.nowMs());
             }
         });
         return expired.isEmpty() ? rows.highestSequenceRead() : role.lastSequence();
@@ -399,7 +399,7 @@ public final class Committer {
 
     /** Deletes one of the expired values that an operation has read, ahead of its commit. */
     void expireEarly(PrimaryRole role, OperationRows rows, Map.Entry<Key, Row> expired) {
-        internal.expire(role, expired.getKey(), expired.getValue());
+        internal.expire(role, expired.getKey(), expired.getValue(), rows.nowMs());
         rows.forget(expired.getKey());
     }
 

@@ -2,6 +2,7 @@ package io.ringkv.node.core.write;
 
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.multikey.OperationRows;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
@@ -11,13 +12,14 @@ import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredValue;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** Appends the changes that no client of this primary waits for: its own maintenance, and the steps of cross-slot transactions. */
@@ -43,20 +45,36 @@ public final class InternalWrites {
 
     /** Returns the row, or its tombstone if it has expired. It is then deleted first, so that every later primary agrees (rule D3). */
     public @Nullable Row expireIfDue(long now, PrimaryRole role, Key key, @Nullable Row row) {
-        return row != null && row.expiryMs() != Row.NEVER && row.expiryMs() <= clock.millis(now)
-                ? expire(role, key, row)
-                : row;
+        if (row == null || row.nextExpiryMs() == Row.NEVER) {
+            return row;
+        }
+        long nowMs = clock.millis(now);
+        return row.hasExpiredAt(nowMs) ? expire(role, key, row, nowMs) : row;
     }
 
-    /** Deletes a value that has expired. */
-    public Row expire(PrimaryRole role, Key key, Row expired) {
+    /** Deletes a value that has expired at this time, or records that some of its fields have. Returns the new row. */
+    public Row expire(PrimaryRole role, Key key, Row expired, long nowMs) {
         if (expired.isFlushed()) {
             return delete(role, key, expired);
         }
+        if (!expired.hasExpiredAt(nowMs)) {
+            return markFieldsExpired(role, key, nowMs);
+        }
         expirations++;
         Row tombstone = delete(role, key, expired);
-        messages.addEvent(role, KeyEvents.EXPIRED, "expired", key);
+        KeyEvents.ofExpired(expired, nowMs, (eventClass, event) -> messages.addEvent(role, eventClass, event, key));
         return tombstone;
+    }
+
+    private Row markFieldsExpired(PrimaryRole role, Key key, long nowMs) {
+        // The caller may hold the row without its value.
+        Row hash = Objects.requireNonNull(rows.find(role.slotNumber(), key));
+        LogEntry entry = log.newEntry(role);
+        Row marked = Row.withValue(
+                role.slotNumber(), key.bytes(), entry.nextVersion(), null, hash.expiryMs(), StoredValue.of(hash).withFieldsExpiredThrough(nowMs));
+        entry.addRow(key, hash, marked);
+        log.append(entry);
+        return marked;
     }
 
     /** Deletes a value to free space. */
@@ -73,9 +91,9 @@ public final class InternalWrites {
         return tombstone;
     }
 
-    void countExpirations(Collection<Row> expired) {
-        for (Row row : expired) {
-            expirations += row.isFlushed() ? 0 : 1;
+    void countExpirations(OperationRows operation) {
+        for (Row row : operation.expired().values()) {
+            expirations += !row.isFlushed() && row.hasExpiredAt(operation.nowMs()) ? 1 : 0;
         }
     }
 

@@ -187,7 +187,7 @@ public final class AofLoad {
                 limits,
                 leftOut,
                 keys -> progress.show(++entries));
-        snapshot.changeDeadlines(expiry::postpone);
+        snapshot.changeDeadlines(expiry::postpone, expiry::postponeField);
         LoggedCommands log = new LoggedCommands(limits.valueBytesMax(), leftOut, ownership);
         log.select(options.database());
         try {

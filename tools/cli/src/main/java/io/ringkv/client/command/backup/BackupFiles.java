@@ -64,8 +64,8 @@ final class BackupFiles {
         return entry.longOption(Option.UNTIL, Row.NEVER);
     }
 
-    /** Computes each database's digest over the keys that have not expired at the given time. */
-    Map<Integer, ContentDigest> digests(long atMs) throws IOException {
+    /** Computes each database's digest over the keys, and the hash fields, that have not expired at the given times. */
+    Map<Integer, ContentDigest> digests(long atMs, long fieldsAtMs) throws IOException {
         Map<Integer, ContentDigest> digests = new TreeMap<>();
         for (Manifest.DataFile file : dataFiles()) {
             ContentDigest digest =
@@ -80,7 +80,7 @@ final class BackupFiles {
                     },
                     part -> {
                         if (isLive(part.expiryMs(), atMs)) {
-                            digest.add(part);
+                            digest.add(part, fieldsAtMs);
                         }
                     });
         }
@@ -126,7 +126,7 @@ final class BackupFiles {
     }
 
     private void compareKeys(List<String> problems) throws IOException {
-        Map<Integer, ContentDigest> found = digests(manifest.atMs());
+        Map<Integer, ContentDigest> found = digests(manifest.atMs(), 0);
         for (Manifest.Database database : manifest.databases()) {
             ContentDigest digest = found.getOrDefault(database.number(), new ContentDigest());
             if (digest.keys() != database.keys() || !digest.toString().equals(database.digest())) {

@@ -4,6 +4,7 @@ import io.ringkv.client.command.content.ContentDigest;
 import io.ringkv.client.command.content.Sha256;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.keys.CollectionPart;
@@ -44,7 +45,7 @@ final class BackupWriter implements AutoCloseable {
     private final Map<Integer, ContentDigest> digests = new TreeMap<>();
     private final List<Manifest.DataFile> files = new ArrayList<>();
     private long keys;
-    private boolean hasCollections;
+    private long format = Manifest.FORMAT_OF_STRINGS;
     private boolean isComplete;
 
     /**
@@ -91,7 +92,7 @@ final class BackupWriter implements AutoCloseable {
             keys += file.write(strings, parts);
             strings.forEach(digest::add);
             parts.forEach(digest::add);
-            hasCollections |= !parts.isEmpty();
+            parts.forEach(part -> requireFormat(part.needsFormat4(), Manifest.FORMAT_OF_COLLECTIONS));
             file.throwIfFailed();
             if (file.bytes() > FILE_BYTES_MAX) {
                 files.add(file.finish());
@@ -100,6 +101,10 @@ final class BackupWriter implements AutoCloseable {
         } catch (IOException e) {
             throw failed(e);
         }
+    }
+
+    private void requireFormat(boolean needsNewest, long otherwise) {
+        format = Math.max(format, needsNewest ? Manifest.FORMAT_OF_REDIS_8_VALUES : otherwise);
     }
 
     private Path nextFile(int database) {
@@ -129,6 +134,10 @@ final class BackupWriter implements AutoCloseable {
             openFiles.clear();
             byte[] users = beginReply.block();
             if (users != null) {
+                Users saved = Users.decode(users);
+                requireFormat(
+                        saved.settings().format() >= Formats.SETTINGS,
+                        saved.hasLibrariesOrSettings() ? Manifest.FORMAT_OF_COLLECTIONS : Manifest.FORMAT_OF_STRINGS);
                 OwnerOnly.write(folder.resolve(USERS), users);
                 files.add(new Manifest.DataFile(
                         USERS, Manifest.DataFile.USERS, 0, users.length, Sha256.of(users)));
@@ -137,9 +146,7 @@ final class BackupWriter implements AutoCloseable {
             digests.forEach((number, digest) ->
                     databases.add(new Manifest.Database(number, digest.keys(), "" + digest)));
             Manifest manifest = new Manifest(
-                    hasCollections || users != null && Users.decode(users).hasLibrariesOrSettings()
-                            ? Manifest.FORMAT_OF_COLLECTIONS
-                            : Manifest.FORMAT_OF_STRINGS,
+format,
                     Version.number(),
                     cluster,
                     beginReply.longField("epoch", 0),

@@ -37,6 +37,7 @@ record Manifest(
     static final String NAME = "manifest.json";
     static final long FORMAT_OF_STRINGS = 1;
     static final long FORMAT_OF_COLLECTIONS = 2;
+    static final long FORMAT_OF_REDIS_8_VALUES = 3;
     private static final String CHECKSUM = ",\"sha256\":\"";
 
     /** The key count and content digest of one database. */
@@ -108,7 +109,7 @@ record Manifest(
             in.nextToken();
             document = map(in);
         }
-        if (number(document, "format") > FORMAT_OF_COLLECTIONS) {
+        if (number(document, "format") > FORMAT_OF_REDIS_8_VALUES) {
             throw new IOException("it was written by version " + document.get("version")
                     + " of kv, and this one cannot read it; use that version, or a later one");
         }

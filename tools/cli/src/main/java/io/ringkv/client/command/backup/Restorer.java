@@ -141,12 +141,12 @@ final class Restorer {
             snapshot.forEach((database, strings, parts) -> {
                 ContentDigest digest = found.computeIfAbsent(database, any -> new ContentDigest());
                 strings.forEach(digest::add);
-                parts.forEach(digest::add);
+                parts.forEach(part -> digest.add(part, atMs));
             });
         }
         Map<Integer, ContentDigest> saved;
         try {
-            saved = files.digests(atMs);
+            saved = files.digests(atMs, atMs);
         } catch (IOException e) {
             throw unreadable(e);
         }

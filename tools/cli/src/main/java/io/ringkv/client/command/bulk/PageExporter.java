@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Writes the pages of a scan in key order, and fetches the elements of their collections. */
 final class PageExporter implements AutoCloseable {
@@ -24,6 +26,7 @@ final class PageExporter implements AutoCloseable {
     private final CommonOptions options;
     private final Duration timeout;
     private final KeyWriter writer;
+    private final Map<Integer, CommandServer> servers = new HashMap<>();
 
     /** Connected at the first collection, so that an export of strings starts sooner. */
     private @Nullable RingKvClient client;
@@ -63,7 +66,8 @@ final class PageExporter implements AutoCloseable {
         if (client == null) {
             client = Cluster.connect(options, "kv-export");
         }
-        return CommandServer.of(client.database(database), timeout);
+        RingKvClient connected = client;
+        return servers.computeIfAbsent(database, any -> CommandServer.of(connected.database(database), timeout));
     }
 
     @Override

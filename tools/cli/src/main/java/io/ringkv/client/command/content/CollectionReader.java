@@ -1,11 +1,16 @@
 package io.ringkv.client.command.content;
 
 import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.protocol.keys.ExpiringField;
 import io.ringkv.protocol.keys.PartBuilder;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
+import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.wire.RespValue;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -16,11 +21,15 @@ import java.util.function.Consumer;
 public final class CollectionReader {
     private static final String FIRST_CURSOR = "0";
     private static final int RANGE_BYTES = 256 << 10;
+    private static final long NO_DEADLINE = -1;
 
     private final KeyCalls calls;
     private final byte[] key;
     private final ValueType type;
     private final KeyCalls.Call first;
+
+    /** The encoding of a hash, on a server whose fields may have deadlines; otherwise null. */
+    private final KeyCalls.@Nullable Call encoding;
 
     /** Sends the first command, so that several readers can wait for their replies together. */
     public CollectionReader(CommandServer server, byte[] key, ValueType type) {
@@ -32,6 +41,7 @@ public final class CollectionReader {
             case STRING -> calls.send("STRLEN", key);
             default -> requestPage(FIRST_CURSOR, KeyCalls.FIRST_COUNT);
         };
+        encoding = type == ValueType.HASH && server.hasFieldExpiry(key) ? calls.send("OBJECT", "ENCODING", key) : null;
     }
 
     /** @param cursor the cursor of a scan, or an index in a list */
@@ -103,7 +113,7 @@ public final class CollectionReader {
                 addCommands(page, commands);
                 cursor = Long.toString(Long.parseLong(cursor) + page.size());
             } else {
-                addCommands(calls.elements(page.get(page.size() - 1), 0), commands);
+                addCommands(withoutExpiring(calls.elements(page.get(page.size() - 1), 0), commands), commands);
                 cursor = page.get(0).text();
             }
             // A page of one element may be the retry of a larger one.
@@ -114,6 +124,29 @@ public final class CollectionReader {
             }
             call = requestPage(cursor, calls.count());
         }
+    }
+
+    /** Passes on the fields that have a deadline, and returns the other words of the page. */
+    private List<RespValue> withoutExpiring(List<RespValue> page, Consumer<List<byte[]>> commands) {
+        // Most hashes are small, and their encoding saves the round trip.
+        if (encoding == null || page.size() < 2 || calls.awaitAny(encoding).text().equals("listpack")) {
+            return page;
+        }
+        List<Object> command = new ArrayList<>(List.of("HPEXPIRETIME", key, "FIELDS", page.size() / 2));
+        for (int i = 0; i + 1 < page.size(); i += 2) {
+            command.add(page.get(i).bytes());
+        }
+        List<RespValue> deadlines = calls.await(calls.send(command.toArray()));
+        List<RespValue> others = new ArrayList<>();
+        for (int i = 0; i < Math.min(deadlines.size(), page.size() / 2); i++) {
+            long deadlineMs = WholeNumber.parse(deadlines.get(i).bytes());
+            if (deadlineMs == NO_DEADLINE) {
+                others.addAll(page.subList(2 * i, 2 * i + 2));
+            } else if (deadlineMs > 0) {
+                commands.accept(ExpiringField.toCommand(page.get(2 * i).bytes(), page.get(2 * i + 1).bytes(), deadlineMs));
+            }
+        }
+        return others;
     }
 
     private void addCommands(List<RespValue> words, Consumer<List<byte[]>> commands) {

@@ -9,6 +9,8 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.redis.call.ClientCall;
 import io.ringkv.redis.wire.RespValue;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -23,8 +25,24 @@ public interface CommandServer {
     /** Returns the exception for a reply that is an error, or has the wrong shape. */
     RuntimeException failure(String command, RespValue reply);
 
+    /** Whether the server has {@code HPEXPIRETIME}. The first call may block. */
+    boolean hasFieldExpiry(byte[] anyKey);
+
     static CommandServer of(RingKvClient client, Duration timeout) {
         return new CommandServer() {
+            private volatile @Nullable Boolean hasFieldExpiry;
+
+            /** During an upgrade the command itself would be retried until its timeout. */
+            @Override
+            public boolean hasFieldExpiry(byte[] anyKey) {
+                Boolean known = hasFieldExpiry;
+                if (known == null) {
+                    known = !Window.await(send(KeyCalls.words("INFO", "server"))).text().contains("redis_version:7.2.");
+                    hasFieldExpiry = known;
+                }
+                return known;
+            }
+
             @Override
             public CompletableFuture<RespValue> send(List<byte[]> command) {
                 return client.request(ClientCall.request(command), timeout)

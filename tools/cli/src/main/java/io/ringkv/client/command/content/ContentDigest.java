@@ -1,6 +1,7 @@
 package io.ringkv.client.command.content;
 
 import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.protocol.keys.ExpiringField;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
@@ -22,8 +23,8 @@ public final class ContentDigest {
 
     private final MessageDigest sha256 = Sha256.create();
 
-    /** The number of elements so far, for each list that lacks its last part. */
-    private final Map<ByteBuffer, Long> listLengths = new HashMap<>();
+    /** The number of elements so far, for each collection that lacks its last part. */
+    private final Map<ByteBuffer, Long> elementCounts = new HashMap<>();
 
     /** The strings that lack their last part. */
     private final Map<ByteBuffer, StringDigest> strings = new HashMap<>();
@@ -45,16 +46,26 @@ public final class ContentDigest {
     }
 
     public void add(CollectionPart part) {
+        add(part, 0);
+    }
+
+    /** @param atMs hash fields up to this deadline are left out */
+    public void add(CollectionPart part, long atMs) {
         if (part.type() == ValueType.STRING) {
             addExtents(part);
             return;
         }
         ByteBuffer key = ByteBuffer.wrap(part.key());
-        long index = listLengths.getOrDefault(key, 0L);
+        long index = elementCounts.getOrDefault(key, 0L);
         boolean isList = part.type() == ValueType.LIST;
         for (List<byte[]> command : part.commands()) {
-            if (part.type() == ValueType.STREAM) {
+            ExpiringField field = ExpiringField.ofCommand(command);
+            if (field != null && field.deadlineMs() <= atMs) {
+                continue;
+            }
+            if (field != null || part.type() == ValueType.STREAM) {
                 addElement(part, 0, command);
+                index++;
                 continue;
             }
             int width = isList || part.type() == ValueType.SET ? 1 : 2;
@@ -63,15 +74,16 @@ public final class ContentDigest {
                 if (part.type() == ValueType.ZSET) {
                     addElement(part, scoreBits(words.get(0)), words.subList(1, 2));
                 } else {
-                    addElement(part, isList ? index++ : 0, words);
+                    addElement(part, isList ? index : 0, words);
                 }
+                index++;
             }
         }
-        if (!part.more()) {
-            listLengths.remove(key);
-            keys++;
-        } else if (isList) {
-            listLengths.put(key, index);
+        if (part.more()) {
+            elementCounts.put(key, index);
+        } else {
+            elementCounts.remove(key);
+            keys += index > 0 ? 1 : 0;
         }
     }
 

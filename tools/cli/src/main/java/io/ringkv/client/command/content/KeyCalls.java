@@ -64,6 +64,11 @@ public final class KeyCalls {
         return isGone(reply) ? new byte[0] : reply.bytes();
     }
 
+    /** Returns the reply, even if it is an error. */
+    RespValue awaitAny(Call call) {
+        return join(call);
+    }
+
     /** Returns -1 if the key is gone. */
     long awaitNumber(Call call) {
         byte[] digits = awaitBytes(call);

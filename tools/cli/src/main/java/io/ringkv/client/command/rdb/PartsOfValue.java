@@ -3,7 +3,9 @@ package io.ringkv.client.command.rdb;
 import static io.ringkv.client.command.content.KeyCalls.words;
 
 import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.protocol.keys.ExpiringField;
 import io.ringkv.protocol.keys.PartBuilder;
+import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.collection.ConsumerGroup;
@@ -20,11 +22,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 
 /** Turns a collection or a long string into the parts that write it, and holds any other string. */
 final class PartsOfValue implements ValueSink {
     private final byte[] key;
     private final long expiryMs;
+    private final LongUnaryOperator deadlines;
     private final Consumer<CollectionPart> consumer;
     private final Set<String> omitted = new TreeSet<>();
 
@@ -37,9 +41,11 @@ final class PartsOfValue implements ValueSink {
     private boolean hasPassedParts;
     private byte[] group = {};
 
-    PartsOfValue(byte[] key, long expiryMs, Consumer<CollectionPart> consumer) {
+    /** @param deadlines returns the deadline that a field gets for its stored one */
+    PartsOfValue(byte[] key, long expiryMs, LongUnaryOperator deadlines, Consumer<CollectionPart> consumer) {
         this.key = key;
         this.expiryMs = expiryMs;
+        this.deadlines = deadlines;
         this.consumer = consumer;
     }
 
@@ -71,8 +77,12 @@ final class PartsOfValue implements ValueSink {
     }
 
     @Override
-    public void field(byte[] name, byte[] value) {
-        addElement(List.of(name, value));
+    public void field(byte[] name, byte[] value, long deadlineMs) {
+        if (deadlineMs == Row.NEVER) {
+            addElement(List.of(name, value));
+        } else {
+            add(ExpiringField.toCommand(name, value, deadlines.applyAsLong(deadlineMs)));
+        }
     }
 
     @Override

@@ -4,7 +4,9 @@ import io.ringkv.client.command.content.CommandServer;
 import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.content.KeyWriter;
 import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.protocol.keys.ExpiringField;
 import io.ringkv.protocol.keys.ListedKey;
+import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.collection.ConsumerGroup;
@@ -28,7 +30,13 @@ import java.util.Objects;
 public final class RdbExport implements KeyWriter {
     private final RdbWriter file;
     private final Spool spool = new Spool();
-    private ValueWriter value = new ValueWriter(spool);
+    private ValueWriter value = new ValueWriter(spool, false);
+
+    /** A hash is encoded in both ways, because only its last field may reveal that it has deadlines. */
+    private final Spool spoolWithDeadlines = new Spool();
+
+    private ValueWriter withDeadlines = new ValueWriter(spoolWithDeadlines, true);
+    private boolean hasDeadlines;
     private int database;
 
     public RdbExport(OutputStream out) {
@@ -74,6 +82,8 @@ public final class RdbExport implements KeyWriter {
                 streamCommand(command);
             } else if (part.type() == ValueType.STRING) {
                 value.extent(Extent.ofCommand(command));
+            } else if (part.type() == ValueType.HASH) {
+                fields(command);
             } else {
                 elements(part.type(), command);
             }
@@ -83,12 +93,26 @@ public final class RdbExport implements KeyWriter {
         }
     }
 
+    private void fields(List<byte[]> command) {
+        withDeadlines.begin(ValueType.HASH);
+        ExpiringField expiring = ExpiringField.ofCommand(command);
+        if (expiring != null) {
+            hasDeadlines = true;
+            withDeadlines.field(expiring.name(), expiring.value(), expiring.deadlineMs());
+            return;
+        }
+        for (int i = 1; i < command.size(); i += 2) {
+            value.field(command.get(i), command.get(i + 1), Row.NEVER);
+            withDeadlines.field(command.get(i), command.get(i + 1), Row.NEVER);
+        }
+    }
+
     private void elements(ValueType type, List<byte[]> command) {
         for (int i = 1; i < command.size(); i++) {
-            switch (type) {
-                case HASH -> value.field(command.get(i), command.get(++i));
-                case ZSET -> value.scored(command.get(i + 1), Doubles.parse(command.get(i++)));
-                default -> value.element(command.get(i));
+            if (type == ValueType.ZSET) {
+                value.scored(command.get(i + 1), Doubles.parse(command.get(i++)));
+            } else {
+                value.element(command.get(i));
             }
         }
     }
@@ -133,11 +157,14 @@ public final class RdbExport implements KeyWriter {
 
     private void endKey(byte[] key, long expiryMs) {
         try {
-            file.key(database, key, expiryMs, value, spool);
+            file.key(database, key, expiryMs, hasDeadlines ? withDeadlines : value, hasDeadlines ? spoolWithDeadlines : spool);
+            (hasDeadlines ? spool : spoolWithDeadlines).writeTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        value = new ValueWriter(spool);
+        value = new ValueWriter(spool, false);
+        withDeadlines = new ValueWriter(spoolWithDeadlines, true);
+        hasDeadlines = false;
     }
 
     public void finish() {

@@ -40,6 +40,7 @@ public final class SnapshotLoader implements RdbReader.Handler {
     private long expired;
     private long streamDatabase;
     private LongUnaryOperator deadlines = LongUnaryOperator.identity();
+    private LongUnaryOperator fieldDeadlines = LongUnaryOperator.identity();
 
     /** @param progress is told the number of keys so far */
     public SnapshotLoader(
@@ -66,9 +67,10 @@ public final class SnapshotLoader implements RdbReader.Handler {
         return RdbReader.isRdb(start);
     }
 
-    /** Makes each key that expires do so at the result of this function instead. */
-    public void changeDeadlines(LongUnaryOperator change) {
-        deadlines = change;
+    /** Makes each key and each hash field that expires do so at the result of its function instead. */
+    public void changeDeadlines(LongUnaryOperator ofKeys, LongUnaryOperator ofFields) {
+        deadlines = ofKeys;
+        fieldDeadlines = ofFields;
     }
 
     /** Reads the snapshot to its end and no further, and waits until all of it is written. */
@@ -116,7 +118,7 @@ public final class SnapshotLoader implements RdbReader.Handler {
         } else if (!problem.isEmpty()) {
             leftOut.addKey(key.toString(), problem);
         } else {
-            value = new PartsOfValue(bytes, expiryMs, part -> {
+            value = new PartsOfValue(bytes, expiryMs, fieldDeadlines, part -> {
                 if (writer != null) {
                     writer.writePart(key, part);
                 }

@@ -5,7 +5,6 @@ import io.ringkv.client.command.content.Window;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
-import io.ringkv.redis.rdb.RdbReader;
 
 import org.jspecify.annotations.Nullable;
 
@@ -42,14 +41,12 @@ final class CollectionCopier implements AutoCloseable {
             ValueType type = info.collectionType();
             return type == null
                     ? CompletableFuture.completedFuture(info)
-                    : submit(() -> info(key, type, CollectionSummary.read(redis, key, type)));
+                    : submit(() -> info(type, CollectionSummary.read(redis, key, type)));
         });
     }
 
-    private RedisKeyInfo info(byte[] key, ValueType type, CollectionSummary summary) {
-        return new RedisKeyInfo(
-                redis.hasExpiringFields(key, type) ? RdbReader.FIELD_EXPIRY : type.typeName(),
-                summary.longestElement());
+    private static RedisKeyInfo info(ValueType type, CollectionSummary summary) {
+        return new RedisKeyInfo(type.typeName(), summary.longestElement());
     }
 
     /**
@@ -59,7 +56,7 @@ final class CollectionCopier implements AutoCloseable {
             byte[] key, ValueType type, KeyCopier.Mode mode, long valueBytesMax) {
         return submit(() -> {
             CollectionSummary summary = CollectionSummary.read(redis, key, type);
-            String reason = info(key, type, summary).unsupportedReason(key, valueBytesMax);
+            String reason = info(type, summary).unsupportedReason(key, valueBytesMax);
             if (!reason.isEmpty()) {
                 return CopyResult.leftOut(key, reason);
             }

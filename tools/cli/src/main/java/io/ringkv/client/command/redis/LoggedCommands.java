@@ -145,7 +145,7 @@ public final class LoggedCommands {
                 ExitCode.REJECTED, "Redis has run " + describe(0, words) + ", which " + why);
     }
 
-    /** Replaces the commands that only a log has, or that newer servers log in place of older ones. */
+    /** Replaces the commands and options that only a log has. */
     private static List<byte[]> translate(String name, List<byte[]> words) {
         if (name.equals("RESTORE-ASKING")) {
             return withRest(KeyCalls.words("RESTORE"), words, 1);
@@ -153,12 +153,6 @@ public final class LoggedCommands {
         // Every shard of a cluster sends the library.
         if (name.equals("FUNCTION") && word(words, 1).equals("LOAD")) {
             return KeyCalls.words("FUNCTION", "LOAD", "REPLACE", words.get(words.size() - 1));
-        }
-        // Redis 8 logs HINCRBYFLOAT as HSETEX key KEEPTTL FIELDS 1 field value.
-        if (name.equals("HSETEX")
-                && word(words, 2).equals("KEEPTTL")
-                && word(words, 3).equals("FIELDS")) {
-            return withRest(KeyCalls.words("HSET", words.get(1)), words, 5);
         }
         return name.equals("XADD") || name.equals("XTRIM") ? withoutLimit(words) : words;
     }

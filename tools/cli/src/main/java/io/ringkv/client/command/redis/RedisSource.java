@@ -1,13 +1,11 @@
 package io.ringkv.client.command.redis;
 
 import io.ringkv.client.Tls;
-import io.ringkv.client.command.content.CollectionReader;
 import io.ringkv.client.command.content.CommandServer;
 import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.content.Window;
 import io.ringkv.client.command.redis.RedisReply.ReplyType;
 import io.ringkv.protocol.keys.CollectionPart;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.wire.RespValue;
 
@@ -27,15 +25,13 @@ final class RedisSource implements CommandServer, KeySource, AutoCloseable {
     private static final String WRONG_TYPE = "WRONGTYPE";
     private static final Pattern DATABASE = Pattern.compile("(?m)^db([0-9]{1,9}):");
 
-    /** How Redis and Valkey count the hashes with expiring fields. */
-    private static final Pattern EXPIRING_FIELDS =
-            Pattern.compile("(subexpiry|keys_with_volatile_items)=[1-9]");
-
     private final RedisShards shards;
     private final RedisServer seed;
 
     /** That section of all servers' INFO when the load began; empty if it is unavailable. */
     private final Optional<String> keyspace;
+
+    private volatile @Nullable Boolean hasFieldExpiry;
 
     /** @param tls null for none */
     RedisSource(RedisAddress address, @Nullable Tls tls, Duration timeout) {
@@ -139,44 +135,21 @@ final class RedisSource implements CommandServer, KeySource, AutoCloseable {
         return shards.of(key).expect(ReplyType.NUMBER, "PTTL", key).thenApply(RedisReply::number);
     }
 
-    /** Reads the whole hash if the server may have any such hash, and blocks meanwhile. */
-    boolean hasExpiringFields(byte[] key, ValueType type) {
-        if (type != ValueType.HASH
-                || !keyspace.map(text -> EXPIRING_FIELDS.matcher(text).find())
-                        .orElseGet(() -> knowsFieldExpiry(key))) {
-            return false;
+    @Override
+    public boolean hasFieldExpiry(byte[] anyKey) {
+        Boolean known = hasFieldExpiry;
+        if (known == null) {
+            known = !Window.await(shards.of(anyKey).send(KeyCalls.words("HPEXPIRETIME", anyKey, "FIELDS", 1, "")))
+                    .isError("ERR unknown command");
+            hasFieldExpiry = known;
         }
-        boolean[] found = {false};
-        new CollectionReader(this, key, type)
-                .read(
-                        Row.NEVER,
-                        part -> found[0] = found[0]
-                                || part.commands().stream()
-                                        .anyMatch(command -> anyExpires(key, command)));
-        return found[0];
-    }
-
-    private boolean knowsFieldExpiry(byte[] key) {
-        return !Window.await(shards.of(key).send(KeyCalls.words("HPTTL", key, "FIELDS", 1, "")))
-                .isError("ERR unknown command");
-    }
-
-    private boolean anyExpires(byte[] key, List<byte[]> hset) {
-        List<byte[]> command = KeyCalls.words("HPTTL", key, "FIELDS", hset.size() / 2);
-        for (int i = 1; i < hset.size(); i += 2) {
-            command.add(hset.get(i));
-        }
-        RedisServer server = shards.of(key);
-        return server
-                .require(ReplyType.ARRAY, "HPTTL", Window.await(server.send(command)))
-                .list()
-                .stream()
-                .anyMatch(ttl -> ttl.number() >= 0);
+        return known;
     }
 
     @Override
     public CompletableFuture<RespValue> send(List<byte[]> command) {
-        byte[] key = command.get(CollectionPart.name(command).equals("XINFO") ? 2 : 1);
+        String name = CollectionPart.name(command);
+        byte[] key = command.get(name.equals("XINFO") || name.equals("OBJECT") ? 2 : 1);
         return shards.of(key).send(command).thenApply(RedisReply::toValue);
     }
 

@@ -36,6 +36,7 @@ import java.util.function.Consumer;
 final class Target implements KeySource {
     private final RingKvClient client;
     private final Duration timeout;
+    private final CommandServer commands;
     private final ReadOptions reads;
     private final WriteOptions writes;
     private final ScanOptions scanAll;
@@ -43,6 +44,7 @@ final class Target implements KeySource {
     Target(RingKvClient client, Duration timeout) {
         this.client = client;
         this.timeout = timeout;
+        this.commands = CommandServer.of(client, timeout);
         this.reads = ReadOptions.DEFAULT.withTimeout(timeout);
         this.writes = WriteOptions.DEFAULT.withTimeout(timeout);
         this.scanAll = ScanOptions.ALL.withTimeout(timeout);
@@ -57,7 +59,7 @@ final class Target implements KeySource {
     }
 
     CommandServer commands() {
-        return CommandServer.of(client, timeout);
+        return commands;
     }
 
     /** Completes with a string. A collection is not read: its entry has only its TTL. */

@@ -30,6 +30,11 @@ class StreamReaderTest {
     /** A stream to which an entry is added, and read by a group, after its first reply. */
     private static final class GrowingStream implements CommandServer {
         @Override
+        public boolean hasFieldExpiry(byte[] anyKey) {
+            return false;
+        }
+
+        @Override
         public CompletableFuture<RespValue> send(List<byte[]> command) {
             RespValue group = array("name", "g", "last-delivered-id", "6-0", "entries-read", 6);
             return CompletableFuture.completedFuture(
