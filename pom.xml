@@ -54,6 +54,7 @@
     <awaitility.version>4.4.0</awaitility.version>
     <grpc.version>1.85.1</grpc.version>
     <hash4j.version>0.31.0</hash4j.version>
+    <re2j.version>1.8</re2j.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.22.1</jackson.version>
@@ -355,6 +356,11 @@
         <groupId>com.dynatrace.hash4j</groupId>
         <artifactId>hash4j</artifactId>
         <version>${hash4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>${re2j.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

@@ -22,7 +22,7 @@ public enum OptionKind {
     VERSION("needs a version such as 17.812"),
     CONDITION("needs a version such as 17.812, or absent, or present"),
     LEVEL("needs one, quorum or all"),
-    TYPE("needs string, hash, list, set, zset, stream or any");
+    TYPE("needs string, hash, list, set, zset, stream, json, bloom or any");
 
     /** The value of {@link #TYPE} that selects all types. */
     public static final String ANY_TYPE = "any";

@@ -10,10 +10,10 @@ import java.util.TreeSet;
  * build lacks is kept, and takes effect once the command exists.
  */
 public final class AclNames {
-    /** The categories of Redis 7, in the order of {@code ACL CAT}. */
+    /** The categories, in the order of {@code ACL CAT}. */
     public static final List<String> CATEGORIES = words("""
             keyspace read write set sortedset list hash string bitmap hyperloglog geo stream pubsub admin fast slow
-            blocking dangerous connection transaction scripting
+            blocking dangerous connection transaction scripting json bloom
             """);
 
     private static final Set<String> FORMAT_2 = new TreeSet<>(words("""
@@ -61,6 +61,14 @@ public final class AclNames {
             zrevrangebylex zrevrangebyscore zrevrank zscan zscore zunion zunionstore
             """));
 
+    private static final Set<String> FORMAT_4 = new TreeSet<>(words("""
+            @bloom @json bf.add bf.card bf.exists bf.info bf.insert bf.loadchunk bf.madd bf.mexists bf.reserve
+            bf.scandump delex delifeq digest json.arrappend json.arrindex json.arrinsert json.arrlen json.arrpop
+            json.arrtrim json.clear json.debug json.debug|help json.debug|memory json.del json.forget json.get
+            json.merge json.mget json.mset json.numincrby json.nummultby json.objkeys json.objlen json.resp json.set
+            json.strappend json.strlen json.toggle json.type msetex xackdel xdelex
+            """));
+
     /** The commands that rules could name in format 3, but that its members cannot run. */
     private static final Set<String> RUN_IN_FORMAT_4 = new TreeSet<>(words("""
             client|pause client|unpause hexpire hexpireat hexpiretime hgetdel hgetex hpersist hpexpire hpexpireat
@@ -75,12 +83,12 @@ public final class AclNames {
 
     /** Whether a rule may name this command, or this {@code command|subcommand}, in lower case. */
     public static boolean isCommand(String name) {
-        return FORMAT_2.contains(name) || FORMAT_3.contains(name);
+        return FORMAT_2.contains(name) || FORMAT_3.contains(name) || FORMAT_4.contains(name);
     }
 
-    /** Returns the first format whose members can read a rule for the command. */
+    /** Returns the first format whose members can read a rule for the command, or for the {@code @category}. */
     public static int format(String name) {
-        return FORMAT_2.contains(name) ? 2 : 3;
+        return FORMAT_4.contains(name) ? 4 : FORMAT_2.contains(name) || name.startsWith("@") ? 2 : 3;
     }
 
     /** Returns the first format whose members can run the command for each other. */

@@ -76,7 +76,6 @@ final class CommandRules {
         return namesDatabases()
                 ? Formats.DATABASE_RULES
                 : rules.stream()
-                        .filter(rule -> !rule.isCategory())
                         .mapToInt(rule -> AclNames.format(rule.target))
                         .reduce(2, Math::max);
     }

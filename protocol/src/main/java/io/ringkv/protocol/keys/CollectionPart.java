@@ -56,6 +56,8 @@ public record CollectionPart(
             case SET -> List.of("SADD");
             case ZSET -> List.of("ZADD");
             case STREAM -> List.of("XADD", "XSETID", "XGROUP", "XCLAIM", "XDEL", "XTRIM");
+            case JSON -> List.of("JSON.SET");
+            case BLOOM -> List.of("BF.LOADCHUNK");
             case STRING -> List.of("SETRANGE");
         };
     }
@@ -65,6 +67,11 @@ public record CollectionPart(
         return Stream.of("XADD", "MAXLEN", "0", "0-1", "x", "y")
                 .map(word -> word.getBytes(StandardCharsets.US_ASCII))
                 .toList();
+    }
+
+    /** Returns the command for a JSON document. */
+    public static List<byte[]> document(byte[] text) {
+        return List.of("JSON.SET".getBytes(StandardCharsets.US_ASCII), new byte[] {'$'}, text);
     }
 
     public static String name(List<byte[]> command) {
@@ -95,7 +102,7 @@ public record CollectionPart(
 
     /** Whether the part has something that format 3 cannot store. */
     public boolean needsFormat4() {
-        return commands.stream().anyMatch(command -> ExpiringField.ofCommand(command) != null);
+        return type == ValueType.JSON || type == ValueType.BLOOM || commands.stream().anyMatch(command -> ExpiringField.ofCommand(command) != null);
     }
 
     public boolean isFirst() {

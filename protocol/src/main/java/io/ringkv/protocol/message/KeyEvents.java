@@ -46,6 +46,7 @@ public record KeyEvents(String flags) {
             case HASH -> 'h';
             case ZSET -> 'z';
             case STREAM -> 't';
+            case JSON, BLOOM -> 'd';
         };
     }
 

@@ -35,6 +35,8 @@ public final class Row {
     private static final byte ZSET = 9;
     private static final byte STREAM = 10;
     private static final byte PAGE = 11;
+    private static final byte JSON = 12;
+    private static final byte BLOOM = 13;
     private static final byte[] EMPTY = new byte[0];
 
     /** The expiry of a key that does not expire. */
@@ -84,6 +86,8 @@ public final class Row {
             case SET -> SET;
             case ZSET -> ZSET;
             case STREAM -> STREAM;
+            case JSON -> JSON;
+            case BLOOM -> BLOOM;
         };
         return encode(version, kind, id, expiryMs, value.bytes(), value.hasPages(), value.fieldExpiry())
                 .sealed(slot, key);
@@ -267,11 +271,13 @@ public final class Row {
             case SET -> ValueType.SET;
             case ZSET -> ValueType.ZSET;
             case STREAM -> ValueType.STREAM;
+            case JSON -> ValueType.JSON;
+            case BLOOM -> ValueType.BLOOM;
             default -> null;
         };
     }
 
-    /** Whether the value is the head of a collection. */
+    /** Whether the value is the head of a collection, or a JSON document. */
     public boolean holdsCollection() {
         return bytes[16] >= HASH && !isPage();
     }

@@ -11,17 +11,23 @@ public enum ValueType {
     LIST,
     SET,
     ZSET,
-    STREAM;
+    STREAM,
+    JSON,
+    BLOOM;
 
     /** Returns the name that Redis' {@code TYPE} reports. */
     public String typeName() {
-        return name().toLowerCase(Locale.ROOT);
+        return switch (this) {
+            case JSON -> "ReJSON-RL";
+            case BLOOM -> "MBbloom--";
+            default -> name().toLowerCase(Locale.ROOT);
+        };
     }
 
-    /** Returns the type of this name, in any case; null if there is none. */
+    /** Returns the type of this name or {@link #typeName}, in any case; null if there is none. */
     public static @Nullable ValueType named(String name) {
         for (ValueType type : values()) {
-            if (type.name().equalsIgnoreCase(name)) {
+            if (type.name().equalsIgnoreCase(name) || type.typeName().equalsIgnoreCase(name)) {
                 return type;
             }
         }

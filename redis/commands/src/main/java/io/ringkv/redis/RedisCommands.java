@@ -3,8 +3,12 @@ package io.ringkv.redis;
 import io.ringkv.redis.bits.BitCommands;
 import io.ringkv.redis.bits.BitFields;
 import io.ringkv.redis.bits.HyperLogLogCommands;
+import io.ringkv.redis.bloom.BloomCommands;
 import io.ringkv.redis.command.CommandTable;
 import io.ringkv.redis.geo.GeoCommands;
+import io.ringkv.redis.json.ArrayCommands;
+import io.ringkv.redis.json.DocumentCommands;
+import io.ringkv.redis.json.MemberCommands;
 import io.ringkv.redis.rdb.DumpCommands;
 import io.ringkv.redis.server.AclCommands;
 import io.ringkv.redis.server.ClientCommands;
@@ -65,6 +69,10 @@ FieldExpiryCommands.ALL,
                     BitFields.ALL,
                     HyperLogLogCommands.ALL,
                     GeoCommands.ALL,
+DocumentCommands.ALL,
+MemberCommands.ALL,
+ArrayCommands.ALL,
+BloomCommands.ALL,
                     SortCommand.ALL,
                     LcsCommand.ALL,
                     KeyCommands.ALL,

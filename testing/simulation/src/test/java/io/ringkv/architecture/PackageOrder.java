@@ -107,6 +107,8 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "stream",
                             "bits",
                             "geo",
+"json",
+"bloom",
                             "rdb",
                             "session",
                             "server",

@@ -8,6 +8,7 @@ import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
+import io.ringkv.redis.collection.Iterables;
 import io.ringkv.redis.collection.StringValue;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
@@ -20,7 +21,6 @@ import io.ringkv.redis.wire.RespWriter;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /** The commands on single bits and whole bitmaps. */
 public final class BitCommands {
@@ -33,13 +33,13 @@ public final class BitCommands {
                     .key(1, READ)
                     .flags(FAST)
                     .summary("Returns a bit."),
-            read("BITCOUNT key [start end [BYTE|BIT]]", -2, BitCommands::bitcount)
+            read("BITCOUNT key [start [end [BYTE|BIT]]]", -2, BitCommands::bitcount)
                     .key(1, READ)
                     .summary("Counts the set bits."),
             read("BITPOS key bit [start [end [BYTE|BIT]]]", -3, BitCommands::bitpos)
                     .key(1, READ)
                     .summary("Returns the position of the first bit with this value."),
-            write("BITOP (AND|OR|XOR|NOT) destination key...", -4, BitCommands::bitop)
+            write("BITOP (AND|OR|XOR|NOT|DIFF|DIFF1|ANDOR|ONE) destination key...", -4, BitCommands::bitop)
                     .key(2, WRITE)
                     .keysFrom(3, READ)
                     .flags(DENYOOM)
@@ -94,7 +94,7 @@ public final class BitCommands {
             out.integer(0);
             return;
         }
-        if (args.count() == 3 || args.count() > 5) {
+        if (args.count() > 5) {
             throw RespException.syntax();
         }
         boolean isReversed =
@@ -118,16 +118,8 @@ public final class BitCommands {
     }
 
     private static void bitop(Args args, Keyspace keys, RespWriter out) throws RespException {
-        BiConsumer<BitSet, BitSet> operator = switch (args.option(1)) {
-            case "and" -> BitSet::and;
-            case "or" -> BitSet::or;
-            case "xor", "not" -> BitSet::xor;
-            default -> throw RespException.syntax();
-        };
-        boolean negates = args.is(1, "not", 0);
-        if (negates && args.count() != 4) {
-            throw new RespException("ERR BITOP NOT must be called with a single source key.");
-        }
+        BitOperator operator = BitOperator.parse(args);
+        boolean negates = operator == BitOperator.NOT;
         List<StringValue> sources = new ArrayList<>();
         int length = 0;
         for (byte[] key : args.from(3)) {
@@ -144,12 +136,12 @@ public final class BitCommands {
         int from = 0;
         while (from < length) {
             int to = Math.min(length, from + WINDOW_BYTES);
-            BitSet window = new BitSet();
-            window.set(0, (to - from) * Byte.SIZE, negates || args.is(1, "and", 0));
-            for (StringValue source : sources) {
-                keys.spend(1 + (to - from) / Bitmap.BYTES_PER_STEP);
-                operator.accept(window, BitSet.valueOf(source.read(from, to)));
-            }
+            int start = from;
+            Iterable<BitSet> windows = Iterables.map(sources, source -> {
+                keys.spend(1 + (to - start) / Bitmap.BYTES_PER_STEP);
+                return BitSet.valueOf(source.read(start, to));
+            });
+            BitSet window = operator.apply(windows.iterator(), (to - from) * Byte.SIZE);
             result.write(from, window.toByteArray());
             from = negates ? to : nextWindow(sources, to);
         }

@@ -5,6 +5,8 @@ import io.ringkv.protocol.keys.ExpiringField;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
+import io.ringkv.protocol.value.WholeNumber;
+import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.redis.tree.PageReader;
@@ -33,17 +35,19 @@ public final class CollectionDump {
 
     public CollectionDump(byte[] key, Row row, PageReader pages) {
         ValueType type = Objects.requireNonNull(row.type());
-        Head trees = new Head(new PageBuffer(pages), row.value());
+        Head trees = new Head(new PageBuffer(pages), type == ValueType.JSON ? Entry.empty() : row.value());
         this.key = key;
         this.command = switch (type) {
             case HASH -> row.fieldExpiry() == null ? "HSET" : "";
             case LIST -> "RPUSH";
             case SET -> "SADD";
             case ZSET -> "ZADD";
-            case STREAM, STRING -> "";
+            case STREAM, STRING, JSON, BLOOM -> "";
         };
         this.elements = switch (type) {
             case STREAM -> new StreamDump(key, new StreamValue(trees));
+            case JSON -> List.of(CollectionPart.withKey(CollectionPart.document(row.value()), key)).iterator();
+            case BLOOM -> chunks(key, new BloomFilter(trees));
             case STRING -> ranges(key, new StringValue(new PageBuffer(pages), row));
             default -> (command.isEmpty() ? fields(key, new HashValue(trees)) : elements(type, trees)).iterator();
         };
@@ -55,6 +59,13 @@ public final class CollectionDump {
                         StreamSupport.stream(
                                 string.extents(0, string.length()).spliterator(), false))
                 .map(extent -> CollectionPart.withKey(extent.toCommand(), key))
+                .iterator();
+    }
+
+    private static Iterator<List<byte[]>> chunks(byte[] key, BloomFilter filter) {
+        byte[] name = CollectionPart.commandNames(ValueType.BLOOM).get(0).getBytes(StandardCharsets.US_ASCII);
+        return Stream.iterate(filter.dump(0), chunk -> chunk.cursor() != 0, chunk -> filter.dump(chunk.cursor()))
+                .map(chunk -> List.of(name, key, WholeNumber.text(chunk.cursor()), chunk.bytes()))
                 .iterator();
     }
 

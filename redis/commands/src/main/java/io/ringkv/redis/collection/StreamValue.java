@@ -75,9 +75,11 @@ public final class StreamValue {
 
     /** Returns the id of the first entry; 0-0 if there is none. */
     public StreamId firstId() {
-        return size() == 0
-                ? StreamId.MIN
-                : StreamId.read(ByteBuffer.wrap(entries.at(0).key()));
+        return size() == 0 ? StreamId.MIN : idAt(0);
+    }
+
+    public StreamId idAt(long rank) {
+        return StreamId.read(ByteBuffer.wrap(entries.at(rank).key()));
     }
 
     public StreamId maxDeletedId() {
@@ -116,6 +118,11 @@ public final class StreamValue {
 
     public void removeFirst(long count) {
         entries.removeRange(0, count);
+    }
+
+    /** Removes an entry that every group has read, so that no group sees a gap. */
+    public void removeAt(long rank) {
+        entries.removeRange(rank, rank + 1);
     }
 
     public @Nullable StreamEntry get(StreamId id) {

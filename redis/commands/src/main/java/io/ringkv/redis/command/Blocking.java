@@ -15,6 +15,11 @@ public interface Blocking {
         /** Returns how many clients the key can serve now. */
         long available(Keyspace keys, byte[] key) throws RespException;
 
+        /** Whether {@link #available} can grow without a write. */
+        default boolean dependsOnTime() {
+            return false;
+        }
+
         /** Whether an error of {@link #available} ends the wait. Otherwise clients wait until the key is usable again. */
         default boolean failsWaiters() {
             return false;

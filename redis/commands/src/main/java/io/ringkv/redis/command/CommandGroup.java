@@ -16,6 +16,8 @@ public enum CommandGroup {
     BITMAP("bitmap"),
     HYPERLOGLOG("hyperloglog"),
     GEO("geo"),
+    JSON("json"),
+    BLOOM("bloom"),
     GENERIC("keyspace"),
     PUBSUB("pubsub"),
     TRANSACTIONS("transaction"),

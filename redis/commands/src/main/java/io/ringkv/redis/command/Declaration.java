@@ -61,7 +61,7 @@ public final class Declaration {
     @Nullable
     Merge merge;
 
-    List<String> readOptions = List.of();
+    final List<String> readOptions = new ArrayList<>();
     Function<Args, Databases> otherDatabases = args -> Databases.NONE;
     boolean usesDatabase;
 
@@ -177,8 +177,13 @@ public final class Declaration {
 
     /** Declares that an argument is the number of keys that follow it. */
     public Declaration countedKeys(int countIndex, KeySpec.Access access) {
+        return countedKeys(countIndex, 1, access);
+    }
+
+    /** Like the other {@code countedKeys}; with a step of 2, a value follows each key. */
+    public Declaration countedKeys(int countIndex, int step, KeySpec.Access access) {
         keySpecs.add(new KeySpec(
-                new KeyPositions(countIndex + 1, KeyPositions.COUNTED, 1, null), access));
+                new KeyPositions(countIndex + 1, KeyPositions.COUNTED, step, null), access));
         return this;
     }
 
@@ -190,7 +195,11 @@ public final class Declaration {
 
     /** Declares the options, in lower case, with which the command also needs read permission on its keys. */
     public Declaration readsWith(String... options) {
-        readOptions = List.of(options);
+        return readsWith(List.of(options));
+    }
+
+    public Declaration readsWith(List<String> options) {
+        readOptions.addAll(options);
         return this;
     }
 

@@ -10,7 +10,6 @@ import io.ringkv.redis.wire.RespWriter;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
@@ -118,10 +117,7 @@ final class KeylessCommands {
         Glob glob = glob(Objects.requireNonNullElse(scan.pattern(), new byte[] {'*'}));
         int count = (int) Math.min(
                 Math.max(scan.count(), inScript ? SCRIPT_COUNT_MIN : COUNT_MIN), COUNT_MAX);
-        ValueType type = Arrays.stream(ValueType.values())
-                .filter(each -> each.typeName().equals(scan.type()))
-                .findAny()
-                .orElse(null);
+        ValueType type = scan.type() == null ? null : ValueType.named(scan.type());
         // A client's page must be quick even if few keys match. Scripts usually read all pages.
         KeyFilter filter = new KeyFilter(glob.prefix(), inScript ? scan.pattern() : null, type);
         byte[] from = cursors.startOf(

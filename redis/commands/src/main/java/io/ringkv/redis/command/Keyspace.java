@@ -8,6 +8,7 @@ import io.ringkv.protocol.record.FieldExpiry;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.collection.BloomFilter;
 import io.ringkv.redis.collection.HashValue;
 import io.ringkv.redis.collection.ListValue;
 import io.ringkv.redis.collection.SortedSetValue;
@@ -394,6 +395,22 @@ public final class Keyspace {
 
     public StreamValue openStream(byte[] key) throws RespException {
         return new StreamValue(open(key, ValueType.STREAM));
+    }
+
+    public BloomFilter openBloomFilter(byte[] key) throws RespException {
+        return new BloomFilter(open(key, ValueType.BLOOM));
+    }
+
+    /** Returns the text of a JSON document, or null if the key does not exist. */
+    public byte @Nullable [] getJson(byte[] key) throws RespException {
+        Row row = find(key, ValueType.JSON);
+        return row == null ? null : row.value();
+    }
+
+    /** Replaces whatever the key holds by a JSON document. */
+    public void setJson(byte[] key, byte[] text, long expiryMs) {
+        addEvent(ValueType.JSON, event, key);
+        store.put(key, new StoredValue(ValueType.JSON, text, false), expiryMs);
     }
 
     /**

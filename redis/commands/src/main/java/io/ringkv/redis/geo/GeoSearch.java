@@ -19,6 +19,7 @@ import java.util.List;
 final class GeoSearch {
     private static final int BYTES_PER_MATCH = 100;
     private static final int STEPS_PER_CANDIDATE = 2;
+    private static final int VERTICES_PER_STEP = 16;
     private static final Position ORIGIN = new Position(0, 0);
 
     /** @param distance in the unit of the command */
@@ -41,6 +42,7 @@ final class GeoSearch {
 
     private Position center = ORIGIN;
     private @Nullable Shape extent;
+    private @Nullable Polygon polygon;
     private double unit = 1;
 
     private GeoSearch(Args args, Keyspace keys) throws RespException {
@@ -150,13 +152,20 @@ final class GeoSearch {
             storesDistance = true;
             return at + 1;
         }
+        if (args.is(at, "bypolygon", 1) && from.isEmpty() && extent == null) {
+            from = option;
+            polygon = Polygon.parse(args, at + 1);
+            extent = polygon.boundingCircle();
+            center = extent.center();
+            return at + 2 + 2 * polygon.vertices().size();
+        }
         if ((args.is(at, "frommember", 1) || args.is(at, "fromlonlat", 2))
                 && (from.isEmpty() || from.equals(option))) {
             from = option;
             return parseCenter(at + 1, option.equals("frommember"));
         }
         boolean isBox = args.is(at, "bybox", 3);
-        if ((isBox || args.is(at, "byradius", 2)) && (extent == null || extent.isBox() == isBox)) {
+        if ((isBox || args.is(at, "byradius", 2)) && polygon == null && (extent == null || extent.isBox() == isBox)) {
             return parseExtent(at + 1, isBox);
         }
         throw RespException.syntax();
@@ -199,9 +208,10 @@ final class GeoSearch {
             if (takesAny && matches.size() >= count) {
                 return;
             }
-            keys.spend(STEPS_PER_CANDIDATE);
-            Double meters = shape.distanceTo(Position.ofScore(element.score()));
-            if (meters != null) {
+            keys.spend(STEPS_PER_CANDIDATE + (polygon == null ? 0 : polygon.vertices().size() / VERTICES_PER_STEP));
+            Position position = Position.ofScore(element.score());
+            Double meters = shape.distanceTo(position);
+            if (meters != null && (polygon == null || polygon.contains(position))) {
                 keys.reserve(BYTES_PER_MATCH + element.member().length);
                 matches.add(new Match(element, meters / unit));
             }

@@ -15,6 +15,7 @@ import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.command.KeySpec;
 import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.json.Document;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -52,10 +53,19 @@ public final class DumpCommands {
     private static final class Inspection implements ValueSink {
         private boolean isEmpty = true;
         private int format = Formats.COLLECTIONS;
+        private boolean isDocument;
+        private byte[] document = {};
+
+        @Override
+        public void begin(ValueType type) {
+            isDocument = type == ValueType.JSON;
+            format = isDocument ? Formats.REDIS_8_VALUES : format;
+        }
 
         @Override
         public void element(byte[] element) {
             isEmpty = false;
+            document = isDocument ? element : document;
         }
 
         @Override
@@ -142,6 +152,9 @@ public final class DumpCommands {
         }
         if (expiryMs != Keyspace.NO_EXPIRY && expiryMs <= keys.nowMs()) {
             keys.delete(key);
+        } else if (value.isDocument) {
+            keys.setJson(key, Document.normalize(value.document, keys), expiryMs);
+            keys.addGenericEvent("restore", key);
         } else {
             KeyspaceValues.Replacement replacement =
                     new KeyspaceValues.Replacement(keys, key, expiryMs);

@@ -1,5 +1,7 @@
 package io.ringkv.redis.rdb;
 
+import io.ringkv.protocol.record.ValueType;
+
 import java.io.IOException;
 
 /** Skips the data of types that RingKV lacks. */
@@ -8,22 +10,32 @@ final class ForeignTypes {
             "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     private static final int MODULE_VERSION_BITS = 10;
 
-    private static final int END = 0;
+    static final int END = 0;
     private static final int SIGNED = 1;
     private static final int UNSIGNED = 2;
     private static final int FLOAT = 3;
     private static final int DOUBLE = 4;
-    private static final int STRING = 5;
+    static final int STRING = 5;
 
     private static final int ARRAY_INTEGER = 1;
     private static final int ARRAY_DOUBLE = 2;
     private static final int ARRAY_SHORT_STRING = 3;
 
+    /** The id of Redis' JSON type, in the version that stores a document as one string. */
+    static final long JSON = moduleId(ValueType.JSON.typeName(), 3);
+
     private ForeignTypes() {}
 
+    private static long moduleId(String name, int version) {
+        long id = 0;
+        for (int i = 0; i < name.length(); i++) {
+            id = id << 6 | NAME_LETTERS.indexOf(name.charAt(i));
+        }
+        return id << MODULE_VERSION_BITS | version;
+    }
+
     /** Returns the name of the module's type, as {@code TYPE} reports it. */
-    static String skipModule(RdbInput in) throws IOException {
-        long id = in.number();
+    static String skipModule(RdbInput in, long id) throws IOException {
         for (long tag = in.length(); tag != END; tag = in.length()) {
             RdbException.require(tag <= STRING, "the data of a module");
             switch ((int) tag) {

@@ -43,6 +43,8 @@ final class KeyspaceValues {
                         .forEach(each -> sink.scored(each.member(), each.score()));
             }
             case STREAM -> read(keys, keys.openStream(key), sink);
+            case JSON -> sink.element(Objects.requireNonNull(keys.getJson(key)));
+            case BLOOM -> throw new RespException("ERR Redis could not restore this Bloom filter; copy it with BF.SCANDUMP or COPY");
         }
     }
 

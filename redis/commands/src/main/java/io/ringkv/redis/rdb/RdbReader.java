@@ -113,7 +113,7 @@ public final class RdbReader {
             case FUNCTION -> library();
             case MODULE_DATA ->
                 handler.omitted(
-                        "the global data of the module type " + ForeignTypes.skipModule(in));
+                        "the global data of the module type " + ForeignTypes.skipModule(in, in.number()));
             case PROPERTY -> property();
             case FREQUENCY -> in.skip(1);
             case IDLE_TIME -> skipNumbers(1);

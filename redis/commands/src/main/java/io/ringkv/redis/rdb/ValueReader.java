@@ -79,11 +79,22 @@ final class ValueReader {
                     STREAM_WITH_PRODUCERS,
                     STREAM_WITH_NACKS ->
                 new StreamReader(in, encoding, begin(ValueType.STREAM)).read();
-            case MODULE -> refuse("type " + ForeignTypes.skipModule(in));
+            case MODULE -> module();
             case ARRAY -> {
                 ForeignTypes.skipArray(in);
                 refuse("type array");
             }
+        }
+    }
+
+    private void module() throws IOException {
+        long id = in.number();
+        if (id == ForeignTypes.JSON) {
+            RdbException.require(in.length() == ForeignTypes.STRING, "a JSON document");
+            begin(ValueType.JSON).element();
+            RdbException.require(in.length() == ForeignTypes.END, "a JSON document");
+        } else {
+            refuse("type " + ForeignTypes.skipModule(in, id));
         }
     }
 

@@ -41,6 +41,9 @@ public final class ValueWriter implements ValueSink {
     public void element(byte[] element) {
         count++;
         body.string(element);
+        if (type == ValueType.JSON) {
+            body.number(ForeignTypes.END);
+        }
     }
 
     @Override
@@ -104,6 +107,8 @@ public final class ValueWriter implements ValueSink {
             case SET -> Encoding.SET;
             case ZSET -> Encoding.ZSET;
             case STREAM -> Encoding.STREAM_WITH_COUNTERS;
+            case JSON -> Encoding.MODULE;
+            case BLOOM -> throw new IllegalStateException("RDB has no encoding for this Bloom filter");
         };
     }
 
@@ -116,6 +121,8 @@ public final class ValueWriter implements ValueSink {
         if (stringLength > 0) {
             extent(new Extent(stringLength, new byte[0]));
             before.unsignedByte(RdbInput.COMPRESSED).number(compressedBytes).number(stringLength);
+        } else if (type == ValueType.JSON) {
+            before.number(ForeignTypes.JSON).number(ForeignTypes.STRING);
         } else if (type != ValueType.STRING) {
             before.number(type == ValueType.STREAM ? stream.finish() : count);
         }

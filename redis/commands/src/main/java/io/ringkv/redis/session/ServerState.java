@@ -15,7 +15,7 @@ public final class ServerState {
 
     /** Returns the newest Redis version whose data commands are all available. Clients choose their commands by it. */
     public String redisVersion() {
-        return format < Formats.REDIS_8_VALUES ? "7.2.0" : "7.4.0";
+        return format < Formats.REDIS_8_VALUES ? "7.2.0" : "8.4.0";
     }
 
     public AclLog aclLog() {

@@ -12,9 +12,12 @@ import io.ringkv.redis.wire.RespException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.StreamSupport;
 
 /** How {@code XREAD} and {@code XREADGROUP} wait. */
 final class BlockingRead implements Blocking {
+    private static final int PENDING_CHECKED_MAX = 128;
+
     /** Every reader gets the same entries. */
     private record EntriesAfter(StreamId id) implements Need {
         @Override
@@ -25,7 +28,7 @@ final class BlockingRead implements Blocking {
     }
 
     /** Each entry goes to one consumer of the group. */
-    private record Undelivered(String groupName) implements Need {
+    private record Undelivered(String groupName, long claimIdleMs) implements Need {
         @Override
         public long available(Keyspace keys, byte[] key) throws RespException {
             StreamValue stream = keys.openStream(key);
@@ -33,7 +36,20 @@ final class BlockingRead implements Blocking {
             if (group == null) {
                 throw RespException.noSuchKey();
             }
-            return stream.size() - stream.countThrough(group.lastDelivered());
+            long undelivered = stream.size() - stream.countThrough(group.lastDelivered());
+            return undelivered > 0 || claimIdleMs < 0 ? undelivered : hasIdleEntry(stream, group, keys.nowMs()) ? 1 : 0;
+        }
+
+        /** Runs on the event loop, so it looks only at the first entries. Each is acknowledged or becomes idle soon. */
+        private boolean hasIdleEntry(StreamValue stream, ConsumerGroup group, long nowMs) {
+            return StreamSupport.stream(group.allPending(null).entries().spliterator(), false)
+                    .limit(PENDING_CHECKED_MAX)
+                    .anyMatch(pending -> pending.idleMs(nowMs) >= claimIdleMs && stream.get(pending.id()) != null);
+        }
+
+        @Override
+        public boolean dependsOnTime() {
+            return claimIdleMs >= 0;
         }
 
         @Override
@@ -54,10 +70,11 @@ final class BlockingRead implements Blocking {
 
     @Override
     public Need need(Args args, int index) throws RespException {
-        byte[] group = new ReadCommands(args).group();
+        ReadCommands read = new ReadCommands(args);
+        byte[] group = read.group();
         return group == null
                 ? new EntriesAfter(Streams.parse(args.text(idIndex(args, index)), 0))
-                : new Undelivered(new String(group, StandardCharsets.ISO_8859_1));
+                : new Undelivered(new String(group, StandardCharsets.ISO_8859_1), read.claimIdleMs());
     }
 
     private static int idIndex(Args args, int keyIndex) {
@@ -80,13 +97,14 @@ final class BlockingRead implements Blocking {
         return new Args(args.command(), words);
     }
 
-    /** Replaces {@code $}, because a later attempt would skip the entries that it is woken for. */
+    /** Replaces {@code $} and {@code +}, because a later attempt would skip the entries that it is woken for. */
     @Override
     public Args resolve(Args args, Keyspace keys) throws RespException {
         List<byte[]> words = new ArrayList<>(args.words());
         for (int i = 0; i < args.keys().size(); i++) {
-            if (args.is(idIndex(args, i), "$", 0)) {
-                String last = keys.openStream(args.keys().get(i)).lastId().toString();
+            String id = args.text(idIndex(args, i));
+            if (id.equals("$") || id.equals("+") && !args.writes()) {
+                String last = ReadCommands.after(id, keys.openStream(args.keys().get(i))).toString();
                 words.set(idIndex(args, i), last.getBytes(StandardCharsets.US_ASCII));
             }
         }

@@ -22,10 +22,14 @@ import org.jspecify.annotations.Nullable;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** {@code XREAD} and {@code XREADGROUP}. */
 public final class ReadCommands {
@@ -39,7 +43,7 @@ public final class ReadCommands {
                     .blocking(new BlockingRead())
                     .summary("Returns the entries after an id from each stream."),
             write(
-                            "XREADGROUP GROUP group consumer [COUNT count] [BLOCK milliseconds] [NOACK] STREAMS key... id...",
+                            "XREADGROUP GROUP group consumer [COUNT count] [BLOCK milliseconds] [CLAIM min-idle-time] [NOACK] STREAMS key... id...",
                             -7,
                             (args, keys, out) -> new ReadCommands(args).run(keys, out))
                     .streamKeys(4, READ_WRITE)
@@ -49,12 +53,16 @@ public final class ReadCommands {
                     .summary(
                             "Delivers new entries to a consumer for the id >, and otherwise its pending ones."));
 
-    /** @param after null for the entries that the group has not delivered yet */
+    /**
+     * @param after null for the entries that the group has not delivered yet
+     * @param claimed the pending entries that come before the new ones
+     */
     private record Source(
             byte[] key,
             StreamValue stream,
             @Nullable ConsumerGroup group,
-            @Nullable StreamId after) {
+            @Nullable StreamId after,
+            List<ConsumerGroup.Pending> claimed) {
         boolean readsHistory() {
             return group != null && after != null;
         }
@@ -64,6 +72,9 @@ public final class ReadCommands {
     private long count = -1;
     private long blockMillis;
     private boolean acknowledges;
+
+    /** -1 without {@code CLAIM}. */
+    private long claimIdleMs = -1;
 
     /** The index of the group's name, which the consumer's follows; 0 for none. */
     private int groupIndex;
@@ -105,12 +116,18 @@ public final class ReadCommands {
             return at + 2;
         }
         boolean isGroup = args.is(at, "group", 2);
-        if (!isGroup && !args.is(at, "noack", 0)) {
+        boolean isClaim = args.is(at, "claim", 1);
+        if (!isGroup && !isClaim && !args.is(at, "noack", 0)) {
             throw RespException.syntax();
         }
         if (!needsGroup) {
-            throw new RespException("ERR The " + (isGroup ? "GROUP" : "NOACK")
+            throw new RespException("ERR The " + args.text(at).toUpperCase(Locale.ROOT)
                     + " option is only supported by XREADGROUP. You called XREAD instead.");
+        }
+        if (isClaim) {
+            args.integer(at + 1, Long.MIN_VALUE, Long.MAX_VALUE, "min-idle-time is not an integer or out of range");
+            claimIdleMs = args.integer(at + 1, 0, Long.MAX_VALUE, "min-idle-time must be a positive integer");
+            return at + 2;
         }
         groupIndex = isGroup ? at + 1 : groupIndex;
         acknowledges |= !isGroup;
@@ -119,6 +136,10 @@ public final class ReadCommands {
 
     long blockMillis() {
         return blockMillis;
+    }
+
+    long claimIdleMs() {
+        return claimIdleMs;
     }
 
     /** Returns null for {@code XREAD}. */
@@ -140,7 +161,7 @@ public final class ReadCommands {
             }
             boolean isRepeated =
                     source.after == null && !delivering.add(ByteBuffer.wrap(source.key));
-            if (source.readsHistory() || !isRepeated && newEntries(source).size() > 0) {
+            if (source.readsHistory() || !isRepeated && source.claimed.size() + newEntries(source).size() > 0) {
                 ready.add(source);
             }
         }
@@ -162,19 +183,46 @@ public final class ReadCommands {
                     + new String(key, StandardCharsets.UTF_8) + "' or consumer group '"
                     + args.text(groupIndex) + "' in XREADGROUP with GROUP option");
         }
-        if (id.equals("$") && group != null) {
+        if ((id.equals("$") || id.equals("+")) && group != null) {
             throw new RespException(
-                    "ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return an empty result set.");
+                    "ERR The " + id + " ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. The " + id + " ID would just return an empty result set.");
         }
         if (id.equals(">") && group == null) {
             throw new RespException(
                     "ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.");
         }
-        return new Source(
-                key,
-                stream,
-                group,
-                id.equals(">") ? null : id.equals("$") ? stream.lastId() : Streams.parse(id, 0));
+        return group != null && id.equals(">")
+                ? new Source(key, stream, group, null, claimable(stream, group, keys))
+                : new Source(key, stream, group, after(id, stream), List.of());
+    }
+
+    /** Returns the id after which a read starts. {@code +} stands for the last entry, and {@code $} for the next one. */
+    static StreamId after(String id, StreamValue stream) throws RespException {
+        if (id.equals("+") && stream.size() > 0) {
+            return stream.idAt(stream.size() - 1).previous();
+        }
+        return id.equals("$") || id.equals("+") ? stream.lastId() : Streams.parse(id, 0);
+    }
+
+    /** Returns the pending entries that still exist and have been idle for long enough, the longest idle first. */
+    private List<ConsumerGroup.Pending> claimable(StreamValue stream, ConsumerGroup group, Keyspace keys) {
+        if (claimIdleMs < 0) {
+            return List.of();
+        }
+        NavigableSet<ConsumerGroup.Pending> found = new TreeSet<>(
+                Comparator.comparingLong(ConsumerGroup.Pending::deliveredMs).thenComparing(ConsumerGroup.Pending::id));
+        for (ConsumerGroup.Pending pending : group.allPending(null).entries()) {
+            boolean isFull = found.size() == count;
+            if (pending.idleMs(keys.nowMs()) >= claimIdleMs
+                    && (!isFull || pending.deliveredMs() < found.last().deliveredMs())
+                    && stream.get(pending.id()) != null) {
+                if (isFull) {
+                    found.pollLast();
+                }
+                found.add(isFull ? pending : Streams.reserved(pending, keys));
+            }
+        }
+        return List.copyOf(found);
     }
 
     private IndexRange newEntries(Source source) {
@@ -182,7 +230,7 @@ public final class ReadCommands {
                 ? Objects.requireNonNull(source.group).lastDelivered()
                 : source.after;
         return new IndexRange(source.stream.countThrough(after), source.stream.size())
-                .limited(0, count, false);
+                .limited(0, count - (count < 0 ? 0 : source.claimed.size()), false);
     }
 
     private void reply(Source source, Keyspace keys, RespWriter out) {
@@ -203,14 +251,29 @@ public final class ReadCommands {
         ConsumerGroup.Member consumer =
                 group.touch(args.bytes(groupIndex + 1), keys.nowMs(), !acknowledges);
         IndexRange range = newEntries(source);
-        out.array(range.size());
+        out.array(source.claimed.size() + range.size());
+        for (ConsumerGroup.Pending pending : source.claimed) {
+            writeDelivered(Objects.requireNonNull(source.stream.get(pending.id())), pending.idleMs(keys.nowMs()), pending.deliveries(), out);
+            group.assign(pending.id(), consumer, keys.nowMs(), pending.deliveries() + 1);
+        }
         for (StreamEntry entry : source.stream.range(range.from(), range.to(), false)) {
-            Streams.write(entry, out);
+            writeDelivered(entry, 0, 0, out);
             group.advanceTo(entry.id());
             if (!acknowledges) {
                 group.assign(entry.id(), consumer, keys.nowMs(), 1);
             }
         }
+    }
+
+    private void writeDelivered(StreamEntry entry, long idleMs, long deliveries, RespWriter out) {
+        if (claimIdleMs < 0) {
+            Streams.write(entry, out);
+            return;
+        }
+        out.array(4);
+        Streams.writeIdAndFields(entry, out);
+        out.integer(idleMs);
+        out.integer(deliveries);
     }
 
     private void redeliver(

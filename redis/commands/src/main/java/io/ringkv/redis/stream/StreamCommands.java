@@ -27,7 +27,7 @@ import java.util.List;
 
 /** The commands on the entries of a stream. */
 public final class StreamCommands {
-    private static final String TRIM = "(MAXLEN|MINID) threshold [LIMIT count]";
+    private static final String TRIM = "(MAXLEN|MINID) threshold [LIMIT count] " + References.SYNTAX;
 
     public static final List<Command> ALL = CommandGroup.STREAM.of(
             write(
@@ -62,6 +62,16 @@ public final class StreamCommands {
                     .key(1, WRITE)
                     .flags(FAST)
                     .summary("Deletes entries and returns how many existed."),
+            write("XDELEX key " + Deletion.SYNTAX, -5, Deletion::run)
+                    .key(1, WRITE)
+                    .flags(FAST)
+                    .event("")
+                    .summary("Deletes entries, with a choice for those that groups still refer to."),
+            write("XACKDEL key group " + Deletion.SYNTAX, -6, Deletion::run)
+                    .key(1, WRITE)
+                    .flags(FAST)
+                    .event("")
+                    .summary("Acknowledges entries and deletes them."),
             write("XTRIM key " + TRIM, -4, StreamCommands::xtrim)
                     .key(1, WRITE)
                     .summary("Deletes the oldest entries; fewer with ~ before the threshold."),
@@ -111,7 +121,7 @@ public final class StreamCommands {
         StreamId id = newId(stream.lastId(), given, generatesSequence, keys.nowMs());
         stream.add(id, args.from(at + 1));
         keys.addEvent(ValueType.STREAM, "xadd", args.bytes(1));
-        if (trim.apply(stream) > 0) {
+        if (trim.apply(stream, keys) > 0) {
             keys.addEvent(ValueType.STREAM, "xtrim", args.bytes(1));
         }
         Streams.write(id, out);
@@ -178,7 +188,7 @@ public final class StreamCommands {
             at = next;
         }
         trim.validate(true);
-        out.integer(trim.apply(keys.openStream(args.bytes(1))));
+        out.integer(trim.apply(keys.openStream(args.bytes(1)), keys));
     }
 
     private static void xsetid(Args args, Keyspace keys, RespWriter out) throws RespException {

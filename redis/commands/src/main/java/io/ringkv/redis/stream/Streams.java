@@ -25,7 +25,7 @@ final class Streams {
     private static final Pattern ID = Pattern.compile("([0-9]{1,20})(?:-([0-9]{1,20}))?");
     private static final int ID_CHARS_MAX = 41;
     private static final int NAME_BYTES_MAX = 1_024;
-    private static final long PENDING_BYTES = 100;
+    static final long PENDING_BYTES = 100;
 
     private Streams() {}
 
@@ -125,6 +125,10 @@ final class Streams {
 
     static void write(StreamEntry entry, RespWriter out) {
         out.array(2);
+        writeIdAndFields(entry, out);
+    }
+
+    static void writeIdAndFields(StreamEntry entry, RespWriter out) {
         write(entry.id(), out);
         out.array(entry.fields().size());
         entry.fields().forEach(out::bulk);

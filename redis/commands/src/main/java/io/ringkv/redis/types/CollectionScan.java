@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** One call of {@code HSCAN}, {@code SSCAN} or {@code ZSCAN}. */
 public final class CollectionScan {
@@ -18,15 +19,13 @@ public final class CollectionScan {
     private static final int COMPARISONS_PER_STEP = 100;
     private static final int WORD_OVERHEAD_BYTES = 32;
 
-    /** Redis returns a collection up to this size in one call, and programs have come to rely on that. */
-    private static final int WHOLE_SIZE_MAX = 128;
-
     private final Keyspace keys;
     private final long cursor;
     private final List<byte[]> words = new ArrayList<>();
     private long count = 10;
     private @Nullable Glob match;
     private int patternLength;
+    private boolean withValues = true;
 
     public CollectionScan(Args args, Keyspace keys) throws RespException {
         this.keys = keys;
@@ -37,14 +36,24 @@ public final class CollectionScan {
         this.cursor = Long.parseUnsignedLong(digits);
     }
 
-    /** Like Redis, this ignores the options if the key does not exist. */
-    public void parseOptions(Args args, long size) throws RespException {
-        for (int i = 3; size > 0 && i < args.count(); i += 2) {
+    /**
+     * Like Redis, this ignores the options if the key does not exist.
+     *
+     * @param isCompact whether Redis would return the collection in one call, on which programs have come to rely
+     */
+    public void parseOptions(Args args, long size, boolean isCompact) throws RespException {
+        for (int i = 3; size > 0 && i < args.count(); i++) {
             if (args.is(i, "count", 1)) {
-                count = args.integer(i + 1);
+                count = args.integer(++i);
             } else if (args.is(i, "match", 1)) {
-                patternLength = args.bytes(i + 1).length;
-                match = new Glob(args.bytes(i + 1));
+                patternLength = args.bytes(++i).length;
+                match = new Glob(args.bytes(i));
+            } else if (args.is(i, "novalues", 0) || args.is(i, "noscores", 0)) {
+                String command = args.is(i, "novalues", 0) ? "HSCAN" : "ZSCAN";
+                if (!args.name().equalsIgnoreCase(command)) {
+                    throw new RespException("ERR " + args.text(i).toUpperCase(Locale.ROOT) + " option can only be used in " + command);
+                }
+                withValues = false;
             } else {
                 throw RespException.syntax();
             }
@@ -55,7 +64,7 @@ public final class CollectionScan {
         if (patternLength > PATTERN_BYTES_MAX) {
             throw new RespException("ERR a pattern has at most " + PATTERN_BYTES_MAX + " bytes");
         }
-        count = size <= WHOLE_SIZE_MAX ? Math.max(count, size) : count;
+        count = isCompact ? Math.max(count, size) : count;
     }
 
     public long cursor() {
@@ -71,7 +80,7 @@ public final class CollectionScan {
         keys.spend((long) patternLength * name.length / COMPARISONS_PER_STEP);
         if (match == null || match.matches(name)) {
             addWord(name);
-            if (value != null) {
+            if (value != null && withValues) {
                 addWord(value);
             }
         }

@@ -94,7 +94,7 @@ public final class HashCommands {
             read("HRANDFIELD key [count [WITHVALUES]]", -2, HashCommands::hrandfield)
                     .key(1, READ)
                     .summary("Returns random fields; with a negative count they may repeat."),
-            read("HSCAN key cursor [MATCH pattern] [COUNT count]", -3, HashCommands::hscan)
+            read("HSCAN key cursor [MATCH pattern] [COUNT count] [NOVALUES]", -3, HashCommands::hscan)
                     .key(1, READ)
                     .summary("Iterates over the fields and values."));
 
@@ -216,7 +216,7 @@ public final class HashCommands {
     private static void hscan(Args args, Keyspace keys, RespWriter out) throws RespException {
         CollectionScan scan = new CollectionScan(args, keys);
         HashValue hash = keys.openHash(args.bytes(1));
-        scan.parseOptions(args, hash.size());
+        scan.parseOptions(args, hash.size(), ObjectEncodings.isListpack(hash));
         scan.write(
                 hash.scan(
                         scan.cursor(), scan.count(), entry -> scan.add(entry.key(), entry.value())),

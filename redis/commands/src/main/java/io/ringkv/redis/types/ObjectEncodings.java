@@ -14,7 +14,7 @@ import java.util.Iterator;
 import java.util.Objects;
 
 /** {@code OBJECT ENCODING}: the encoding that Redis, with its default settings, would choose for the current content. */
-final class ObjectEncodings {
+public final class ObjectEncodings {
     private static final int EMBSTR_BYTES_MAX = 44;
     private static final int LISTPACK_ELEMENTS_MAX = 128;
     private static final int LISTPACK_ELEMENT_BYTES_MAX = 64;
@@ -48,8 +48,9 @@ final class ObjectEncodings {
                         SetCommands.isIntset(keys.openSet(key))
                                 ? "intset"
                                 : ofHash(keys.openSet(key));
-                    case ZSET -> ofSortedSet(keys.openSortedSet(key));
+                    case ZSET -> isListpack(keys.openSortedSet(key)) ? "listpack" : "skiplist";
                     case STREAM -> "stream";
+                    case JSON, BLOOM -> "raw";
                 });
     }
 
@@ -58,15 +59,19 @@ final class ObjectEncodings {
     }
 
     private static String ofHash(HashValue hash) {
-        Iterable<Integer> lengths = Iterables.map(
-                hash.entries(), entry -> Math.max(entry.key().length, entry.value().length));
-        return isListpack(hash.size(), lengths) ? "listpack" : "hashtable";
+        return isListpack(hash) ? "listpack" : "hashtable";
     }
 
-    private static String ofSortedSet(SortedSetValue set) {
+    static boolean isListpack(HashValue hash) {
+        Iterable<Integer> lengths = Iterables.map(
+                hash.entries(), entry -> Math.max(entry.key().length, entry.value().length));
+        return isListpack(hash.size(), lengths);
+    }
+
+    public static boolean isListpack(SortedSetValue set) {
         Iterable<Integer> lengths =
                 Iterables.map(set.range(0, set.size(), false), each -> each.member().length);
-        return isListpack(set.size(), lengths) ? "listpack" : "skiplist";
+        return isListpack(set.size(), lengths);
     }
 
     private static boolean isListpack(long size, Iterable<Integer> lengths) {

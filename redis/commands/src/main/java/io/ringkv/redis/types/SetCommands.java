@@ -214,7 +214,7 @@ public final class SetCommands {
     private static void sscan(Args args, Keyspace keys, RespWriter out) throws RespException {
         CollectionScan scan = new CollectionScan(args, keys);
         HashValue set = keys.openSet(args.bytes(1));
-        scan.parseOptions(args, set.size());
+        scan.parseOptions(args, set.size(), ObjectEncodings.isListpack(set));
         if (set.isSmall()) {
             members(set).forEach(member -> scan.add(member, null));
             scan.write(0, out);

@@ -9,6 +9,7 @@ import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.StringValue;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
@@ -23,17 +24,20 @@ import java.util.List;
 
 /** The commands on strings, except for the counters. */
 public final class StringCommands {
+    private static final String EXPIRY = "[EX seconds|PX milliseconds|EXAT unix-time|PXAT unix-time-ms|KEEPTTL]";
+
     public static final List<Command> ALL = CommandGroup.STRING.of(
             read("GET key", 2, StringCommands::get)
                     .key(1, READ)
                     .flags(FAST)
                     .summary("Returns the value of a key."),
             write(
-                            "SET key value [NX|XX] [GET] [EX seconds|PX milliseconds|EXAT unix-time|PXAT unix-time-ms|KEEPTTL]",
+                            "SET key value [NX|XX|" + ValueCondition.SYNTAX + "] [GET] " + EXPIRY,
                             -3,
                             StringCommands::set)
                     .key(1, WRITE)
                     .readsWith("get")
+.readsWith(ValueCondition.OPTIONS)
                     .flags(DENYOOM)
                     .summary("Sets the value of a key."),
             write("SETNX key value", 3, StringCommands::setnx)
@@ -83,6 +87,25 @@ public final class StringCommands {
                     .flags(DENYOOM)
                     .event("set")
                     .summary("Sets several keys unless one of them exists."),
+            write("MSETEX numkeys (key value)... [NX|XX] " + EXPIRY, -4, StringCommands::msetex)
+                    .countedKeys(1, 2, WRITE)
+                    .parsedBy(StringCommands::indexAfterPairs)
+                    .flags(DENYOOM)
+                    .event("set")
+                    .summary("Sets several keys with the same expiry time, atomically."),
+            write("DELEX key [" + ValueCondition.SYNTAX + "]", -2, StringCommands::delex)
+                    .key(1, WRITE)
+                    .readsWith(ValueCondition.OPTIONS)
+                    .flags(FAST)
+                    .summary("Deletes a key if its value meets a condition."),
+            write("DELIFEQ key value", 3, (args, keys, out) -> deleteIf(new ValueCondition("ifeq", args.bytes(2)), args.bytes(1), keys, out))
+                    .key(1, READ_WRITE)
+                    .flags(FAST)
+                    .summary("Deletes a key if it has this value."),
+            read("DIGEST key", 2, StringCommands::digest)
+                    .key(1, READ)
+                    .flags(FAST)
+                    .summary("Returns the hash of a value, for IFDEQ and IFDNE."),
             read("STRLEN key", 2, StringCommands::strlen)
                     .key(1, METADATA)
                     .flags(FAST)
@@ -115,20 +138,28 @@ public final class StringCommands {
         boolean nx = false;
         boolean xx = false;
         boolean get = false;
+        ValueCondition condition = null;
         for (int i = 3; i < args.count(); i++) {
             switch (args.option(i)) {
                 case "nx" -> nx = true;
                 case "xx" -> xx = true;
                 case "get" -> get = true;
+                case "ifeq", "ifne", "ifdeq", "ifdne" -> {
+                    boolean conflicts = condition != null && !args.is(i, condition.option(), 0);
+                    condition = ValueCondition.at(args, i++);
+                    if (conflicts || condition == null) {
+                        throw RespException.syntax();
+                    }
+                }
                 default -> i = expiry.parse(i);
             }
         }
-        if (nx && xx) {
+        if (nx && xx || condition != null && (nx || xx)) {
             throw RespException.syntax();
         }
         byte[] key = args.bytes(1);
         long expiryMs = expiry.hasKeyword() ? keys.expiryMs(key) : expiry.timeMs(keys.nowMs());
-        boolean sets = !nx && !xx || keys.exists(key) == xx;
+        boolean sets = condition == null ? !nx && !xx || keys.exists(key) == xx : condition.holds(keys, key);
         if (get) {
             out.bulkOrNil(keys.get(key));
         } else if (sets) {
@@ -200,6 +231,70 @@ public final class StringCommands {
             setAll(args, keys);
         }
         out.integer(allAbsent);
+    }
+
+    private static int indexAfterPairs(Args args) throws RespException {
+        long pairs = args.integer(1, 1, Integer.MAX_VALUE, "invalid numkeys value");
+        if (2 + 2 * pairs > args.count()) {
+            throw new RespException("ERR wrong number of key-value pairs");
+        }
+        return 2 + 2 * (int) pairs;
+    }
+
+    private static void msetex(Args args, Keyspace keys, RespWriter out) throws RespException {
+        int end = indexAfterPairs(args);
+        ExpiryOption expiry = new ExpiryOption(args, "keepttl");
+        boolean nx = false;
+        boolean xx = false;
+        for (int i = end; i < args.count(); i++) {
+            switch (args.option(i)) {
+                case "nx" -> nx = true;
+                case "xx" -> xx = true;
+                default -> i = expiry.parse(i);
+            }
+        }
+        if (nx && xx) {
+            throw RespException.syntax();
+        }
+        long expiryMs = expiry.timeMs(keys.nowMs());
+        boolean sets = nx ? args.keys().stream().noneMatch(keys::exists) : !xx || args.keys().stream().allMatch(keys::exists);
+        for (int i = 2; sets && i < end; i += 2) {
+            byte[] key = args.bytes(i);
+            keys.set(key, args.bytes(i + 1), expiry.hasKeyword() ? keys.expiryMs(key) : expiryMs);
+        }
+        out.integer(sets);
+    }
+
+    private static void delex(Args args, Keyspace keys, RespWriter out) throws RespException {
+        byte[] key = args.bytes(1);
+        if (args.count() == 2) {
+            out.integer(keys.delete(key));
+            return;
+        }
+        if (args.count() != 4) {
+            throw RespException.wrongArity(args.name());
+        }
+        ValueCondition condition = ValueCondition.at(args, 2);
+        if (condition == null) {
+            throw new RespException("ERR Invalid condition. Use IFEQ, IFNE, IFDEQ, or IFDNE");
+        }
+        if (keys.exists(key) && keys.type(key) != ValueType.STRING) {
+            throw new RespException("ERR Key should be of string type if conditions are specified");
+        }
+        deleteIf(condition, key, keys, out);
+    }
+
+    private static void deleteIf(ValueCondition condition, byte[] key, Keyspace keys, RespWriter out) throws RespException {
+        out.integer(condition.holds(keys, key) && keys.delete(key));
+    }
+
+    private static void digest(Args args, Keyspace keys, RespWriter out) throws RespException {
+        byte[] value = keys.get(args.bytes(1));
+        if (value == null) {
+            out.nil();
+        } else {
+            out.bulk(ValueCondition.digest(value, keys));
+        }
     }
 
     private static void setAll(Args args, Keyspace keys) {

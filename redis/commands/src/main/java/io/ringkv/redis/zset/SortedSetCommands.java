@@ -22,6 +22,7 @@ import io.ringkv.redis.types.BlockingPop;
 import io.ringkv.redis.types.CollectionScan;
 import io.ringkv.redis.types.IndexRange;
 import io.ringkv.redis.types.MultiPop;
+import io.ringkv.redis.types.ObjectEncodings;
 import io.ringkv.redis.types.Sample;
 import io.ringkv.redis.wire.Doubles;
 import io.ringkv.redis.wire.RespException;
@@ -117,7 +118,7 @@ public final class SortedSetCommands {
             read("ZRANDMEMBER key [count [WITHSCORES]]", -2, SortedSetCommands::zrandmember)
                     .key(1, READ)
                     .summary("Returns random members; with a negative count they may repeat."),
-            read("ZSCAN key cursor [MATCH pattern] [COUNT count]", -3, SortedSetCommands::zscan)
+            read("ZSCAN key cursor [MATCH pattern] [COUNT count] [NOSCORES]", -3, SortedSetCommands::zscan)
                     .key(1, READ)
                     .summary("Iterates over the members and scores."));
 
@@ -258,7 +259,7 @@ public final class SortedSetCommands {
     private static void zscan(Args args, Keyspace keys, RespWriter out) throws RespException {
         CollectionScan scan = new CollectionScan(args, keys);
         SortedSetValue set = keys.openSortedSet(args.bytes(1));
-        scan.parseOptions(args, set.size());
+        scan.parseOptions(args, set.size(), ObjectEncodings.isListpack(set));
         scan.write(
                 set.scan(
                         scan.cursor(),

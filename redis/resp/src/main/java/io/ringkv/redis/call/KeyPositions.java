@@ -42,8 +42,8 @@ public record KeyPositions(
         if (last == COUNTED) {
             byte[] count = words.get(first - 1);
             boolean isValid =
-                    WholeNumber.isNumber(count) && WholeNumber.parse(count) <= words.size() - first;
-            end = isValid ? first + WholeNumber.parse(count) : first;
+                    WholeNumber.isNumber(count) && WholeNumber.parse(count) <= (words.size() - first) / step;
+            end = isValid ? first + step * WholeNumber.parse(count) : first;
         }
         for (int i = first; i < end && i < words.size(); i += step) {
             keys.add(words.get(i));

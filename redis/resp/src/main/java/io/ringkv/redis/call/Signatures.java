@@ -41,6 +41,16 @@ public final class Signatures {
             append 3 writes key=1
             asking 1
             auth -2 stateful
+            bf.add 3 writes key=1
+            bf.card 2 key=1
+            bf.exists 3 key=1
+            bf.info -2 key=1
+            bf.insert -4 writes key=1
+            bf.loadchunk 4 writes key=1
+            bf.madd -3 writes key=1
+            bf.mexists -3 key=1
+            bf.reserve -4 writes key=1
+            bf.scandump 3 key=1
             bitcount -2 key=1
             bitfield -2 writes key=1
             bitfield_ro -2 key=1
@@ -102,6 +112,9 @@ public final class Signatures {
             decr 2 writes key=1
             decrby 3 writes key=1
             del -2 writes keys=1,end,1
+            delex -2 writes key=1
+            delifeq 3 writes key=1
+            digest 2 key=1
             discard 1 stateful
             dump 2 key=1
             echo 2
@@ -147,24 +160,62 @@ public final class Signatures {
             hdel -3 writes key=1
             hello -1 stateful
             hexists 3 key=1
+            hexpire -6 writes key=1
+            hexpireat -6 writes key=1
+            hexpiretime -5 key=1
             hget 3 key=1
             hgetall 2 key=1
+            hgetdel -5 writes key=1
+            hgetex -5 writes key=1
             hincrby 4 writes key=1
             hincrbyfloat 4 writes key=1
             hkeys 2 key=1
             hlen 2 key=1
             hmget -3 key=1
             hmset -4 writes key=1
+            hpersist -5 writes key=1
+            hpexpire -6 writes key=1
+            hpexpireat -6 writes key=1
+            hpexpiretime -5 key=1
+            hpttl -5 key=1
             hrandfield -2 key=1
             hscan -3 key=1
             hset -4 writes key=1
+            hsetex -6 writes key=1
             hsetnx 4 writes key=1
             hstrlen 3 key=1
+            httl -5 key=1
             hvals 2 key=1
             incr 2 writes key=1
             incrby 3 writes key=1
             incrbyfloat 3 writes key=1
             info -1
+            json.arrappend -4 writes key=1
+            json.arrindex -4 key=1
+            json.arrinsert -5 writes key=1
+            json.arrlen -2 key=1
+            json.arrpop -2 writes key=1
+            json.arrtrim 5 writes key=1
+            json.clear -2 writes key=1
+            json.debug -2
+            json.debug|help 2
+            json.debug|memory -3 key=2
+            json.del -2 writes key=1
+            json.forget -2 writes key=1
+            json.get -2 key=1
+            json.merge 4 writes key=1
+            json.mget -3 keys=1,before-last,1
+            json.mset -4 writes keys=1,end,3
+            json.numincrby 4 writes key=1
+            json.nummultby 4 writes key=1
+            json.objkeys -2 key=1
+            json.objlen -2 key=1
+            json.resp -2 key=1
+            json.set -4 writes key=1
+            json.strappend -3 writes key=1
+            json.strlen -2 key=1
+            json.toggle -2 writes key=1
+            json.type -2 key=1
             keys 2
             latency -2
             latency|help 2
@@ -199,6 +250,7 @@ public final class Signatures {
             monitor 1 stateful
             move 3 writes key=1
             mset -3 writes keys=1,end,2
+            msetex -4 writes keys=2,counted,2
             msetnx -3 writes keys=1,end,2
             multi 1 stateful
             object -2
@@ -296,10 +348,12 @@ public final class Signatures {
             waitaof 4
             watch -2 stateful keys=1,end,1
             xack -4 writes key=1
+            xackdel -6 writes key=1
             xadd -5 writes key=1
             xautoclaim -6 writes key=1
             xclaim -6 writes key=1
             xdel -3 writes key=1
+            xdelex -5 writes key=1
             xgroup -2
             xgroup|create -5 writes key=2
             xgroup|createconsumer 5 writes key=2

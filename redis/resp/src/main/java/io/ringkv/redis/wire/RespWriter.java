@@ -71,6 +71,7 @@ public final class RespWriter {
     }
 
     public void simple(String text) {
+        requireSpace(0);
         out.writeByte('+');
         line(text);
     }
@@ -89,6 +90,13 @@ public final class RespWriter {
     /** Writes 1 or 0. */
     public void integer(boolean value) {
         integer(value ? 1 : 0);
+    }
+
+    /** Writes a boolean, which is an integer in RESP2. */
+    public void bool(boolean value) {
+        requireSpace(0);
+        out.writeByte(resp3 ? '#' : ':');
+        line(resp3 ? value ? "t" : "f" : value ? "1" : "0");
     }
 
     public void bulk(String text) {

@@ -52,6 +52,8 @@ public final class WaitQueues implements WaiterGate {
     /** A node that has not used a reservation after this time loses all its places, so that it delays the others only once. */
     private static final long RESERVATION_NANOS = 500_000_000L;
 
+    private static final long POLL_NANOS = 100_000_000L;
+
     private record WaiterId(long connection, long id) {}
 
     private static final class Entry {
@@ -105,6 +107,11 @@ public final class WaitQueues implements WaiterGate {
     private final Map<WaiterId, Entry> entries = new LinkedHashMap<>();
     private final Set<Entry> reservations = new LinkedHashSet<>();
     private final Set<Key> changed = new LinkedHashSet<>();
+
+    /** The keys for which some need {@linkplain Blocking.Need#dependsOnTime depends on time}. */
+    private final Set<Key> polled = new LinkedHashSet<>();
+
+    private long polledAt;
     private long lastTicket;
 
     /**
@@ -230,6 +237,10 @@ public final class WaitQueues implements WaiterGate {
             if (queue.sleeping.add(entry)) {
                 entry.queues.add(queue);
             }
+            if (each.need.dependsOnTime()) {
+                polledAt = polled.isEmpty() ? now : polledAt;
+                polled.add(each.key);
+            }
         }
         entries.put(waiter, entry);
         memory.add(entry.bytes);
@@ -260,6 +271,7 @@ public final class WaitQueues implements WaiterGate {
                     && queues.remove(queue.need, queue)
                     && queues.isEmpty()) {
                 byKey.remove(queue.key);
+                polled.remove(queue.key);
             }
         }
     }
@@ -340,6 +352,10 @@ public final class WaitQueues implements WaiterGate {
 
     public void tick(long now) {
         fronts.tick(now);
+        if (!polled.isEmpty() && now - polledAt >= POLL_NANOS) {
+            polledAt = now;
+            changed.addAll(polled);
+        }
         while (!reservations.isEmpty() && reservations.iterator().next().reservedUntil <= now) {
             Entry late = reservations.iterator().next();
             boolean isLocal = late.waiter.connection == OperationReplies.LOCAL;

@@ -45,6 +45,8 @@ final class CommandTables {
             case BITMAP -> "Bitmaps";
             case HYPERLOGLOG -> "HyperLogLog";
             case GEO -> "Geospatial indexes";
+            case JSON -> "JSON";
+            case BLOOM -> "Bloom filters";
             case GENERIC -> "Keys";
             case PUBSUB -> "Pub/sub";
             case TRANSACTIONS -> "Transactions";

@@ -4,6 +4,7 @@ import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.Page;
@@ -66,7 +67,7 @@ public final class PageAudit {
         } else if (row.isPage() && !PageKeys.isDecision(key)) {
             pages.add(HexFormat.of().formatHex(key));
             children = Page.childrenOf(row.value());
-        } else if (row.holdsCollection() || row.holdsPagedString()) {
+        } else if (row.holdsCollection() && row.type() != ValueType.JSON || row.holdsPagedString()) {
             children = Head.childrenOf(row.value());
         }
         for (PageId child : children) {

@@ -75,6 +75,12 @@ final class PostponedExpiry {
             // condition held.
             case "PEXPIREAT" -> postponeAt(words.subList(0, Math.min(3, words.size())), 2);
             case "SET" -> postponeAt(words, indexOf("PXAT", words, 3) + 1);
+            case "MSETEX" -> {
+                String pairs = LoggedCommands.word(words, 1);
+                yield pairs.matches("[0-9]{1,9}")
+                        ? postponeAt(words, indexOf("PXAT", words, 2 + 2 * Integer.parseInt(pairs)) + 1)
+                        : words;
+            }
             case "HPEXPIREAT" -> postponeAt(withoutCondition(words), 2, this::postponeField);
             case "HSETEX" -> {
                 int option = indexOf("PXAT", words, 2);

@@ -95,7 +95,7 @@ final class KeySelection {
                 throw new CommandException(
                         ExitCode.USAGE,
                         "--type=" + type
-                                + " is none of string, hash, list, set, zset, stream; leave it out for all keys");
+                                + " is none of string, hash, list, set, zset, stream, json, bloom; leave it out for all keys");
             }
             scan.option(Option.TYPE, type);
         }

@@ -39,6 +39,8 @@ public final class CollectionReader {
         first = switch (type) {
             case STREAM -> calls.send("XINFO", "STREAM", key);
             case STRING -> calls.send("STRLEN", key);
+            case JSON -> calls.send("JSON.GET", key);
+            case BLOOM -> calls.send("BF.SCANDUMP", key, FIRST_CURSOR);
             default -> requestPage(FIRST_CURSOR, KeyCalls.FIRST_COUNT);
         };
         encoding = type == ValueType.HASH && server.hasFieldExpiry(key) ? calls.send("OBJECT", "ENCODING", key) : null;
@@ -51,7 +53,7 @@ public final class CollectionReader {
             case HASH -> calls.send("HSCAN", key, cursor, "COUNT", count);
             case SET -> calls.send("SSCAN", key, cursor, "COUNT", count);
             case ZSET -> calls.send("ZSCAN", key, cursor, "COUNT", count);
-            case STRING, STREAM -> throw new IllegalArgumentException(type + " has no such pages");
+            case STRING, STREAM, JSON, BLOOM -> throw new IllegalArgumentException(type + " has no such pages");
         };
     }
 
@@ -72,11 +74,27 @@ public final class CollectionReader {
             new StreamReader(calls, key, commands).read(calls.await(first));
         } else if (type == ValueType.STRING) {
             readExtents(extent -> commands.accept(extent.toCommand()));
+        } else if (type == ValueType.JSON) {
+            byte[] text = calls.awaitBytes(first);
+            if (text.length > 0) {
+                commands.accept(CollectionPart.document(text));
+            }
+        } else if (type == ValueType.BLOOM) {
+            readChunks(commands);
         } else {
             readElements(commands);
         }
         if (!parts.isEmpty()) {
             consumer.accept(parts.build(false));
+        }
+    }
+
+    private void readChunks(Consumer<List<byte[]>> commands) {
+        List<RespValue> chunk = calls.await(first);
+        while (chunk.size() == 2 && !chunk.get(0).text().equals(FIRST_CURSOR)) {
+            byte[] cursor = chunk.get(0).bytes();
+            commands.accept(KeyCalls.words(CollectionPart.commandNames(type).get(0), cursor, chunk.get(1).bytes()));
+            chunk = calls.await(calls.send("BF.SCANDUMP", key, cursor));
         }
     }
 

@@ -59,6 +59,8 @@ final class PartsOfValue implements ValueSink {
     public void element(byte[] element) {
         if (type == ValueType.STRING) {
             string = element;
+        } else if (type == ValueType.JSON) {
+            add(CollectionPart.document(element));
         } else {
             addElement(List.of(element));
         }

@@ -3,6 +3,8 @@ package io.ringkv.client.command.rdb;
 import io.ringkv.client.command.content.CommandServer;
 import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.content.KeyWriter;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ExpiringField;
 import io.ringkv.protocol.keys.ListedKey;
@@ -71,6 +73,12 @@ public final class RdbExport implements KeyWriter {
 
     @Override
     public void write(CollectionPart part) {
+        if (part.type() == ValueType.BLOOM) {
+            throw new CommandException(
+                    ExitCode.REJECTED,
+                    "the key " + LeftOut.name(database, part.key()) + " is a Bloom filter, which Redis could not read;"
+                            + " the file is incomplete. Select other keys with --prefix or --type, or use another format");
+        }
         value.begin(part.type());
         List<List<byte[]>> commands = part.commands();
         if (part.type() == ValueType.STRING && part.isFirst()) {
@@ -84,6 +92,8 @@ public final class RdbExport implements KeyWriter {
                 value.extent(Extent.ofCommand(command));
             } else if (part.type() == ValueType.HASH) {
                 fields(command);
+            } else if (part.type() == ValueType.JSON) {
+                value.element(command.get(2));
             } else {
                 elements(part.type(), command);
             }

@@ -107,6 +107,10 @@ public final class LoggedCommands {
         if (database >= Slots.DATABASES && !isGlobal) {
             throw new RespException("RingKV has the databases 0 to " + (Slots.DATABASES - 1));
         }
+        if (name.startsWith("BF.")) {
+            // An add would create a filter without the earlier items, which it would then deny.
+            throw new RespException("the Bloom filters of Redis cannot be copied");
+        }
         requireApplicable(name, words);
         Args command = RedisCommands.TABLE.parse(translate(name, words));
         if (command.blocks() || command.command().has(Flag.STATEFUL)) {
@@ -162,7 +166,7 @@ public final class LoggedCommands {
         int at = 2;
         while (true) {
             switch (word(words, at)) {
-                case "NOMKSTREAM" -> at++;
+                case "NOMKSTREAM", "KEEPREF", "DELREF", "ACKED" -> at++;
                 case "MAXLEN", "MINID" -> at += word(words, at + 1).equals("=") ? 3 : 2;
                 case "LIMIT" -> {
                     return withRest(new ArrayList<>(words.subList(0, at)), words, at + 2);

@@ -18,7 +18,13 @@ record RedisKeyInfo(String type, long length) {
     /** Returns null for a string, and for a type that RingKV lacks. */
     @Nullable
     ValueType collectionType() {
-        return type.equals(STRING) ? null : ValueType.named(type);
+        return type.equals(STRING) ? null : copiedType(type);
+    }
+
+    /** Returns null for a type that cannot be copied. The bits of Redis' Bloom filters mean nothing here. */
+    static @Nullable ValueType copiedType(String name) {
+        ValueType known = ValueType.named(name);
+        return known == ValueType.BLOOM ? null : known;
     }
 
     /** Returns why RingKV cannot store the key; empty if it can, or if the key no longer exists. */
@@ -26,7 +32,7 @@ record RedisKeyInfo(String type, long length) {
         if (type.equals(NONE)) {
             return "";
         }
-        if (ValueType.named(type) == null) {
+        if (copiedType(type) == null) {
             return "type " + type;
         }
         return length > valueBytesMax

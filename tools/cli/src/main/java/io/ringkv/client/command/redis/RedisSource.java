@@ -6,7 +6,6 @@ import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.content.Window;
 import io.ringkv.client.command.redis.RedisReply.ReplyType;
 import io.ringkv.protocol.keys.CollectionPart;
-import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
@@ -128,7 +127,7 @@ final class RedisSource implements CommandServer, KeySource, AutoCloseable {
 
     /** Completes with whether Redis has the key, with a type that RingKV has too. */
     CompletableFuture<Boolean> has(byte[] key) {
-        return type(key).thenApply(type -> ValueType.named(type) != null);
+        return type(key).thenApply(type -> RedisKeyInfo.copiedType(type) != null);
     }
 
     CompletableFuture<Long> ttlMs(byte[] key) {

@@ -1,0 +1,195 @@
+package io.ringkv.redis.bloom;
+
+import static io.ringkv.redis.command.Declaration.read;
+import static io.ringkv.redis.command.Declaration.write;
+import static io.ringkv.redis.command.Flag.DENYOOM;
+import static io.ringkv.redis.command.Flag.FAST;
+import static io.ringkv.redis.command.KeySpec.Access.READ;
+import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
+import static io.ringkv.redis.command.KeySpec.Access.WRITE;
+
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.collection.BloomFilter;
+import io.ringkv.redis.collection.BloomLayer;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
+
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/** The commands on Bloom filters. */
+public final class BloomCommands {
+    public static final List<Command> ALL = CommandGroup.BLOOM.of(
+            write("BF.RESERVE key error-rate capacity [EXPANSION expansion] [NONSCALING]", -4, BloomCommands::reserve)
+                    .key(1, WRITE)
+                    .flags(DENYOOM, FAST)
+                    .summary("Creates a filter with a rate of false positives."),
+            write("BF.ADD key item", 3, (args, keys, out) -> add(args, 2, new FilterOptions(), keys, out))
+                    .key(1, READ_WRITE)
+                    .flags(DENYOOM)
+                    .summary("Adds an item, and returns 0 if it may have been there."),
+            write("BF.MADD key item...", -3, (args, keys, out) -> addAll(args, 2, new FilterOptions(), keys, out))
+                    .key(1, READ_WRITE)
+                    .flags(DENYOOM)
+                    .event("bf.add")
+                    .summary("Adds several items."),
+            write(
+                            "BF.INSERT key [CAPACITY capacity] [ERROR error-rate] [EXPANSION expansion] [NOCREATE] [NONSCALING] ITEMS item...",
+                            -4,
+                            BloomCommands::insert)
+                    .key(1, READ_WRITE)
+                    .flags(DENYOOM)
+                    .event("bf.add")
+                    .summary("Adds several items, with the options for a new filter."),
+            read("BF.EXISTS key item", 3, BloomCommands::exists)
+                    .key(1, READ)
+                    .summary("Returns 0 if an item was certainly not added."),
+            read("BF.MEXISTS key item...", -3, (args, keys, out) -> {
+                        out.array(args.count() - 2);
+                        exists(args, keys, out);
+                    })
+                    .key(1, READ)
+                    .summary("Looks for several items."),
+            read("BF.CARD key", 2, (args, keys, out) -> out.integer(sum(keys.openBloomFilter(args.bytes(1)), BloomLayer::items)))
+                    .key(1, READ)
+                    .flags(FAST)
+                    .summary("Returns the number of items that were added."),
+            read("BF.INFO key [CAPACITY|SIZE|FILTERS|ITEMS|EXPANSION]", -2, BloomCommands::info)
+                    .key(1, READ)
+                    .flags(FAST)
+                    .summary("Describes a filter."),
+            read("BF.SCANDUMP key iterator", 3, BloomCommands::dump)
+                    .key(1, READ)
+                    .summary("Returns a chunk of a filter, and the next iterator."),
+            write("BF.LOADCHUNK key iterator data", 4, BloomCommands::load)
+                    .key(1, WRITE)
+                    .flags(DENYOOM)
+                    .summary("Restores a chunk of BF.SCANDUMP."));
+
+    private static final List<String> INFO_OPTIONS = List.of("capacity", "size", "filters", "items", "expansion");
+    private static final List<String> INFO_NAMES =
+            List.of("Capacity", "Size", "Number of filters", "Number of items inserted", "Expansion rate");
+
+    /** Looking at a layer's block takes about as long as reading a kilobyte. */
+    private static final int STEPS_PER_LAYER = 4;
+
+    private static final int BYTES_PER_STEP = 256;
+
+    private BloomCommands() {}
+
+    private static void reserve(Args args, Keyspace keys, RespWriter out) throws RespException {
+        FilterOptions options = FilterOptions.ofReserve(args);
+        BloomFilter filter = keys.openBloomFilter(args.bytes(1));
+        if (filter.exists()) {
+            throw new RespException("ERR item exists");
+        }
+        options.create(filter);
+        out.ok();
+    }
+
+    private static void insert(Args args, Keyspace keys, RespWriter out) throws RespException {
+        FilterOptions options = new FilterOptions();
+        addAll(args, options.parseInsert(args), options, keys, out);
+    }
+
+    private static void addAll(Args args, int first, FilterOptions options, Keyspace keys, RespWriter out) throws RespException {
+        out.array(args.count() - first);
+        add(args, first, options, keys, out);
+    }
+
+    private static void add(Args args, int first, FilterOptions options, Keyspace keys, RespWriter out) throws RespException {
+        BloomFilter filter = keys.openBloomFilter(args.bytes(1));
+        if (!filter.exists()) {
+            options.create(filter);
+        }
+        for (byte[] item : args.from(first)) {
+            spend(filter, item, keys);
+            BloomFilter.Addition result = filter.add(item);
+            if (result != BloomFilter.Addition.FULL) {
+                out.bool(result == BloomFilter.Addition.ADDED);
+            } else {
+                String error = filter.expansion() == BloomFilter.NONSCALING
+                        ? "ERR non scaling filter is full"
+                        : "ERR the filter has grown " + BloomFilter.LAYERS_MAX + " times and is full; use a larger capacity or EXPANSION";
+                keys.reserve(error.length());
+                out.error(error);
+            }
+        }
+    }
+
+    private static void spend(BloomFilter filter, byte[] item, Keyspace keys) {
+        keys.spend((long) STEPS_PER_LAYER * filter.layers().size() + item.length / BYTES_PER_STEP);
+    }
+
+    private static void exists(Args args, Keyspace keys, RespWriter out) throws RespException {
+        BloomFilter filter = keys.openBloomFilter(args.bytes(1));
+        for (byte[] item : args.from(2)) {
+            spend(filter, item, keys);
+            out.bool(filter.contains(item));
+        }
+    }
+
+    private static long sum(BloomFilter filter, ToLongFunction<BloomLayer> amount) {
+        return filter.layers().stream().mapToLong(amount).sum();
+    }
+
+    private static BloomFilter existing(Args args, Keyspace keys) throws RespException {
+        BloomFilter filter = keys.openBloomFilter(args.bytes(1));
+        if (!filter.exists()) {
+            throw FilterOptions.notFound();
+        }
+        return filter;
+    }
+
+    private static void info(Args args, Keyspace keys, RespWriter out) throws RespException {
+        if (args.count() > 3) {
+            throw RespException.wrongArity(args.name());
+        }
+        BloomFilter filter = existing(args, keys);
+        boolean isAll = args.count() == 2;
+        int first = isAll ? 0 : INFO_OPTIONS.indexOf(args.option(2));
+        if (first < 0) {
+            throw new RespException("ERR Invalid information value");
+        }
+        long[] values = {
+            sum(filter, BloomLayer::capacity), sum(filter, BloomLayer::bytes), filter.layers().size(), sum(filter, BloomLayer::items), filter.expansion()
+        };
+        int count = isAll ? values.length : 1;
+        boolean hasNames = isAll || out.isResp3();
+        if (hasNames) {
+            out.map(count);
+        } else {
+            out.array(1);
+        }
+        for (int i = first; i < first + count; i++) {
+            if (hasNames) {
+                out.simple(INFO_NAMES.get(i));
+            }
+            boolean isNonscaling = i == values.length - 1 && values[i] == BloomFilter.NONSCALING;
+            out.integerOrNil(isNonscaling ? null : values[i]);
+        }
+    }
+
+    private static void dump(Args args, Keyspace keys, RespWriter out) throws RespException {
+        BloomFilter.Chunk chunk = existing(args, keys).dump(args.notNegative(2));
+        out.array(2);
+        out.integer(chunk.cursor());
+        out.bulk(chunk.bytes());
+    }
+
+    private static void load(Args args, Keyspace keys, RespWriter out) throws RespException {
+        boolean isHeader = args.integer(2) == BloomFilter.HEADER_CURSOR;
+        byte[] chunk = args.bytes(3);
+        boolean fits = isHeader
+                ? new BloomFilter(keys.replace(args.bytes(1), ValueType.BLOOM)).loadHeader(chunk)
+                : existing(args, keys).loadBlocks(chunk);
+        if (!fits) {
+            throw new RespException("ERR received bad data: this is no chunk of RingKV's BF.SCANDUMP for this filter. Those of Redis cannot be loaded");
+        }
+        out.ok();
+    }
+}

@@ -1,0 +1,179 @@
+package io.ringkv.redis.json;
+
+import static io.ringkv.redis.command.Declaration.read;
+
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The JSON document under one key, as one command reads and changes it. It is stored as compact text in the key's row. */
+public final class Document {
+    /** Reads or changes one selected value, and returns how to reply for it. */
+    @FunctionalInterface
+    interface Action {
+        Consumer<RespWriter> apply(JsonNode value) throws RespException;
+    }
+
+    private final Keyspace keys;
+    private final byte[] key;
+    private final Cost cost;
+    private final byte @Nullable [] stored;
+    private @Nullable JsonNode root;
+
+    Document(Keyspace keys, byte[] key, Cost cost) throws RespException {
+        this.keys = keys;
+        this.key = key;
+        this.cost = cost;
+        stored = keys.getJson(key);
+    }
+
+    /** Opens the document of the first argument. */
+    static Document of(Args args, Keyspace keys) throws RespException {
+        return new Document(keys, args.bytes(1), new Cost(keys));
+    }
+
+    /** Validates a text, and returns it as it is stored. */
+    public static byte[] normalize(byte[] text, Keyspace keys) throws RespException {
+        Cost cost = new Cost(keys);
+        return withinLimit(JsonWriter.text(JsonReader.parse(text, cost), cost), keys);
+    }
+
+    private static byte[] withinLimit(byte[] text, Keyspace keys) throws RespException {
+        if (text.length > keys.valueBytesMax()) {
+            throw new RespException("ERR the JSON document would have " + text.length + " bytes, but --max-value-bytes is "
+                    + keys.valueBytesMax() + "; nothing was applied");
+        }
+        return text;
+    }
+
+    Cost cost() {
+        return cost;
+    }
+
+    /** Returns the path at this index; the legacy root if there is no such argument. */
+    JsonPath path(Args args, int i) throws RespException {
+        return i < args.count() ? PathParser.parse(args.bytes(i), cost) : JsonPath.LEGACY_ROOT;
+    }
+
+    JsonNode value(Args args, int i) throws RespException {
+        return JsonReader.parse(args.bytes(i), cost);
+    }
+
+    boolean exists() {
+        return stored != null || root != null;
+    }
+
+    /** Returns the text as it was before the command. */
+    byte[] storedText() throws RespException {
+        if (stored == null) {
+            throw new RespException("ERR could not perform this operation on a key that doesn't exist");
+        }
+        return stored;
+    }
+
+    JsonNode root() throws RespException {
+        if (root == null) {
+            root = JsonReader.parse(storedText(), cost);
+        }
+        return root;
+    }
+
+    void setRoot(JsonNode value) {
+        root = value;
+    }
+
+    List<JsonNode> select(JsonPath path) throws RespException {
+        return path.select(root(), cost);
+    }
+
+    /** Returns the first value that a legacy path selects. */
+    JsonNode first(JsonPath path) throws RespException {
+        List<JsonNode> values = select(path);
+        if (values.isEmpty()) {
+            throw missing(path, "");
+        }
+        return values.get(0);
+    }
+
+    static RespException missing(JsonPath path, String alternative) {
+        return new RespException("ERR Path '" + path.text() + "' does not exist" + alternative);
+    }
+
+    /** Replies for each selected value, with nil for those of other kinds. A legacy path gets only the first reply. */
+    void read(JsonPath path, JsonNode.Kind kind, Action action, RespWriter out) throws RespException {
+        if (!path.isLegacy()) {
+            replyToAll(applyToAll(select(path), kind, action), out);
+        } else if (!exists()) {
+            out.nil();
+        } else {
+            JsonNode value = first(path);
+            if (value.kind() != kind) {
+                throw new RespException("WRONGTYPE wrong type of path value - expected " + kind.typeName()
+                        + " but found " + value.kind().typeName());
+            }
+            action.apply(value).accept(out);
+        }
+    }
+
+    /** Like {@link #read}, but stores the changes. A legacy path changes all values too, and gets the last reply. */
+    void change(JsonPath path, JsonNode.Kind kind, Action action, RespWriter out) throws RespException {
+        List<Optional<Consumer<RespWriter>>> replies = applyToAll(select(path), kind, action);
+        Optional<Consumer<RespWriter>> last = replies.stream().flatMap(Optional::stream).reduce((earlier, later) -> later);
+        if (last.isPresent()) {
+            store();
+        }
+        if (path.isLegacy()) {
+            last.orElseThrow(() -> missing(path, " or is not of type " + kind.typeName())).accept(out);
+        } else {
+            replyToAll(replies, out);
+        }
+    }
+
+    private List<Optional<Consumer<RespWriter>>> applyToAll(List<JsonNode> values, JsonNode.Kind kind, Action action) throws RespException {
+        List<Optional<Consumer<RespWriter>>> replies = new ArrayList<>();
+        for (JsonNode value : values) {
+            cost.addBytes(JsonReader.NODE_BYTES);
+            replies.add(value.kind() == kind ? Optional.of(action.apply(value)) : Optional.empty());
+        }
+        return replies;
+    }
+
+    private static void replyToAll(List<Optional<Consumer<RespWriter>>> replies, RespWriter out) {
+        out.array(replies.size());
+        replies.forEach(reply -> reply.orElse(RespWriter::nil).accept(out));
+    }
+
+    static Consumer<RespWriter> integer(long number) {
+        return out -> out.integer(number);
+    }
+
+    /** Writes the changed document, and returns the number of values that were deleted from it. */
+    long store() throws RespException {
+        JsonWriter writer = writer();
+        keys.setJson(key, withinLimit(writer.write(root()), keys), keys.expiryMs(key));
+        return writer.deletedCount();
+    }
+
+    /** Returns the text that {@link #store} would write. */
+    byte[] encode() throws RespException {
+        return withinLimit(writer().write(root()), keys);
+    }
+
+    private JsonWriter writer() {
+        return new JsonWriter(JsonWriter.Layout.COMPACT, JsonReader.DEPTH_MAX, cost);
+    }
+
+    void delete() {
+        keys.addEvent(ValueType.JSON, "json.del", key);
+        keys.delete(key);
+    }
+}
