@@ -37,6 +37,7 @@ public final class Row {
     private static final byte PAGE = 11;
     private static final byte JSON = 12;
     private static final byte BLOOM = 13;
+    private static final byte KIND_MAX = BLOOM;
     private static final byte[] EMPTY = new byte[0];
 
     /** The expiry of a key that does not expire. */
@@ -231,7 +232,7 @@ public final class Row {
     public boolean intactFor(int slot, byte[] key) {
         return bytes.length >= FIXED_BYTES + CHECKSUM_BYTES
                 && bytes[16] >= FLUSH
-                && bytes[16] <= PAGE
+                && bytes[16] <= KIND_MAX
                 && bytes.length >= valueOffset() + CHECKSUM_BYTES
                 && Bytes.getInt(bytes, bytes.length - CHECKSUM_BYTES) == checksum(slot, key, bytes);
     }

@@ -86,10 +86,10 @@ class DumpTest {
             if (run("RESTORE k 0 # REPLACE", payload).firstError() != null) {
                 refused++;
                 assertThat(run("GET k").text()).isEqualTo("old");
+            } else if (run("EXISTS k").text().equals("0")) {
+                // Only the deadlines of fields can make a restored key vanish.
+                assertThat((int) payload[0]).as(HexFormat.of().formatHex(payload)).isIn(22, 24, 25);
             } else {
-                assertThat(run("EXISTS k").text())
-                        .as(HexFormat.of().formatHex(payload))
-                        .isEqualTo("1");
                 assertThat(run("RESTORE k 0 # REPLACE", run("DUMP k").bytes()).text())
                         .as(HexFormat.of().formatHex(payload))
                         .isEqualTo("OK");

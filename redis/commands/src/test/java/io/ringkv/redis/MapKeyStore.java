@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** The rows of database 1 in maps, with a clock that stands still. Freed subtrees stay. */
+/** The rows of database 1 in maps, with a clock that only the test moves. Freed subtrees stay. */
 final class MapKeyStore implements KeyStore {
     static final long NOW_MS = 1_700_000_000_000L;
 
@@ -30,6 +30,7 @@ final class MapKeyStore implements KeyStore {
     private final Map<PageId, byte[]> pages = new HashMap<>();
     private final RandomGenerator random = new SplittableRandom(1);
     private StringLimits limits = new StringLimits(Limits.DEFAULT, 1_024, true);
+    private long nowMs = NOW_MS;
     private long allocated;
     private int changes;
     private int pagesRead;
@@ -73,6 +74,10 @@ final class MapKeyStore implements KeyStore {
         limits = newLimits;
     }
 
+    void passTime(long millis) {
+        nowMs += millis;
+    }
+
     void loseAllPages() {
         pages.clear();
     }
@@ -99,7 +104,7 @@ final class MapKeyStore implements KeyStore {
 
     @Override
     public long nowMs() {
-        return NOW_MS;
+        return nowMs;
     }
 
     @Override
@@ -119,7 +124,8 @@ final class MapKeyStore implements KeyStore {
 
     @Override
     public Row find(byte[] key) {
-        return rows.get(ByteBuffer.wrap(key));
+        Row row = rows.get(ByteBuffer.wrap(key));
+        return row == null || row.hasExpiredAt(nowMs) ? null : row;
     }
 
     @Override
@@ -143,7 +149,7 @@ final class MapKeyStore implements KeyStore {
     public void put(byte[] key, StoredValue value, long expiryMs) {
         changes++;
         Row row = Row.withValue(slot(), key, new Version(1, changes), null, expiryMs, value);
-        rows.compute(ByteBuffer.wrap(key), (any, old) -> row.hasExpiredAt(NOW_MS) ? null : row);
+        rows.compute(ByteBuffer.wrap(key), (any, old) -> row.hasExpiredAt(nowMs) ? null : row);
     }
 
     @Override

@@ -22,6 +22,12 @@ import io.ringkv.script.lua.Values;
 final class Globals {
     private Globals() {}
 
+    /** Has only the clock, as in Redis. It counts elapsed seconds, because a script has no process of its own. */
+    private static Table operatingSystem(Memory memory) {
+        long start = System.nanoTime();
+        return new Library(memory).add("clock", call -> Call.result((System.nanoTime() - start) / 1e9)).table();
+    }
+
     static Table make(Machine machine, RedisLibrary redis, LuaRandom random, JsonOptions json) {
         Memory memory = machine.memory();
         Library globals = new Library(memory);
@@ -38,6 +44,7 @@ final class Globals {
                 .set("struct", StructLibrary.make(new Library(memory)))
                 .set("cjson", JsonLibrary.make(new Library(memory), json))
                 .set("cmsgpack", MessagePackLibrary.make(new Library(memory)))
+                .set("os", operatingSystem(memory))
                 .set("redis", server)
                 .set("server", server)
                 .set("KEYS", new Table(memory))

@@ -63,7 +63,7 @@ final class RedisLibrary {
                 .set("REPL_REPLICA", 2.0)
                 .set("REPL_ALL", (double) REPLICATION_FLAGS)
                 .set("REDIS_VERSION", "8.4.0")
-                .set("REDIS_VERSION_NUM", (double) 0x70400)
+                .set("REDIS_VERSION_NUM", (double) 0x80400)
                 .table();
     }
 

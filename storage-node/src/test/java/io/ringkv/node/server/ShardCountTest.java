@@ -80,11 +80,10 @@ class ShardCountTest {
     }
 
     @Test
-    void a_size_limit_is_not_divided_among_saved_shards() {
+    void a_size_limit_keeps_the_saved_shards() {
         choose("--shards=2");
 
-        assertThatThrownBy(() -> choose("--max-store-bytes=100000000"))
-                .hasMessageContaining("give --shards=1");
+        assertThat(choose("--max-store-bytes=100000000")).isEqualTo(new ShardCount(2, 2));
     }
 
     @Test

@@ -59,6 +59,18 @@ class BlockingScenarioTest extends Scenario {
     }
 
     @Test
+    void a_claiming_reader_is_woken_when_a_pending_entry_has_become_idle() {
+        run("XGROUP CREATE " + KEY + " g $ MKSTREAM");
+        run("XADD " + KEY + " 1 f v");
+        run("XREADGROUP GROUP g first STREAMS " + KEY + " >");
+        RedisClient claimer = block(1, "XREADGROUP GROUP g second CLAIM 1000 BLOCK 0 STREAMS " + KEY + " >");
+        script.seconds(0.5);
+        assertThat(claimer.received()).isEmpty();
+        script.seconds(0.6);
+        assertThat(claimer.received()).singleElement().asString().contains("[1-0, [f, v], 1");
+    }
+
+    @Test
     void a_script_wakes_every_reader_of_a_stream_and_one_consumer_of_a_group() {
         run("XGROUP CREATE " + KEY + " workers $ MKSTREAM");
         String streams = "BLOCK 0 STREAMS " + KEY + " " + script.keyOf(replicas.get(1)) + " $ $";

@@ -3,7 +3,6 @@ package io.ringkv.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.access.Eviction;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.port.RowSpace;
@@ -13,6 +12,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Eviction;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.simulation.settings.ClusterSettings;
 import io.ringkv.simulation.settings.SimSettings;
@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -114,6 +116,26 @@ class EvictionScenarioTest {
                 () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
         assertThat(remaining("second")).isBetween(KEYS / 5L, KEYS / 2L);
         assertThat(nodes()).allMatch(node -> bytes(node) < LIMIT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"allkeys-lfu", "allkeys-random"})
+    void a_limit_and_a_policy_that_are_set_at_run_time_apply_to_every_node(String policy) {
+        script = script(Eviction.NOEVICTION, 100 * LIMIT, Slots.COUNT);
+        fill("first");
+        assertThat(script.redis(nodes().get(1), "CONFIG SET maxmemory " + LIMIT + " maxmemory-policy " + policy)).isEqualTo("OK");
+        script.waitFor("the stores to shrink", () -> nodes().stream().allMatch(node -> bytes(node) < LIMIT));
+        fill("second");
+        assertThat(remaining("second")).isBetween(KEYS / 5L, KEYS / 2L);
+    }
+
+    @Test
+    void lfu_keeps_a_key_that_was_read_often_long_ago() {
+        script = script(Eviction.ALLKEYS_LFU);
+        put("often", PADDING, "");
+        IntStream.range(0, 100).forEach(i -> value("often"));
+        fill("first");
+        assertThat(value("often")).isEqualTo(PADDING);
     }
 
     @Test

@@ -90,27 +90,21 @@ public final class BitCommands {
 
     private static void bitcount(Args args, Keyspace keys, RespWriter out) throws RespException {
         Bitmap bitmap = new Bitmap(keys, args.bytes(1));
-        if (!keys.exists(args.bytes(1))) {
-            out.integer(0);
-            return;
-        }
-        if (args.count() > 5) {
-            throw RespException.syntax();
-        }
+        IndexRange range = range(args, 2, bitmap.length());
         boolean isReversed =
                 args.count() > 3 && args.integer(2) < 0 && args.integer(3) < args.integer(2);
-        out.integer(isReversed ? 0 : bitmap.count(range(args, 2, bitmap.length())));
+        out.integer(isReversed ? 0 : bitmap.count(range));
     }
 
     private static void bitpos(Args args, Keyspace keys, RespWriter out) throws RespException {
         args.integer(2);
         long wanted = args.integer(2, 0, 1, "The bit argument must be 1 or 0.");
         Bitmap bitmap = new Bitmap(keys, args.bytes(1));
+        IndexRange range = range(args, 3, bitmap.length());
         if (!keys.exists(args.bytes(1))) {
             out.integer(-wanted);
             return;
         }
-        IndexRange range = range(args, 3, bitmap.length());
         long at = bitmap.find(wanted, range);
         // Without an explicit end, the string counts as followed by zeros.
         boolean isPadding = wanted == 0 && args.count() < 5 && range.size() > 0;

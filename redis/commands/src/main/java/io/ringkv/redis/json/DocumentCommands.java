@@ -64,7 +64,7 @@ public final class DocumentCommands {
                     "JSON.DEBUG",
                     read("MEMORY key [path]", -3, DocumentCommands::memory)
                             .key(2, READ)
-                            .summary("Returns the stored size of the values at a path.")));
+                            .summary("Returns the stored size of the values at a path.")).summary("Inspects documents."));
 
     private DocumentCommands() {}
 

@@ -72,6 +72,7 @@ public final class ClientFilter {
             case "type" -> ofType(args, i + 1);
             case "addr" -> client -> client.address().equals(value);
             case "maxage" -> {
+                args.integer(i + 1);
                 long seconds = args.integer(i + 1, 1, Long.MAX_VALUE, "maxage should be greater than 0");
                 yield client -> client.ageSeconds() >= seconds;
             }

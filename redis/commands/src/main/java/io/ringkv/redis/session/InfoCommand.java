@@ -147,6 +147,7 @@ public final class InfoCommand {
         field("connected_clients", node.number("clients"));
         gauge("maxclients", "clients-max");
         field("blocked_clients", node.number("blocked-clients"));
+        field("total_blocking_keys", node.number("blocking-keys"));
         field("pubsub_clients", node.number("subscribers"));
         field("tracking_clients", node.number("tracking-clients"));
     }

@@ -49,8 +49,8 @@ final class Deletion {
 
     static void run(Args args, Keyspace keys, RespWriter out) throws RespException {
         boolean acknowledges = args.name().equals("xackdel");
-        Deletion deletion = new Deletion(args, acknowledges ? 3 : 2);
         StreamValue stream = keys.openStream(args.bytes(1));
+        Deletion deletion = new Deletion(args, acknowledges ? 3 : 2);
         ConsumerGroup group = acknowledges ? stream.group(args.bytes(2)) : null;
         References references = Objects.requireNonNullElse(deletion.references, References.KEEPREF);
         List<ConsumerGroup> groups = references.groupsOf(stream, keys);

@@ -89,8 +89,10 @@ public final class FieldExpiryCommands {
         this.args = args;
         this.keys = keys;
         this.key = args.bytes(1);
-        // Redis checks the type before the arguments.
-        keys.openHash(key);
+        if (!args.name().equals("hsetex")) {
+            // Redis checks the type before the arguments.
+            keys.openHash(key);
+        }
     }
 
     /** Returns a command that removes some expired fields of a hash, and changes nothing else: its condition never holds. */

@@ -267,19 +267,19 @@ public final class StringCommands {
 
     private static void delex(Args args, Keyspace keys, RespWriter out) throws RespException {
         byte[] key = args.bytes(1);
-        if (args.count() == 2) {
+        if (args.count() != 2 && args.count() != 4) {
+            throw RespException.wrongArity(args.name());
+        }
+        if (args.count() == 2 || !keys.exists(key)) {
             out.integer(keys.delete(key));
             return;
         }
-        if (args.count() != 4) {
-            throw RespException.wrongArity(args.name());
+        if (keys.type(key) != ValueType.STRING) {
+            throw new RespException("ERR Key should be of string type if conditions are specified");
         }
         ValueCondition condition = ValueCondition.at(args, 2);
         if (condition == null) {
             throw new RespException("ERR Invalid condition. Use IFEQ, IFNE, IFDEQ, or IFDNE");
-        }
-        if (keys.exists(key) && keys.type(key) != ValueType.STRING) {
-            throw new RespException("ERR Key should be of string type if conditions are specified");
         }
         deleteIf(condition, key, keys, out);
     }

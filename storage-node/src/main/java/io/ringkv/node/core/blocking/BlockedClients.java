@@ -260,6 +260,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
 
     @Override
     public Reply addStats(Reply stats) {
-        return stats.withItem(StatsSource.count("blocked-clients", byId.size()));
+        return stats.withItem(StatsSource.count("blocked-clients", byId.size()))
+.withItem(StatsSource.count("blocking-keys", localQueues.keyCount()));
     }
 }

@@ -247,6 +247,10 @@ public final class WaitQueues implements WaiterGate {
         return ticket;
     }
 
+    int keyCount() {
+        return byKey.size();
+    }
+
     public boolean hasWaiters(Key key) {
         return byKey.containsKey(key);
     }

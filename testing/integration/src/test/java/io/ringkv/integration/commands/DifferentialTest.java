@@ -35,7 +35,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Sends generated commands on all data types to RingKV and to Redis 7.2, and compares the replies. Pages have 64 bytes,
+ * Sends generated commands on all data types to RingKV and to a reference server, and compares the replies. Pages have 64 bytes,
  * so that trees are deep and every kind of split and merge happens.
  */
 @Tag("process")
@@ -116,6 +116,27 @@ class DifferentialTest {
             assertThat(pages()).isGreaterThan(100);
             ringKv.call("FLUSHDB");
             Await.until("all pages are freed", Tool.TIMEOUT, () -> pages() == 0);
+        }
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @CsvSource({"redis-8, 2", "redis-8, 3", "kvrocks, 2"})
+    void newer_commands_get_the_replies_of_their_reference(String name, String protocol) throws IOException {
+        RandomCommands commands = new RandomCommands(Long.getLong("ringkv.differential.seed", 0) + Long.parseLong(protocol), "templates-" + name + ".txt");
+        try (RealRedis other = name.equals("kvrocks") ? RealRedis.kvrocks() : new RealRedis("redis-server-8.8", List.of());
+                RespWire ringKv = new RespWire(server.port());
+                RespWire reference = new RespWire(other.port())) {
+            for (RespWire wire : List.of(ringKv, reference)) {
+                wire.call("HELLO", protocol);
+                wire.call("JSON.MSET", "document0", "$", "[]", "document1", "$", "[]");
+            }
+            List<String> mismatches = new ArrayList<>();
+            for (int sent = 0; sent < COMMANDS && mismatches.size() < 10; sent += PIPELINE_DEPTH) {
+                mismatches.addAll(mismatches(Stream.generate(commands::next).limit(PIPELINE_DEPTH).toList(), ringKv, reference));
+            }
+            ringKv.call("FLUSHDB");
+            assertThat(mismatches).isEmpty();
         }
     }
 
@@ -213,7 +234,8 @@ class DifferentialTest {
                         ",".equals(number.group(1)) ? "," : "",
                         Double.valueOf(number.group(2))))
                 .replace("$2\r\n-0\r\n", "$1\r\n0\r\n")
-                .replace(",-0\r\n", ",0\r\n");
+                .replace(",-0\r\n", ",0\r\n")
+                .replace("an ID, '+', or '$'", "an ID or '$'");
         if (name.equals("XINFO") || name.equals("XPENDING")) {
             text = text.replaceAll(":\\d{13}\r\n", ":time\r\n")
                     .replaceAll(

@@ -10,11 +10,13 @@ import java.util.SplittableRandom;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Generates commands on all data types from the templates in {@code resp/templates.txt}. A few are malformed. */
+/** Generates commands on all data types from a file of templates in {@code resp/}. A few are malformed. */
 public final class RandomCommands {
     private static final Pattern TOKEN = Pattern.compile("[\\[\\](){}|]|[^\\s\\[\\](){}|]+");
     private static final List<String> TYPED_KEYS =
             List.of("hash", "list", "set", "zset", "stream", "string");
+    private static final List<String> STEPS =
+            List.of(".a", ".b", "['c']", ".*", "..a", "[0]", "[-1]", "[0:2]", "[?(@.a==1)]", "[?(@.a>1&&@.a<3)]");
     private static final List<String> JUNK =
             List.of("x", "-1", "0", "1.5", "9223372036854775807", "COUNT");
 
@@ -24,9 +26,13 @@ public final class RandomCommands {
     private long lastId = 1;
 
     public RandomCommands(long seed) throws IOException {
+        this(seed, "templates.txt");
+    }
+
+    public RandomCommands(long seed, String templates) throws IOException {
         random = new SplittableRandom(seed);
         List<String> section = common;
-        for (String line : RespTable.resource("templates.txt").lines().toList()) {
+        for (String line : RespTable.resource(templates).lines().toList()) {
             if (line.equals("[rare]")) {
                 section = rare;
             } else if (!line.isEmpty() && !line.startsWith("#") && !line.startsWith("[")) {
@@ -47,7 +53,7 @@ public final class RandomCommands {
         if (random.nextInt(25) == 0
                 && words.size() > 2
                 && !template.matches(
-                        ".*(RAND|SCAN|SPOP|NAMES|ASCENDING|EXPIREAT|SETBIT|BITFIELD|SETID|SORT_RO).*")) {
+                        ".*(RAND|SCAN|SPOP|NAMES|ASCENDING|EXPIREAT|SETBIT|BITFIELD|SETID|SORT_RO|BITCOUNT|BITPOS|JSON|BF).*")) {
             int at = 2 + random.nextInt(words.size() - 2);
             switch (random.nextInt(3)) {
                 case 0 -> words.remove(at);
@@ -118,8 +124,27 @@ public final class RandomCommands {
                 Math.max(0, lastId - random.nextInt(120)) + one(List.of("", "-0", "-0", "-1"));
             case "idbound" -> one(List.of("-", "+", value("id"), value("id"), "(" + value("id")));
             case "encoding" -> one(List.of("u1", "u8", "i5", "i16", "u63", "i64"));
+            case "deadline" -> one(List.of("1", "9000000000", "9000000001", "9000000002", "9000000003"));
+            case "field" -> member(random.nextInt(40));
+            case "document", "filter" -> kind + random.nextInt(2);
+            case "json" -> json(2);
+            case "object" -> "{\"a\":" + json(2) + ",\"b\":[" + json(1) + ",1,\"x\"],\"c\":{\"a\":" + json(1) + "}}";
+            case "path" -> "$" + one(STEPS) + (random.nextBoolean() ? one(STEPS) : "");
+            case "element" -> "$.b[" + random.nextInt(3) + "]";
+            case "definite" -> one(List.of("$.a", "$.b", "$.c", "$.c.a", "$.b[0]", "$.b[1]"));
             case "unit" -> one(List.of("m", "km", "km", "ft", "mi"));
             default -> number(kind);
+        };
+    }
+
+    /** Names are in sorted order, because Kvrocks sorts them. */
+    private String json(int depth) {
+        return switch (random.nextInt(depth == 0 ? 3 : 5)) {
+            case 0 -> Integer.toString(random.nextInt(1, 4));
+            case 1 -> one(List.of("\"x\"", "\"yz\""));
+            case 2 -> one(List.of("true", "false", "2.5"));
+            case 3 -> "[" + json(depth - 1) + "," + json(depth - 1) + "]";
+            default -> "{\"a\":" + json(depth - 1) + ",\"b\":" + json(depth - 1) + "}";
         };
     }
 

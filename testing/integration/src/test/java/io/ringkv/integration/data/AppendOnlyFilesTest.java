@@ -49,6 +49,18 @@ class AppendOnlyFilesTest extends MigrationTestBase {
     }
 
     @Test
+    void noFieldExpiresBeforeTheEndOfTheLog() throws IOException {
+        long later = System.currentTimeMillis() + 3_600_000;
+        String log = "HSETEX h PXAT 5 FIELDS 3 kept 1 renewed 1 gone 1\nHPERSIST h FIELDS 1 kept\nHPEXPIREAT h " + later
+                + " GT FIELDS 1 renewed\nHINCRBY h gone 1\nMSETEX 1 s v PXAT 5\nPERSIST s\n";
+
+        load(file("a.aof", log)).assertSucceeded();
+
+        assertThat(ask("HPEXPIRETIME h FIELDS 3 kept renewed gone")).isEqualTo("[-1, " + later + ", -2]");
+        assertThat(ask("GET s")).isEqualTo("v");
+    }
+
+    @Test
     void commandsAfterAPreambleRenewItsExpiredKeys() throws IOException {
         Path file = dir.resolve("appendonly.aof");
         try (OutputStream out = Files.newOutputStream(file)) {
@@ -102,7 +114,8 @@ class AppendOnlyFilesTest extends MigrationTestBase {
     @ParameterizedTest
     @CsvSource({
         "FLUSHALL, would delete data from elsewhere",
-        "JSON.SET doc $ 1, JSON.SET doc: unknown command",
+        "TS.ADD series 1 1, TS.ADD series: unknown command",
+        "BF.ADD filter item, BF.ADD filter: the Bloom filters of Redis cannot be copied",
         "SELECT x, names no database",
         "BLPOP list 0, it waits",
         "*0, command 2: a command is empty"

@@ -91,6 +91,8 @@ class CollectionToolsTest extends SharedClusterTestBase {
     @Test
     void a_backup_under_writes_restores_every_type_exactly_and_repeatably() throws IOException {
         keys.fill();
+        keys.fillWithDeadlines();
+        keys.fillWithDocumentsAndFilters();
         keys.call("XDEL", "stream5000", "2-1");
         keys.call("XTRIM", "stream30", "MAXLEN", 25);
         Map<String, String> expected = keys.content();
@@ -137,6 +139,8 @@ class CollectionToolsTest extends SharedClusterTestBase {
     @Test
     void an_export_is_loaded_again_and_a_format_without_collections_fails() throws IOException {
         keys.fill();
+        keys.fillWithDeadlines();
+        keys.fillWithDocumentsAndFilters();
         Map<String, String> expected = keys.content();
         String jsonl = out(kv("", "export"));
         Tool.runOrFail(
@@ -149,7 +153,7 @@ class CollectionToolsTest extends SharedClusterTestBase {
         Tool.Result csv = kv("", "export", "--format=csv");
         assertThat(csv.exitCode()).isEqualTo(4);
         assertThat(csv.err())
-                .contains("is a hash, which --format=csv cannot hold", "--type=string");
+                .contains(", which --format=csv cannot hold", "--type=string");
         assertThat(out(kv("", "export", "--format=lines", "--type=string")))
                 .isEqualTo("string value\n");
 

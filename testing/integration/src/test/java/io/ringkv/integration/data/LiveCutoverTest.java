@@ -41,13 +41,14 @@ class LiveCutoverTest extends MigrationTestBase {
                             "SDIFFSTORE {a}idle {a}all {a}active",
                             "SET key:3 brief PX 500",
                             "HEXPIRE cart 1000 FIELDS 1 apples",
+                            "VADD vectors VALUES 2 1 2 element",
                             "CONFIG RESETSTAT");
                 },
                 "--partial");
 
         assertThat(result.exitCode()).as(result.err()).isZero();
         assertThat(result.err())
-                .contains("hash with expiring fields")
+                .contains("type vectorset")
                 .doesNotContain("reads every key");
         assertThat(call(redis.port(), "INFO commandstats"))
                 .doesNotContain("cmdstat_scan")
@@ -60,7 +61,7 @@ class LiveCutoverTest extends MigrationTestBase {
     @Test
     void aDifferenceThatTheStreamNeverTouchesIsFoundBeforeTheCutover() throws IOException {
         RealRedis redis = source();
-        call(redis.port(), "HEXPIRE cart 1000 FIELDS 1 apples");
+        call(redis.port(), "DEL cart", "VADD cart VALUES 2 1 2 element");
         call(node.port(), "SET foreign v");
 
         Tool.Result result = loadLive(redis, () -> {}, "--among-others", "--partial");

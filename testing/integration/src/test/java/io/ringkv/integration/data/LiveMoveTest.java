@@ -282,10 +282,10 @@ class LiveMoveTest extends SharedClusterTestBase {
             source.call("HSET", "cart", "apples", "3");
             Process load = start(redis.address());
             awaitSnapshot(load);
-            source.call("HEXPIRE", "cart", 1_000, "FIELDS", 1, "apples");
+            source.call("VADD", "vectors", "VALUES", 2, 1, 2, "element");
             assertThat(exitCode(load)).isEqualTo(4);
             assertThat(output())
-                    .contains("HPEXPIREAT cart: unknown command", "--partial", "incomplete copy");
+                    .contains("VADD vectors: unknown command", "--partial", "incomplete copy");
 
             assertThat(exitCode(start(redis.address()))).isEqualTo(4);
             assertThat(output()).contains("RingKV has keys already");
@@ -296,7 +296,7 @@ class LiveMoveTest extends SharedClusterTestBase {
             assertThat(exitCode(load)).isEqualTo(4);
             assertThat(output())
                     .contains(
-                            "cart: hash with expiring fields", "would delete data from elsewhere");
+                            "vectors: type vectorset", "would delete data from elsewhere");
         }
     }
 }

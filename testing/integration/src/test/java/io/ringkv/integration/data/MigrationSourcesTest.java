@@ -124,7 +124,7 @@ class MigrationSourcesTest extends MigrationTestBase {
 
     @ParameterizedTest
     @ValueSource(strings = {REDIS_8, VALKEY})
-    void expiringFieldsAreNamedWithoutInfoAndInALiveMove(String program) throws IOException {
+    void expiringFieldsMoveWithoutInfoAndInALiveMove(String program) throws IOException {
         RealRedis redis = redis(program, "");
         call(
                 redis.port(),
@@ -133,14 +133,16 @@ class MigrationSourcesTest extends MigrationTestBase {
                 "HEXPIRE cart 9999 FIELDS 1 f",
                 "ACL SETUSER reader on >secret ~* +@read");
 
-        Tool.Result scanned =
-                load("--final", "--from-redis=redis://reader:secret@" + redis.address());
-        assertThat(scanned.exitCode()).as("%s", scanned).isEqualTo(4);
-        assertThat(scanned.err()).contains("expiring fields");
+        String deadlines = "HPEXPIRETIME cart FIELDS 2 f g";
 
-        assertThat(loadLive(redis, () -> {}, "--partial").assertSucceeded().err())
-                .contains("cart: hash with expiring fields");
-        assertThat(call(node.port(), "KEYS *")).isEqualTo("[plain]");
+        load("--final", "--from-redis=redis://reader:secret@" + redis.address()).assertSucceeded();
+        assertThat(call(node.port(), deadlines)).isEqualTo(call(redis.port(), deadlines));
+
+        call(node.port(), "FLUSHALL");
+        loadLive(redis, () -> call(redis.port(), "HSETEX cart EX 5000 FIELDS 1 g 1", "HINCRBYFLOAT cart g 1.5", "HPERSIST cart FIELDS 1 f", "MSETEX 1 plain v EX 5000"))
+                .assertSucceeded();
+        assertThat(call(node.port(), deadlines)).isEqualTo(call(redis.port(), deadlines));
+        assertThat(call(node.port(), "MGET plain")).isEqualTo("[v]");
     }
 
     @ParameterizedTest

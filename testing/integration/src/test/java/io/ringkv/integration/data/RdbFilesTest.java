@@ -195,20 +195,48 @@ class RdbFilesTest extends SharedClusterTestBase {
 
     @ParameterizedTest
     @ValueSource(strings = {REDIS_8, VALKEY})
+    void deadlinesOfFieldsMoveInByFileAndByScan(String program) throws IOException {
+        try (RealRedis redis = new RealRedis(program, List.of());
+                SeededCollections source = new SeededCollections(redis.port(), 0);
+                SeededCollections target = new SeededCollections(node.port(), 0)) {
+            source.fillWithDeadlines();
+            save(redis);
+            for (String from : List.of("dump.rdb", "--from-redis " + redis.address())) {
+                target.call("FLUSHALL");
+                shell("kv load " + from).assertSucceeded();
+                assertThat(target.content()).as(from).isEqualTo(source.content());
+            }
+        }
+    }
+
+    @Test
+    void deadlinesAndDocumentsAreExportedAndFiltersAreRefusedByName() throws IOException {
+        try (SeededCollections keys = new SeededCollections(node.port(), 0)) {
+            keys.fillWithDeadlines();
+            shell("kv export --format=rdb > dump.rdb").assertSucceeded();
+            try (RealRedis redis = new RealRedis(REDIS_8, List.of("--dir", dir.toString()));
+                    SeededCollections copy = new SeededCollections(redis.port(), 0)) {
+                assertThat(copy.content()).isEqualTo(keys.content());
+            }
+            keys.fillWithDocumentsAndFilters();
+            assertThat(shell("kv export --format=rdb > dump.rdb").err()).contains("filter is a Bloom filter");
+            keys.call("DEL", "filter", "empty filter");
+            Map<String, String> expected = keys.content();
+            shell("kv export --format=rdb > dump.rdb").assertSucceeded();
+            keys.call("FLUSHALL");
+            shell("kv load dump.rdb").assertSucceeded();
+            assertThat(keys.content()).isEqualTo(expected);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {REDIS_8, VALKEY})
     void whatCannotBeStoredIsNamed(String program) throws IOException {
         List<String> named = new ArrayList<>(List.of(
-                "small: hash with expiring fields",
-                "large: hash with expiring fields",
                 "list: value longer than",
                 "far in database 16: RingKV has the databases"));
         try (RealRedis redis = new RealRedis(program, List.of("--databases", "17"));
                 SeededCollections source = new SeededCollections(redis.port(), 0)) {
-            for (String key : List.of("small", "large", "persisted")) {
-                source.call(
-                        "HSET", key, "a", key.equals("large") ? "x".repeat(100) : "1", "b", "2");
-                source.call("HEXPIRE", key, 100_000, "FIELDS", 1, "b");
-            }
-            source.call("HPERSIST", "persisted", "FIELDS", 1, "b");
             source.call(
                     "RPUSH",
                     "list",
@@ -233,7 +261,7 @@ class RdbFilesTest extends SharedClusterTestBase {
             source.call("SET", "far", "value");
             save(redis);
             assertThat(shell("kv load --from-redis " + redis.address()).err())
-                    .contains("hash with expiring fields: 2 keys");
+                    .contains("value longer than");
         }
         Tool.Result refused = shell("kv load dump.rdb");
         assertThat(refused.exitCode()).isEqualTo(4);
@@ -247,7 +275,7 @@ class RdbFilesTest extends SharedClusterTestBase {
             assertThat(partial.err()).contains("XNACK", "IDMP");
         }
         try (SeededCollections target = new SeededCollections(node.port(), 0)) {
-            assertThat(target.content()).containsOnlyKeys("persisted", "stream");
+            assertThat(target.content()).containsOnlyKeys("stream");
             assertThat(target.call("FCALL", "answer", 0)).isEqualTo(42L);
         }
     }

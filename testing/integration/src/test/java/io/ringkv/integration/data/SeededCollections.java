@@ -64,6 +64,26 @@ final class SeededCollections implements AutoCloseable {
         call("XGROUP", "CREATE", "never used", "g", "$", "MKSTREAM");
     }
 
+    /** Adds hashes whose fields have deadlines, which needs Redis 7.4. */
+    void fillWithDeadlines() {
+        for (int size : List.of(3, LARGE)) {
+            String key = "expiring" + size;
+            add("HSET", key, size);
+            List<?> fields = list("HKEYS", key).stream().sorted().toList();
+            for (int i = 1; i < Math.min(size, 100); i++) {
+                call("HPEXPIREAT", key, FAR_EXPIRY_MS + i, "FIELDS", 1, fields.get(i));
+            }
+        }
+    }
+
+    void fillWithDocumentsAndFilters() {
+        call("JSON.SET", "document", "$", "{\"a\":[1,2.5,null],\"long\":\"" + "x".repeat(300_000) + "\"}");
+        call("PEXPIREAT", "document", FAR_EXPIRY_MS);
+        call("BF.RESERVE", "empty filter", 0.1, 10);
+        call("BF.RESERVE", "filter", 0.001, 1_000_000);
+        call("EVAL", "for i = 1, 2000 do redis.call('BF.ADD', KEYS[1], i) end", 1, "filter");
+    }
+
     private void add(String command, String key, int size) {
         for (int from = 0; from < size; from += 1_000) {
             List<Object> words = new ArrayList<>(List.of(command, key));
@@ -126,7 +146,9 @@ final class SeededCollections implements AutoCloseable {
                     !isExact && key.toString().startsWith("hll")
                             ? call("PFCOUNT", key, key)
                             : call("GET", key);
-                case "hash" -> pairs(list("HGETALL", key));
+                case "hash" -> hash(key);
+                case "ReJSON-RL" -> call("JSON.GET", key);
+                case "MBbloom--" -> List.of(call("BF.INFO", key), call("BF.MEXISTS", key, 1, 999, 2_000, "absent"));
                 case "list" -> call("LRANGE", key, 0, -1);
                 case "set" -> list("SMEMBERS", key).stream().sorted().toList();
                 case "zset" -> sortedSet(key);
@@ -147,6 +169,16 @@ final class SeededCollections implements AutoCloseable {
             pairs.put(flat.get(i).toString(), flat.get(i + 1));
         }
         return pairs;
+    }
+
+    private Object hash(Object key) {
+        Map<String, Object> fields = pairs(list("HGETALL", key));
+        if (!key.toString().startsWith("expiring")) {
+            return fields;
+        }
+        List<Object> words = new ArrayList<>(List.of("HPEXPIRETIME", key, "FIELDS", fields.size()));
+        words.addAll(fields.keySet());
+        return List.of(fields, call(words.toArray()));
     }
 
     private Object sortedSet(Object key) {

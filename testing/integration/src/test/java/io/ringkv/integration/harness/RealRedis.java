@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 
 /** A redis-server without persistence; by default that of Debian's package. */
 public final class RealRedis implements AutoCloseable {
+    private static final String KVROCKS = "kvrocks-2.14";
+
     private final Path dir = Files.createTempDirectory("ringkv-redis");
     private final int port = Tool.freePort();
     private final Process process;
@@ -21,14 +23,19 @@ public final class RealRedis implements AutoCloseable {
         this("redis-server", List.of(options));
     }
 
-    /** Starts the version whose commands RingKV implements. CI installs it under this name. */
+    /** Starts the reference for the commands up to Redis 7.2. CI installs it under this name. */
     public static RealRedis version72() throws IOException {
         return new RealRedis("redis-server-7.2", List.of());
     }
 
+    /** Starts the reference for JSON and Bloom filters, which the packages of Redis lack. */
+    public static RealRedis kvrocks() throws IOException {
+        return new RealRedis(KVROCKS, List.of());
+    }
+
     public RealRedis(String program, List<String> options) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                program, "--bind", "127.0.0.1", "--port", Integer.toString(port), "--save", ""));
+        List<String> command = new ArrayList<>(List.of(program, "--bind", "127.0.0.1", "--port", Integer.toString(port)));
+        command.addAll(program.equals(KVROCKS) ? List.of("--dir", dir.toString()) : List.of("--save", ""));
         command.addAll(options);
         process = Tool.builder(dir, command)
                 .redirectErrorStream(true)

@@ -1,0 +1,202 @@
+package io.ringkv.integration.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.integration.harness.Await;
+import io.ringkv.integration.harness.RealServer;
+import io.ringkv.integration.harness.RespWire;
+import io.ringkv.integration.harness.Tool;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Settings and administrative commands, on a server with two shards. */
+@Tag("process")
+class AdministrationTest {
+    private static final String OK = "+OK\r\n";
+
+    @TempDir
+    private static Path dir = Path.of("");
+
+    private static RealServer server;
+
+    private RespWire wire;
+
+    @BeforeAll
+    static void start() {
+        int port = Tool.freePort();
+        server = new RealServer("s1", port, dir, List.of(Tool.KV, "server", "--port=" + port, "--shards=2"));
+        server.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        server.kill9();
+    }
+
+    @BeforeEach
+    void connect() throws IOException {
+        wire = new RespWire(server.port(), Tool.TIMEOUT);
+        Await.until("the server serves", Tool.TIMEOUT, () -> call("DBSIZE").startsWith(":"));
+    }
+
+    @AfterEach
+    void reset() throws IOException {
+        call("CONFIG SET maxmemory 0 maxmemory-policy noeviction timeout 0 maxclients 1000 slowlog-log-slower-than 10000");
+        call("FLUSHALL");
+        wire.close();
+    }
+
+    private String call(String line) throws IOException {
+        return wire.call(line.split(" "));
+    }
+
+    private long info(String field) throws IOException {
+        Matcher line = Pattern.compile("(?m)^" + field + ":(\\d+)").matcher(call("INFO everything"));
+        assertThat(line.find()).as(field).isTrue();
+        return Long.parseLong(line.group(1));
+    }
+
+    private Tool.Result kv(String... words) {
+        return Tool.kv(dir, server.address(), "", words);
+    }
+
+    @Test
+    void settings_change_together_or_not_at_all_and_survive_a_crash() throws IOException {
+        assertThat(call("CONFIG SET slowlog-max-len 7 timeout x")).contains("'timeout'", "integer");
+        assertThat(call("CONFIG GET slowlog-max-len")).contains("128");
+        assertThat(call("CONFIG SET slowlog-max-len 7 hash-max-ziplist-value 1kb")).isEqualTo(OK);
+        kv("config", "set", "maxmemory-policy", "volatile-lfu").assertSucceeded();
+
+        wire.close();
+        server.kill9();
+        server.start();
+        connect();
+
+        assertThat(call("CONFIG GET hash-max-listpack-value maxmemory-*")).contains("1024", "volatile-lfu");
+        assertThat(kv("config").assertSucceeded().out()).containsPattern("slowlog-max-len\\W+7");
+        kv("config", "reset", "slowlog-max-len").assertSucceeded();
+        assertThat(call("CONFIG GET slowlog-max-len")).contains("128");
+    }
+
+    @Test
+    void maxmemory_limits_the_sum_of_the_shards() throws IOException {
+        call("CONFIG SET maxmemory 2mb maxmemory-policy allkeys-lfu");
+        for (int i = 0; i < 600; i++) {
+            assertThat(call("JSON.SET key" + i + " $ \"" + "x".repeat(10_000) + '"')).isEqualTo(OK);
+        }
+        Await.until("keys are evicted", Tool.TIMEOUT, () -> info("evicted_keys") > 380);
+        assertThat(call("DBSIZE")).matches(":[12]\\d\\d\r\n");
+
+        call("CONFIG SET maxmemory 100kb maxmemory-policy noeviction");
+        Await.until("writes are refused", Tool.TIMEOUT, () -> call("SET another value").startsWith("-OOM"));
+    }
+
+    @Test
+    void object_reports_the_use_of_a_key_without_counting_as_one() throws IOException {
+        call("SET k v");
+        assertThat(call("OBJECT FREQ k")).startsWith("-ERR An LFU maxmemory policy is not selected");
+        call("CLIENT NO-TOUCH ON");
+        Await.until("the key is idle", Tool.TIMEOUT, () -> call("GET k").contains("v") && !call("OBJECT IDLETIME k").equals(":0\r\n"));
+        call("CLIENT NO-TOUCH OFF");
+        call("CONFIG SET maxmemory-policy allkeys-lfu");
+        Await.until("reads raise the counter", Tool.TIMEOUT, () -> call("GET k").contains("v") && call("OBJECT FREQ k").matches(":([7-9]|\\d\\d)\r\n"));
+    }
+
+    @Test
+    void timeout_closes_idle_clients_but_not_subscribers_or_blocked_ones() throws IOException {
+        try (RespWire subscriber = new RespWire(server.port(), Tool.TIMEOUT);
+                RespWire blocked = new RespWire(server.port(), Tool.TIMEOUT)) {
+            subscriber.call("SUBSCRIBE", "news");
+            blocked.send(RespWire.command(List.of("BLPOP", "list", "0")));
+            call("CONFIG SET timeout 1");
+            assertThat(wire.readToEnd()).isEmpty();
+            wire.close();
+            connect();
+            assertThat(info("total_blocking_keys")).isEqualTo(1);
+            call("RPUSH list element");
+            call("PUBLISH news message");
+            assertThat(blocked.readReply()).contains("element");
+            assertThat(subscriber.readReply()).contains("message");
+        }
+    }
+
+    @Test
+    void maxclients_refuses_further_connections() throws IOException {
+        call("CONFIG SET maxclients 1");
+        Await.until("a client is refused", Tool.TIMEOUT, () -> {
+            try (RespWire another = new RespWire(server.port(), Tool.TIMEOUT)) {
+                return another.call("PING").startsWith("-ERR max number of clients reached");
+            }
+        });
+        assertThat(info("rejected_connections")).isPositive();
+    }
+
+    @Test
+    void a_pause_of_writes_lets_reads_through_and_ends_on_request() throws IOException {
+        try (RespWire writer = new RespWire(server.port(), Tool.TIMEOUT)) {
+            assertThat(call("CLIENT PAUSE 600000 WRITE")).isEqualTo(OK);
+            writer.send(RespWire.command(List.of("SET", "k", "v")));
+            for (int i = 0; i < 200; i++) {
+                assertThat(call("EXISTS k")).isEqualTo(":0\r\n");
+            }
+            assertThat(call("CLIENT UNPAUSE")).isEqualTo(OK);
+            assertThat(writer.readReply()).isEqualTo(OK);
+            call("CLIENT PAUSE 50");
+            assertThat(writer.call("EXISTS", "k")).isEqualTo(":1\r\n");
+        }
+    }
+
+    @Test
+    void the_slow_log_and_the_counters_can_be_reset() throws IOException {
+        call("CONFIG SET slowlog-log-slower-than 0");
+        Await.until("a command is logged", Tool.TIMEOUT, () -> call("INCR logged").startsWith(":") && call("SLOWLOG GET").contains("logged"));
+        assertThat(call("INFO commandstats")).contains("cmdstat_incr:");
+        assertThat(call("SLOWLOG RESET")).isEqualTo(OK);
+        assertThat(call("CONFIG RESETSTAT")).isEqualTo(OK);
+        assertThat(call("SLOWLOG GET")).doesNotContain("logged");
+        assertThat(call("INFO commandstats")).doesNotContain("cmdstat_incr:");
+    }
+
+    @Test
+    void new_commands_need_their_permissions_and_denials_are_logged() throws IOException {
+        call("ACL SETUSER limited on >secret %W~out* %R~in* +@all -@bloom");
+        try (RespWire limited = new RespWire(server.port(), Tool.TIMEOUT)) {
+            limited.call("AUTH", "limited", "secret");
+            for (String denied : List.of(
+                    "BF.EXISTS in a", "SET out v IFEQ guess", "DELEX out IFNE guess", "DELIFEQ out guess", "DIGEST out",
+                    "MSETEX 2 out v in v", "JSON.SET out $[?(@==1)] 1", "JSON.MGET in out $", "HGETEX out FIELDS 1 f")) {
+                assertThat(limited.call(denied.split(" "))).as(denied).startsWith("-NOPERM");
+            }
+            assertThat(limited.call("MSETEX", "1", "out", "in", "EX", "9")).isEqualTo(":1\r\n");
+        }
+        assertThat(call("ACL LOG")).contains("bf.exists", "limited", "toplevel");
+        call("ACL LOG RESET");
+        assertThat(call("ACL LOG")).isEqualTo("*0\r\n");
+        call("ACL DELUSER limited");
+    }
+
+    @Test
+    void inspection_commands_report_real_values() throws IOException {
+        call("SET k v");
+        assertThat(info("arch_bits")).isEqualTo(64);
+        assertThat(info("process_id")).isEqualTo(server.process().pid());
+        assertThat(info("used_memory_peak")).isGreaterThanOrEqualTo(1);
+        assertThat(call("MEMORY STATS")).contains("keys.count\r\n:1\r\n");
+        assertThat(call("LATENCY HISTOGRAM set")).contains("calls", "histogram_usec");
+        assertThat(wire.call("EVAL", "local start = os.clock() repeat until os.clock() > start", "0")).isEqualTo("$-1\r\n");
+        assertThat(call("WAITAOF 1 0 0")).isEqualTo("*2\r\n:1\r\n:0\r\n");
+        assertThat(call("COMMAND LIST FILTERBY PATTERN hgete*")).isEqualTo("*1\r\n$6\r\nhgetex\r\n");
+    }
+}
