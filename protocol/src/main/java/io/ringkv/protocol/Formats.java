@@ -13,7 +13,7 @@ public final class Formats {
      * The newest format that this build supports. Format 2 adds key expiry, counters, APPEND, key scans, multi-key
      * operations, databases and users. Format 3 adds collections, shards, cross-slot transactions and ACL rules that name
      * any Redis command, and forwards Redis commands unchanged to their primary. Format 4 adds ACL rules for databases,
-     * the reply cache, log tails, Sentinels, colocation, paged strings and deltas.
+     * the reply cache, log tails, Sentinels, colocation, paged strings, deltas, settings, and the values of Redis 8.
      */
     public static final int NEWEST = 4;
 
@@ -103,7 +103,8 @@ public final class Formats {
         if (request.isLarge()) {
             return LARGE_OPERATIONS;
         }
-        if (request.verb() == Verb.WAIT_SYNC || request.optionCount() > 0 && request.has(Option.NO_TOUCH)) {
+        if (request.verb() == Verb.WAIT_SYNC
+                || request.optionCount() > 0 && request.has(Option.NO_TOUCH)) {
             return CLIENT_CONTROL;
         }
         Invocation command = request.invocation();

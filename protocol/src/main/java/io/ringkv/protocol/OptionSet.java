@@ -76,7 +76,8 @@ final class OptionSet {
     static final OptionSet KEY_LOCATION = of(DB);
     static final OptionSet TRACK = of(DB, Option.READ_KEYS);
     static final OptionSet VIEW = of(IF_NEWER);
-    static final OptionSet READ = of(DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, Option.ATTEMPT, Option.NO_TOUCH);
+    static final OptionSet READ =
+            of(DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, Option.ATTEMPT, Option.NO_TOUCH);
     static final OptionSet GET = READ.and(Option.LAST_COMMIT);
     static final OptionSet WRITE = READ.and(IF, REQUEST_ID, SETTLED);
     static final OptionSet PUT = WRITE.and(TTL, UNTIL, KEEP_TTL, Option.GET);

@@ -1,6 +1,5 @@
 package io.ringkv.coordinator.core;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.coordinator.core.group.RebuildViewCollector;
 import io.ringkv.coordinator.core.liveness.SentinelSelector;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
@@ -8,6 +7,7 @@ import io.ringkv.coordinator.core.metadata.LogEntry;
 import io.ringkv.coordinator.core.status.ViewChanges;
 import io.ringkv.coordinator.port.LogEvents;
 import io.ringkv.coordinator.port.MetadataLog;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -212,7 +212,8 @@ public final class CoordinatorCore implements Actor, LogEvents {
         long usersBefore = parts.metadata.users().version();
         boolean applied = parts.metadata.apply(entry);
         enforceUsers();
-        if (parts.metadata.users().version() != usersBefore && before.format() >= Formats.SETTINGS) {
+        if (parts.metadata.users().version() != usersBefore
+                && before.format() >= Formats.SETTINGS) {
             parts.subscribers.announceUsers(parts.metadata.users().version());
         }
         if (!created && parts.metadata.created()) {

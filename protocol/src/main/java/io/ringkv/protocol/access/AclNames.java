@@ -88,7 +88,9 @@ public final class AclNames {
 
     /** Returns the first format whose members can read a rule for the command, or for the {@code @category}. */
     public static int format(String name) {
-        return FORMAT_4.contains(name) ? 4 : FORMAT_2.contains(name) || name.startsWith("@") ? 2 : 3;
+        return FORMAT_4.contains(name)
+                ? 4
+                : FORMAT_2.contains(name) || name.startsWith("@") ? 2 : 3;
     }
 
     /** Returns the first format whose members can run the command for each other. */

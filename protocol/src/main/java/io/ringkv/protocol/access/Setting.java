@@ -25,13 +25,15 @@ public enum Setting {
     SLOWLOG_MAX_LEN("128", integer(0, 10_000)),
     LATENCY_MONITOR_THRESHOLD("0", integer(0, Long.MAX_VALUE)),
 
-    // The remaining settings have no effect. They are kept because programs set them and read them back.
+    // The remaining settings have no effect. They are kept because programs set them and read them
+    // back.
     BUSY_REPLY_THRESHOLD("5000", integer(0, Long.MAX_VALUE), "lua-time-limit"),
     HASH_MAX_LISTPACK_ENTRIES("512", integer(0, Long.MAX_VALUE), "hash-max-ziplist-entries"),
     HASH_MAX_LISTPACK_VALUE("64", Setting::bytes, "hash-max-ziplist-value"),
     HLL_SPARSE_MAX_BYTES("3000", Setting::bytes),
     LIST_COMPRESS_DEPTH("0", integer(0, Integer.MAX_VALUE)),
-    LIST_MAX_LISTPACK_SIZE("-2", integer(Integer.MIN_VALUE, Integer.MAX_VALUE), "list-max-ziplist-size"),
+    LIST_MAX_LISTPACK_SIZE(
+            "-2", integer(Integer.MIN_VALUE, Integer.MAX_VALUE), "list-max-ziplist-size"),
     SET_MAX_INTSET_ENTRIES("512", integer(0, Long.MAX_VALUE)),
     SET_MAX_LISTPACK_ENTRIES("128", integer(0, Long.MAX_VALUE)),
     SET_MAX_LISTPACK_VALUE("64", integer(0, Long.MAX_VALUE)),
@@ -54,7 +56,8 @@ public enum Setting {
         this.defaultValue = defaultValue;
         this.parser = parser;
         this.names = Stream.concat(
-                        Stream.of(name().toLowerCase(Locale.ROOT).replace('_', '-')), Stream.of(olderNames))
+                        Stream.of(name().toLowerCase(Locale.ROOT).replace('_', '-')),
+                        Stream.of(olderNames))
                 .toList();
     }
 
@@ -127,7 +130,9 @@ public enum Setting {
         Eviction policy = Eviction.named(text);
         if (policy == null) {
             throw new IllegalArgumentException("argument(s) must be one of the following: "
-                    + Stream.of(Eviction.values()).map(Eviction::optionName).collect(Collectors.joining(", ")));
+                    + Stream.of(Eviction.values())
+                            .map(Eviction::optionName)
+                            .collect(Collectors.joining(", ")));
         }
         return policy.optionName();
     }

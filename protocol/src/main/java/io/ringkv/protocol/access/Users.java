@@ -1,6 +1,5 @@
 package io.ringkv.protocol.access;
 
-
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
@@ -52,8 +51,7 @@ public final class Users {
         this(version, byName, Libraries.NONE, Settings.NONE);
     }
 
-    private Users(
-            long version, Map<String, User> byName, Libraries libraries, Settings settings) {
+    private Users(long version, Map<String, User> byName, Libraries libraries, Settings settings) {
         this.settings = settings;
         this.libraries = libraries;
         this.version = version;
@@ -168,7 +166,8 @@ public final class Users {
                     .append(new String(libraries.encode(), StandardCharsets.US_ASCII))
                     .append('\n');
         }
-        settings.values().forEach((setting, value) -> text.append(" " + setting + " " + value + "\n"));
+        settings.values()
+                .forEach((setting, value) -> text.append(" " + setting + " " + value + "\n"));
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 

@@ -1,8 +1,8 @@
 package io.ringkv.protocol.actor;
 
-import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.view.Member;

@@ -102,7 +102,9 @@ public record CollectionPart(
 
     /** Whether the part has something that format 3 cannot store. */
     public boolean needsFormat4() {
-        return type == ValueType.JSON || type == ValueType.BLOOM || commands.stream().anyMatch(command -> ExpiringField.ofCommand(command) != null);
+        return type == ValueType.JSON
+                || type == ValueType.BLOOM
+                || commands.stream().anyMatch(command -> ExpiringField.ofCommand(command) != null);
     }
 
     public boolean isFirst() {

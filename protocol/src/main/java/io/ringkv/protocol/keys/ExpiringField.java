@@ -22,13 +22,25 @@ public record ExpiringField(byte[] name, byte[] value, long deadlineMs) {
     public static List<byte[]> toCommand(byte[] name, byte[] value, long deadlineMs) {
         return deadlineMs == Row.NEVER
                 ? List.of(ascii("HSET"), name, value)
-                : List.of(ascii(COMMAND), ascii("PXAT"), WholeNumber.text(deadlineMs), ascii("FIELDS"), ascii("1"), name, value);
+                : List.of(
+                        ascii(COMMAND),
+                        ascii("PXAT"),
+                        WholeNumber.text(deadlineMs),
+                        ascii("FIELDS"),
+                        ascii("1"),
+                        name,
+                        value);
     }
 
     /** Returns null for a command that {@link #toCommand} does not produce for a field with a deadline. */
     public static @Nullable ExpiringField ofCommand(List<byte[]> command) {
-        return command.size() == WORDS && CollectionPart.name(command).equals(COMMAND) && WholeNumber.isNumber(command.get(2))
-                ? new ExpiringField(command.get(WORDS - 2), command.get(WORDS - 1), WholeNumber.parse(command.get(2)))
+        return command.size() == WORDS
+                        && CollectionPart.name(command).equals(COMMAND)
+                        && WholeNumber.isNumber(command.get(2))
+                ? new ExpiringField(
+                        command.get(WORDS - 2),
+                        command.get(WORDS - 1),
+                        WholeNumber.parse(command.get(2)))
                 : null;
     }
 

@@ -13,7 +13,9 @@ public record FieldExpiry(long firstMs, long lastMs, long expiredThroughMs) {
 
     static FieldExpiry read(byte[] from, int at) {
         return new FieldExpiry(
-                Bytes.getLong(from, at), Bytes.getLong(from, at + Long.BYTES), Bytes.getLong(from, at + 2 * Long.BYTES));
+                Bytes.getLong(from, at),
+                Bytes.getLong(from, at + Long.BYTES),
+                Bytes.getLong(from, at + 2 * Long.BYTES));
     }
 
     void write(byte[] to, int at) {

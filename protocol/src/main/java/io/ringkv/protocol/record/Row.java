@@ -90,7 +90,14 @@ public final class Row {
             case JSON -> JSON;
             case BLOOM -> BLOOM;
         };
-        return encode(version, kind, id, expiryMs, value.bytes(), value.hasPages(), value.fieldExpiry())
+        return encode(
+                        version,
+                        kind,
+                        id,
+                        expiryMs,
+                        value.bytes(),
+                        value.hasPages(),
+                        value.fieldExpiry())
                 .sealed(slot, key);
     }
 
@@ -187,7 +194,7 @@ public final class Row {
         row[17] = (byte) ((id == null ? 0 : HAS_REQUEST_ID)
                 | (expiryMs == NEVER ? 0 : HAS_EXPIRY)
                 | (hasPages ? HAS_PAGES : 0)
-| (fieldExpiry == null ? 0 : HAS_FIELD_EXPIRY));
+                | (fieldExpiry == null ? 0 : HAS_FIELD_EXPIRY));
         if (expiryMs != NEVER) {
             Bytes.putLong(row, FIXED_BYTES, expiryMs);
         }
@@ -368,14 +375,18 @@ public final class Row {
 
     /** Returns null unless the row holds a hash in which some field has a deadline. */
     public @Nullable FieldExpiry fieldExpiry() {
-        return (bytes[17] & HAS_FIELD_EXPIRY) == 0 ? null : FieldExpiry.read(bytes, valueOffset() - FieldExpiry.BYTES);
+        return (bytes[17] & HAS_FIELD_EXPIRY) == 0
+                ? null
+                : FieldExpiry.read(bytes, valueOffset() - FieldExpiry.BYTES);
     }
 
     /** Returns when the key or one of its fields expires, or {@link #NEVER}. */
     public long nextExpiryMs() {
         FieldExpiry fields = fieldExpiry();
         long expiryMs = expiryMs();
-        return fields != null && (expiryMs == NEVER || fields.firstMs() < expiryMs) ? fields.firstMs() : expiryMs;
+        return fields != null && (expiryMs == NEVER || fields.firstMs() < expiryMs)
+                ? fields.firstMs()
+                : expiryMs;
     }
 
     /** Whether the key is gone, because it has expired or all its fields have. */
@@ -392,7 +403,8 @@ public final class Row {
     /** Whether a reader at this time sees the key or some field as expired, and the row does not say so yet (rule D3). */
     public boolean hasUnrecordedExpiryAt(long nowMs) {
         FieldExpiry fields = fieldExpiry();
-        return hasExpiredAt(nowMs) || fields != null && fields.firstMs() <= nowMs && fields.expiredThroughMs() < nowMs;
+        return hasExpiredAt(nowMs)
+                || fields != null && fields.firstMs() <= nowMs && fields.expiredThroughMs() < nowMs;
     }
 
     private static boolean isDue(long expiryMs, long nowMs) {

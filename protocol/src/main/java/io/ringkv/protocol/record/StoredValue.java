@@ -11,7 +11,11 @@ import java.util.Objects;
  * @param hasPages whether the head refers to pages, which must be freed when the value is deleted or replaced
  * @param fieldExpiry null unless the value is a hash in which some field has a deadline
  */
-public record StoredValue(ValueType type, byte[] bytes, boolean hasPages, @Nullable FieldExpiry fieldExpiry) {
+public record StoredValue(
+        ValueType type,
+        byte[] bytes,
+        boolean hasPages,
+        @Nullable FieldExpiry fieldExpiry) {
     public StoredValue(ValueType type, byte[] bytes, boolean hasPages) {
         this(type, bytes, hasPages, null);
     }
@@ -22,12 +26,14 @@ public record StoredValue(ValueType type, byte[] bytes, boolean hasPages, @Nulla
 
     /** The row must hold a key. */
     public static StoredValue of(Row row) {
-        return new StoredValue(Objects.requireNonNull(row.type()), row.value(), row.hasPages(), row.fieldExpiry());
+        return new StoredValue(
+                Objects.requireNonNull(row.type()), row.value(), row.hasPages(), row.fieldExpiry());
     }
 
     /** Returns this hash with the mark that the fields up to this deadline have expired. */
     public StoredValue withFieldsExpiredThrough(long nowMs) {
         FieldExpiry before = Objects.requireNonNull(fieldExpiry);
-        return new StoredValue(type, bytes, hasPages, new FieldExpiry(before.firstMs(), before.lastMs(), nowMs));
+        return new StoredValue(
+                type, bytes, hasPages, new FieldExpiry(before.firstMs(), before.lastMs(), nowMs));
     }
 }

@@ -10,7 +10,8 @@ class RowTest {
     @EnumSource(ValueType.class)
     void a_value_of_every_type_is_intact_and_read_back(ValueType type) {
         byte[] key = {'k'};
-        StoredValue value = new StoredValue(type, key, false, type == ValueType.HASH ? new FieldExpiry(1, 2, 3) : null);
+        StoredValue value = new StoredValue(
+                type, key, false, type == ValueType.HASH ? new FieldExpiry(1, 2, 3) : null);
 
         Row row = Row.withValue(7, key, new Version(1, 1), null, 9, value);
 

@@ -46,7 +46,8 @@ public final class OrderingBarrier {
         return switch (request.verb()) {
             case CALL -> request.writes() && !request.hasKey();
             case BATCH -> hasKeylessPart(request);
-            case SCAN, COUNT, DELETE_ALL, WAIT_SYNC, SET_USER, DELETE_USER, LIBRARIES, SET_CONFIG -> true;
+            case SCAN, COUNT, DELETE_ALL, WAIT_SYNC, SET_USER, DELETE_USER, LIBRARIES, SET_CONFIG ->
+                true;
             default -> false;
         };
     }

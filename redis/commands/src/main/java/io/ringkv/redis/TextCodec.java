@@ -191,7 +191,8 @@ public final class TextCodec implements ClientCodec {
     private Inbound authorized(Request request) {
         client.received(request);
         Request inDatabase = request.in(client.database());
-        Reply refusal = VerbPermissions.refusal(login, inDatabase, denial -> client.logDenial(denial, login, false));
+        Reply refusal = VerbPermissions.refusal(
+                login, inDatabase, denial -> client.logDenial(denial, login, false));
         return refusal == null
                 ? marked(login.withPermissions(inDatabase))
                 : refusal(request, refusal);

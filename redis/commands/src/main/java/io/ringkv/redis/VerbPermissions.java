@@ -44,7 +44,8 @@ public final class VerbPermissions {
             return login.unauthenticatedError(request);
         }
         Denial ofSelect = selectDenial(login.user(), request);
-        Denial denial = ofSelect == null ? denial(login.user(), request, request.database()) : ofSelect;
+        Denial denial =
+                ofSelect == null ? denial(login.user(), request, request.database()) : ofSelect;
         if (denial != null) {
             onDenial.accept(denial);
         }
@@ -231,7 +232,8 @@ public final class VerbPermissions {
             case EXPLAIN -> "exists";
             case PERSIST -> request.has(Option.GET) ? "getex" : "persist";
             case APPEND -> request.has(Option.AT) ? "setrange" : "append";
-            case INFO -> subcommand(request, "", Settings.SECTION).isEmpty() ? "info" : "config|get";
+            case INFO ->
+                subcommand(request, "", Settings.SECTION).isEmpty() ? "info" : "config|get";
             case STATS, HISTORY -> "info";
             case PING, EXISTS, TOUCH, COPY, RENAME, WATCH, SCAN ->
                 request.verb().name().toLowerCase(Locale.ROOT);

@@ -23,20 +23,31 @@ class BloomFilterTest {
     private long count(String command, int from, int to) {
         long count = 0;
         for (int first = from; first < to; first += BATCH) {
-            Object[] items = IntStream.range(first, first + BATCH).mapToObj(i -> "item" + i).toArray();
-            count += server.call(command, items).elements().stream().filter(reply -> reply.text().equals("1")).count();
+            Object[] items = IntStream.range(first, first + BATCH)
+                    .mapToObj(i -> "item" + i)
+                    .toArray();
+            count += server.call(command, items).elements().stream()
+                    .filter(reply -> reply.text().equals("1"))
+                    .count();
         }
         return count;
     }
 
     @ParameterizedTest
-    @CsvSource({"0.01, 20000 NONSCALING", "0.001, 20000 NONSCALING", "0.01, 100", "0.05, 2000 EXPANSION 1"})
-    void no_item_is_denied_and_the_error_rate_is_near_the_requested_one(double rate, String options) {
+    @CsvSource({
+        "0.01, 20000 NONSCALING",
+        "0.001, 20000 NONSCALING",
+        "0.01, 100",
+        "0.05, 2000 EXPANSION 1"
+    })
+    void no_item_is_denied_and_the_error_rate_is_near_the_requested_one(
+            double rate, String options) {
         server.run("BF.RESERVE f " + rate + " " + options);
         count("BF.MADD f", 0, 20_000);
         assertThat(count("BF.MEXISTS f", 0, 20_000)).isEqualTo(20_000);
         double expected = rate * 50_000;
-        assertThat((double) count("BF.MEXISTS f", 20_000, 70_000)).isBetween(expected / 2, expected + 3 * Math.sqrt(expected));
+        assertThat((double) count("BF.MEXISTS f", 20_000, 70_000))
+                .isBetween(expected / 2, expected + 3 * Math.sqrt(expected));
     }
 
     @Test
@@ -58,7 +69,11 @@ class BloomFilterTest {
         for (List<RespValue> chunk = server.call("BF.SCANDUMP f 0").elements();
                 !chunk.get(0).text().equals("0");
                 chunk = server.call("BF.SCANDUMP f", chunk.get(0).text()).elements()) {
-            assertThat(server.run("BF.LOADCHUNK copy", chunk.get(0).text(), chunk.get(1).bytes())).isEqualTo("OK");
+            assertThat(server.run(
+                            "BF.LOADCHUNK copy",
+                            chunk.get(0).text(),
+                            chunk.get(1).bytes()))
+                    .isEqualTo("OK");
             count("BF.MADD f", 19_000, 22_000);
             chunks++;
         }
@@ -83,6 +98,9 @@ class BloomFilterTest {
     @Test
     void the_bits_of_an_item_are_part_of_the_format() {
         server.run("BF.INSERT f CAPACITY 4 ITEMS a b c");
-        assertThat(HexFormat.of().formatHex(server.call("BF.SCANDUMP f 1").elements().get(1).bytes())).isEqualTo("00000000000000000008938a84039802c474");
+        assertThat(HexFormat.of()
+                        .formatHex(
+                                server.call("BF.SCANDUMP f 1").elements().get(1).bytes()))
+                .isEqualTo("00000000000000000008938a84039802c474");
     }
 }

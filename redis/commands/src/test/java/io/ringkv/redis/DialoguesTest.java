@@ -30,7 +30,9 @@ class DialoguesTest {
                 String reply = server.run(parts[0]);
                 if (parts[1].matches("(ERR|WRONGTYPE).*")) {
                     softly.assertThat(reply).as(line).startsWith(parts[1]);
-                    softly.assertThat(server.keys.changes()).as("changes of %s", line).isEqualTo(changes);
+                    softly.assertThat(server.keys.changes())
+                            .as("changes of %s", line)
+                            .isEqualTo(changes);
                 } else {
                     softly.assertThat(reply).as(line).isEqualTo(parts[1]);
                 }

@@ -88,7 +88,9 @@ class DumpTest {
                 assertThat(run("GET k").text()).isEqualTo("old");
             } else if (run("EXISTS k").text().equals("0")) {
                 // Only the deadlines of fields can make a restored key vanish.
-                assertThat((int) payload[0]).as(HexFormat.of().formatHex(payload)).isIn(22, 24, 25);
+                assertThat((int) payload[0])
+                        .as(HexFormat.of().formatHex(payload))
+                        .isIn(22, 24, 25);
             } else {
                 assertThat(run("RESTORE k 0 # REPLACE", run("DUMP k").bytes()).text())
                         .as(HexFormat.of().formatHex(payload))

@@ -36,15 +36,20 @@ class FieldExpiryTest {
             long deadline = server.keys.nowMs() + random.nextInt(1, 4 * fields);
             boolean exists = deadlines.containsKey(field);
             switch (random.nextInt(8)) {
-                case 0 -> assertThat(server.run("HSET h", field, 1)).isEqualTo(deadlines.put(field, Long.MAX_VALUE) == null ? "1" : "0");
-                case 1 -> assertThat(server.run("HDEL h", field)).isEqualTo(deadlines.remove(field) == null ? "0" : "1");
+                case 0 ->
+                    assertThat(server.run("HSET h", field, 1))
+                            .isEqualTo(deadlines.put(field, Long.MAX_VALUE) == null ? "1" : "0");
+                case 1 ->
+                    assertThat(server.run("HDEL h", field))
+                            .isEqualTo(deadlines.remove(field) == null ? "0" : "1");
                 case 2 -> {
                     assertThat(server.run("HINCRBY h", field, 0)).isEqualTo(exists ? "1" : "0");
                     server.run("HSETEX h KEEPTTL FIELDS 1", field, 1);
                     deadlines.putIfAbsent(field, Long.MAX_VALUE);
                 }
                 case 3 -> {
-                    assertThat(server.run("HPEXPIREAT h", deadline, "FIELDS", 1, field)).isEqualTo(exists ? "(1)" : "(-2)");
+                    assertThat(server.run("HPEXPIREAT h", deadline, "FIELDS", 1, field))
+                            .isEqualTo(exists ? "(1)" : "(-2)");
                     deadlines.replace(field, deadline);
                 }
                 case 4, 5 -> {
@@ -61,19 +66,28 @@ class FieldExpiryTest {
     private void assertShows(Map<String, Long> deadlines, String field) {
         Long deadline = deadlines.get(field);
         assertThat(server.run("HPEXPIRETIME h FIELDS 1", field))
-                .isEqualTo("(" + (deadline == null ? -2 : deadline == Long.MAX_VALUE ? -1 : deadline) + ")");
+                .isEqualTo(
+                        "(" + (deadline == null ? -2 : deadline == Long.MAX_VALUE ? -1 : deadline)
+                                + ")");
         assertThat(server.run("HLEN h")).isEqualTo(Integer.toString(deadlines.size()));
         assertThat(server.run("EXISTS h")).isEqualTo(deadlines.isEmpty() ? "0" : "1");
         assertThat(new TreeSet<>(texts("HKEYS h"))).isEqualTo(deadlines.keySet());
         assertThat(deadlines.keySet()).containsAll(texts("HRANDFIELD h -3"));
-        assertThat(server.call("HSCAN h 0 COUNT 1000 NOVALUES").elements().get(1).elements()).hasSize(deadlines.size());
+        assertThat(server.call("HSCAN h 0 COUNT 1000 NOVALUES")
+                        .elements()
+                        .get(1)
+                        .elements())
+                .hasSize(deadlines.size());
     }
 
     private void fill(String expiry, int from, int to) {
         for (int first = from; first < to; first += 500) {
             server.run(
                     "HSETEX h " + expiry + " FIELDS 500",
-                    IntStream.range(first, first + 500).boxed().flatMap(i -> Stream.of("f" + i, "v")).toArray());
+                    IntStream.range(first, first + 500)
+                            .boxed()
+                            .flatMap(i -> Stream.of("f" + i, "v"))
+                            .toArray());
         }
     }
 

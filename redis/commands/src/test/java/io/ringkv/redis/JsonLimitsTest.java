@@ -24,17 +24,22 @@ class JsonLimitsTest {
         assertThat(server.run("JSON.SET k $", nested(128))).isEqualTo("OK");
         assertThat(server.run("JSON.SET k $", nested(100_000))).contains("at most 128 levels");
         assertThat(server.run("JSON.ARRAPPEND k $", nested(128))).contains("at most 128 levels");
-        server.keys.setLimits(new StringLimits(Limits.DEFAULT.withValueBytesMax(10_000), 1_024, true));
-        assertThat(server.run("JSON.ARRAPPEND k $..*", '"' + "x".repeat(100) + '"')).contains("--max-value-bytes is 10000");
+        server.keys.setLimits(
+                new StringLimits(Limits.DEFAULT.withValueBytesMax(10_000), 1_024, true));
+        assertThat(server.run("JSON.ARRAPPEND k $..*", '"' + "x".repeat(100) + '"'))
+                .contains("--max-value-bytes is 10000");
         assertThat(server.run("JSON.GET k")).isEqualTo(nested(128));
     }
 
     @Test
     void a_path_cannot_be_too_long_too_deep_or_too_costly() {
         server.run("JSON.SET k $", "[\"" + "a".repeat(1_000_000) + "\"]");
-        assertThat(server.run("JSON.GET k", "$" + ".a".repeat(10_000))).contains("at most 16384 bytes");
-        assertThat(server.run("JSON.GET k", "$[?" + "(".repeat(5_000))).contains("at most 32 levels");
-        assertThat(server.run("JSON.GET k", "$[?(@ =~ '[ab]{900}c')]")).contains("would visit more than");
+        assertThat(server.run("JSON.GET k", "$" + ".a".repeat(10_000)))
+                .contains("at most 16384 bytes");
+        assertThat(server.run("JSON.GET k", "$[?" + "(".repeat(5_000)))
+                .contains("at most 32 levels");
+        assertThat(server.run("JSON.GET k", "$[?(@ =~ '[ab]{900}c')]"))
+                .contains("would visit more than");
     }
 
     @Test
@@ -48,7 +53,8 @@ class JsonLimitsTest {
 
     @Test
     void text_that_is_not_utf_8_is_refused() {
-        assertThat(server.run("JSON.SET k $", (Object) new byte[] {'"', (byte) 0xff, '"'})).contains("not UTF-8");
+        assertThat(server.run("JSON.SET k $", (Object) new byte[] {'"', (byte) 0xff, '"'}))
+                .contains("not UTF-8");
     }
 
     @Test
@@ -56,7 +62,8 @@ class JsonLimitsTest {
         server.run("JSON.SET k $ [1]");
         byte[] dump = server.call("DUMP k").bytes();
         // The module type, the id of ReJSON-RL in version 3, a string, and the end.
-        assertThat(HexFormat.of().formatHex(dump)).startsWith("07" + "8145e25238df912c03" + "05035b315d" + "00");
+        assertThat(HexFormat.of().formatHex(dump))
+                .startsWith("07" + "8145e25238df912c03" + "05035b315d" + "00");
         assertThat(server.run("RESTORE copy 0", (Object) dump)).isEqualTo("OK");
         assertThat(server.run("JSON.GET copy")).isEqualTo("[1]");
     }
@@ -67,7 +74,8 @@ class JsonLimitsTest {
         List<String> pieces = List.of(
                 "$ . .. .a .l .* [ ] [0] [-1] [1:] [::2] [*] [?( )] ( ) ! @ @.a == != < =~ && || , : ' \" 'a' \"^a+\" \\ \\u00 1 - 1e9 99999999999999999999 null true \t \u00e9"
                         .split(" "));
-        List<String> valid = List.of("$..a", "$.l[0,1:2]", "$..[?(@.a>0&&!(@.a=~'x'))]", "l[-1]['a']");
+        List<String> valid =
+                List.of("$..a", "$.l[0,1:2]", "$..[?(@.a>0&&!(@.a=~'x'))]", "l[-1]['a']");
         SplittableRandom random = new SplittableRandom(1);
         int accepted = 0;
         int rounds = Integer.getInteger("ringkv.fuzz.rounds", 5_000);
@@ -84,7 +92,9 @@ class JsonLimitsTest {
                 continue;
             }
             accepted++;
-            assertThat(server.run("JSON.SET other $", (Object) selected.bytes())).as("%s", path).isEqualTo("OK");
+            assertThat(server.run("JSON.SET other $", (Object) selected.bytes()))
+                    .as("%s", path)
+                    .isEqualTo("OK");
             server.run("JSON.MERGE k", path, "{\"a\":{\"a\":null}}");
             server.run("JSON.DEL k", path);
             assertThat(server.run("JSON.TYPE k")).as("%s", path).isIn("object", "nil");

@@ -23,7 +23,10 @@ final class MapServer {
     RespValue call(String line, Object... more) {
         List<byte[]> words = new ArrayList<>(MapKeyStore.words(line));
         for (Object word : more) {
-            words.add(word instanceof byte[] bytes ? bytes : word.toString().getBytes(StandardCharsets.UTF_8));
+            words.add(
+                    word instanceof byte[] bytes
+                            ? bytes
+                            : word.toString().getBytes(StandardCharsets.UTF_8));
         }
         try {
             byte[] reply = executor.execute(RedisCommands.TABLE.parse(words), keys, false);
@@ -44,7 +47,10 @@ final class MapServer {
     private static String text(RespValue value) {
         return switch (value.type()) {
             case NIL -> "nil";
-            case ARRAY -> value.elements().stream().map(MapServer::text).collect(Collectors.joining(" ", "(", ")"));
+            case ARRAY ->
+                value.elements().stream()
+                        .map(MapServer::text)
+                        .collect(Collectors.joining(" ", "(", ")"));
             default -> value.text();
         };
     }

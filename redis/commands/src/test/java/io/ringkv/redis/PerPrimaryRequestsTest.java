@@ -1,6 +1,5 @@
 package io.ringkv.redis;
 
-import io.ringkv.redis.session.ServerState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -16,6 +15,7 @@ import io.ringkv.protocol.access.Login;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.CommandMonitor;
 import io.ringkv.redis.session.LastCommits;
+import io.ringkv.redis.session.ServerState;
 
 import org.junit.jupiter.api.Test;
 

@@ -25,7 +25,9 @@ final class Globals {
     /** Has only the clock, as in Redis. It counts elapsed seconds, because a script has no process of its own. */
     private static Table operatingSystem(Memory memory) {
         long start = System.nanoTime();
-        return new Library(memory).add("clock", call -> Call.result((System.nanoTime() - start) / 1e9)).table();
+        return new Library(memory)
+                .add("clock", call -> Call.result((System.nanoTime() - start) / 1e9))
+                .table();
     }
 
     static Table make(Machine machine, RedisLibrary redis, LuaRandom random, JsonOptions json) {

@@ -1,6 +1,5 @@
 package io.ringkv.script;
 
-import java.util.function.Function;
 import io.ringkv.script.library.Library;
 import io.ringkv.script.lua.Bytes;
 import io.ringkv.script.lua.Call;
@@ -15,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** The {@code redis} library of scripts. */
 final class RedisLibrary {
@@ -43,7 +43,9 @@ final class RedisLibrary {
     Table make(Library library) {
         return library.add("call", call -> call(call, true, this::execute))
                 .add("pcall", call -> call(call, false, this::execute))
-                .add("acl_check_cmd", call -> call(call, true, words -> commands().checkPermission(words)))
+                .add(
+                        "acl_check_cmd",
+                        call -> call(call, true, words -> commands().checkPermission(words)))
                 .add("error_reply", RedisLibrary::errorReply)
                 .add("status_reply", RedisLibrary::statusReply)
                 .add("sha1hex", RedisLibrary::digest)

@@ -132,9 +132,17 @@ final class AcceptedConnection extends PausableConnection {
     /** Applies the setting {@code timeout}. As in Redis, a client that waits for something is not idle. */
     void closeIfIdleSince(long time) {
         ClientState.Subscriptions subscriptions = negotiator.client().subscriptions();
-        boolean waits = paused() || !pipeline.isEmpty() || responder.unsentBytes() > 0 || admission.follows()
-                || subscriptions.count() > 0 || subscriptions.monitors();
-        if (!isServer && !waits && lastReplyAt - time < 0 && lastRequestAt - time < 0 && !received().isReadable()) {
+        boolean waits = paused()
+                || !pipeline.isEmpty()
+                || responder.unsentBytes() > 0
+                || admission.follows()
+                || subscriptions.count() > 0
+                || subscriptions.monitors();
+        if (!isServer
+                && !waits
+                && lastReplyAt - time < 0
+                && lastRequestAt - time < 0
+                && !received().isReadable()) {
             closeGracefully();
         }
     }
@@ -255,6 +263,11 @@ final class AcceptedConnection extends PausableConnection {
             }
             if (refusesResp && negotiator.isResp()) {
                 close();
+                return;
+            }
+            if (admission.admitsServersOnly() && negotiator.isResp()) {
+                connectionLimit.countRejection();
+                refuse(ConnectionLimit.REDIS_REFUSAL);
                 return;
             }
             if (isHeldByPause(found)) {

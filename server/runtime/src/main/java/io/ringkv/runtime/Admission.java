@@ -67,6 +67,10 @@ final class Admission {
         return request.verb() == Verb.HELLO && ClusterSecret.isFromServer(request);
     }
 
+    boolean admitsServersOnly() {
+        return serversOnly;
+    }
+
     boolean rejectsOverLimit(Request request) {
         return serversOnly && !isServerHello(request);
     }

@@ -3,17 +3,18 @@ package io.ringkv.runtime;
 import com.sun.management.UnixOperatingSystemMXBean;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.codec.ReplyEncoder;
 
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,6 +34,10 @@ final class ConnectionLimit {
                     ErrorCode.OVERLOADED,
                     "max number of clients reached; close some connections, share them, or raise maxclients")
             .with("retry-after", "1s");
+
+    /** Redis clients recognize this text. */
+    static final Refusal REDIS_REFUSAL = Refusal.raw(
+            "-ERR max number of clients reached\r\n".getBytes(StandardCharsets.US_ASCII), true);
 
     private final AtomicInteger open = new AtomicInteger();
     private final AtomicLong rejected = new AtomicLong();
@@ -55,7 +60,8 @@ final class ConnectionLimit {
     }
 
     void use(Settings settings) {
-        clientsMax = Math.min(MAX, settings.orElse(Setting.MAXCLIENTS, MAX).number(Setting.MAXCLIENTS));
+        clientsMax =
+                Math.min(MAX, settings.orElse(Setting.MAXCLIENTS, MAX).number(Setting.MAXCLIENTS));
     }
 
     /** @param clients the connections of clients, the new one included */
@@ -84,7 +90,7 @@ final class ConnectionLimit {
         if (port == PortKind.MAIN) {
             ReplyEncoder.encode(EXCEEDED, bytes);
         } else {
-            ByteBufUtil.writeAscii(bytes, "-ERR max number of clients reached\r\n");
+            bytes.writeBytes(REDIS_REFUSAL.raw());
         }
         channel.eventLoop()
                 .execute(() ->

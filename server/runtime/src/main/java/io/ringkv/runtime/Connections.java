@@ -95,8 +95,13 @@ final class Connections implements Network {
             LongSupplier stallClock,
             SlowLog slowLog) {
         this.slowLog = slowLog;
-        this.localReplies =
-                new LocalReplies(slowLog, latencies, clientCounts, counts, shards.activity(), shards.connectionLimit());
+        this.localReplies = new LocalReplies(
+                slowLog,
+                latencies,
+                clientCounts,
+                counts,
+                shards.activity(),
+                shards.connectionLimit());
         this.loop = actorLoop.eventLoop();
         this.turns = actorLoop.turns();
         this.table = actorLoop.network();
@@ -213,7 +218,10 @@ final class Connections implements Network {
         slowLog.use(settings);
         localReplies.use(settings);
         shards.connectionLimit().use(settings);
-        shards.activity().server().latency().threshold(settings.number(Setting.LATENCY_MONITOR_THRESHOLD));
+        shards.activity()
+                .server()
+                .latency()
+                .threshold(settings.number(Setting.LATENCY_MONITOR_THRESHOLD));
         idleNanosMax = TimeUnit.SECONDS.toNanos(settings.number(Setting.TIMEOUT));
     }
 

@@ -86,7 +86,9 @@ final class InProcessRequests {
             return;
         }
         if (owner.pause().holds(request, false)) {
-            onReply.complete(Reply.error(ErrorCode.OVERLOADED, "clients are paused; nothing was applied. Try again later")
+            onReply.complete(Reply.error(
+                            ErrorCode.OVERLOADED,
+                            "clients are paused; nothing was applied. Try again later")
                     .with("retry-after", "1s"));
             return;
         }

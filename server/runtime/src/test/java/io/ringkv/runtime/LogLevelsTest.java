@@ -26,7 +26,8 @@ class LogLevelsTest {
             new Latencies(),
             new ClientCounts(),
             new RequestCounts(),
-            new Activity(), new ConnectionLimit());
+            new Activity(),
+            new ConnectionLimit());
 
     private Reply setLevel(boolean trusted, String... words) {
         Request.Builder request = Request.builder(Verb.LOG_LEVEL);

@@ -1,6 +1,5 @@
 package io.ringkv.node.core;
 
-import io.ringkv.protocol.access.Users;
 import io.ringkv.node.core.backup.Backups;
 import io.ringkv.node.core.clients.ClientServices;
 import io.ringkv.node.core.clients.Isolation;
@@ -69,6 +68,7 @@ import io.ringkv.node.core.transfer.TransferInstaller;
 import io.ringkv.node.core.transfer.TransferWriter;
 import io.ringkv.node.core.write.ScriptKill;
 import io.ringkv.protocol.Option;
+import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.memory.MemoryAccount;
 
@@ -164,7 +164,8 @@ final class NodeParts {
 
         ReadRepairQueue readRepairQueue = new ReadRepairQueue();
         RoleTable roleTable = new RoleTable();
-        StoreCapacity capacity = new StoreCapacity(config, rows, slots.bytes(), ports.shared().storeBytes());
+        StoreCapacity capacity =
+                new StoreCapacity(config, rows, slots.bytes(), ports.shared().storeBytes());
         AccessTimes accessTimes = new AccessTimes(config);
         settings = new SettingChanges(config, network, capacity, accessTimes);
         viewFetch = new ViewFetch(views);
@@ -258,8 +259,15 @@ final class NodeParts {
         peerReplies = new PeerReplies(peers, primaryRoles, termRecovery, requests.reads, viewFetch);
         sessionFloors = new SessionFloors(primaryRoles, requests.writes, clock, config.timing());
         purges = new Purges(primaryRoles, rows, requests.writes, config);
-        expiries =
-                new Expiries(primaryRoles, roleTable, rows, requests.writes, data::submitMaintenance, clock, config, memory);
+        expiries = new Expiries(
+                primaryRoles,
+                roleTable,
+                rows,
+                requests.writes,
+                data::submitMaintenance,
+                clock,
+                config,
+                memory);
         clients = new ClientServices(
                 config,
                 ports,
@@ -273,7 +281,16 @@ final class NodeParts {
                 broker,
                 expiries);
         scans = new Scans(
-                config, ports, views, peers, primaryRoles, roleTable, rows, durableEffects, requests, clock);
+                config,
+                ports,
+                views,
+                peers,
+                primaryRoles,
+                roleTable,
+                rows,
+                durableEffects,
+                requests,
+                clock);
         transactions = new Transactions(
                 config,
                 ports,

@@ -164,7 +164,8 @@ final class RequestRouter {
     }
 
     private void setConfig(long now, long connection, long sequence, Request request) {
-        Reply own = parts.settings.replyDuringUpgrade(request, parts.views.view().format());
+        Reply own =
+                parts.settings.replyDuringUpgrade(request, parts.views.view().format());
         if (own == null) {
             parts.users.change(now, connection, sequence, request);
         } else {

@@ -23,7 +23,8 @@ final class SettingChanges {
     private final AccessTimes accessTimes;
     private Settings effective = Settings.NONE;
 
-    SettingChanges(NodeConfig config, Network network, StoreCapacity capacity, AccessTimes accessTimes) {
+    SettingChanges(
+            NodeConfig config, Network network, StoreCapacity capacity, AccessTimes accessTimes) {
         this.config = config;
         this.network = network;
         this.capacity = capacity;
@@ -34,7 +35,8 @@ final class SettingChanges {
         StoreLimit limit = config.storeLimit().with(settings, config.bounds().hasStoreInMemory());
         capacity.limit(limit);
         accessTimes.use(limit);
-        effective = settings.with(Setting.MAXMEMORY, Long.toString(limit.isLimited() ? limit.bytesMax() : 0))
+        effective = settings.with(
+                        Setting.MAXMEMORY, Long.toString(limit.isLimited() ? limit.bytesMax() : 0))
                 .with(Setting.MAXMEMORY_POLICY, limit.eviction().optionName());
         network.useSettings(effective);
     }
@@ -53,7 +55,9 @@ final class SettingChanges {
             return null;
         }
         try {
-            return effective.with(change).equals(effective) ? Reply.ok() : OperationReplies.UNSUPPORTED_FORMAT;
+            return effective.with(change).equals(effective)
+                    ? Reply.ok()
+                    : OperationReplies.UNSUPPORTED_FORMAT;
         } catch (IllegalArgumentException e) {
             return Reply.error(ErrorCode.BAD_ARGUMENT, e.getMessage() + "; nothing was changed");
         }

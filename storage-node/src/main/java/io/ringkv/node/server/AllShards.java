@@ -1,12 +1,12 @@
 package io.ringkv.node.server;
 
-import io.ringkv.protocol.access.Settings;
 import io.ringkv.node.core.scrub.Repair;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Settings;
 import io.ringkv.runtime.NodeWideRequests;
 import io.ringkv.runtime.ShardGroup;
 
@@ -35,7 +35,9 @@ final class AllShards implements NodeWideRequests {
     public boolean covers(Request request) {
         return switch (request.verb()) {
             case STATS, SLOWLOG, REPAIR, EXPLAIN -> true;
-            case INFO -> request.argumentCount() == 0 || !request.argument(0).equalsIgnoreCase(Settings.SECTION);
+            case INFO ->
+                request.argumentCount() == 0
+                        || !request.argument(0).equalsIgnoreCase(Settings.SECTION);
             case BACKUP ->
                 !request.has(Option.FORWARDED)
                         && request.argumentCount() == 2

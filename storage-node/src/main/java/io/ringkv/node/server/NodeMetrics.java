@@ -56,7 +56,11 @@ final class NodeMetrics implements MetricSource {
                     false,
                     "blocked_clients",
                     "Clients of this node that wait in a blocking command."),
-            new StatMetric("blocking-keys", false, "blocking_keys", "Keys of this primary for which clients wait."),
+            new StatMetric(
+                    "blocking-keys",
+                    false,
+                    "blocking_keys",
+                    "Keys of this primary for which clients wait."),
             new StatMetric(
                     "subscribers",
                     false,

@@ -3,7 +3,6 @@ package io.ringkv.node.server;
 import io.ringkv.hashing.Locations;
 import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.config.Durability;
-import io.ringkv.protocol.access.Eviction;
 import io.ringkv.node.core.config.GossipSettings;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodeConfig;
@@ -11,6 +10,7 @@ import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Port;
+import io.ringkv.protocol.access.Eviction;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 import io.ringkv.runtime.process.Problems;
 

@@ -62,7 +62,8 @@ final class ShardReplies {
             }
         }
         return switch (request.verb()) {
-            case SLOWLOG -> SlowLog.isReset(request) ? replies.get(0) : newestRequests(request, replies);
+            case SLOWLOG ->
+                SlowLog.isReset(request) ? replies.get(0) : newestRequests(request, replies);
             case EXPLAIN ->
                 Collections.max(
                         replies,
@@ -72,15 +73,15 @@ final class ShardReplies {
     }
 
     private static Reply newestRequests(Request request, List<Reply> replies) {
-        long wanted = request.argumentCount() == 0
-                ? Long.MAX_VALUE
-                : Long.parseLong(request.argument(0));
+        long wanted =
+                request.argumentCount() == 0 ? Long.MAX_VALUE : Long.parseLong(request.argument(0));
         return replies.get(0)
                 .withItems(replies.stream()
                         .flatMap(reply -> reply.items().stream())
                         .sorted(Comparator.comparingLong((Item item) -> item.longField("at-ms", 0))
                                 .reversed())
-                        .limit(Math.min(wanted, replies.get(0).longField(SlowLog.LENGTH_MAX_FIELD, 0)))
+                        .limit(Math.min(
+                                wanted, replies.get(0).longField(SlowLog.LENGTH_MAX_FIELD, 0)))
                         .toList());
     }
 

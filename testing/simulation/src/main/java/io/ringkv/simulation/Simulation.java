@@ -1,8 +1,8 @@
 package io.ringkv.simulation;
 
 import io.ringkv.node.core.config.Durability;
-import io.ringkv.protocol.access.Eviction;
 import io.ringkv.node.core.config.InvariantViolation;
+import io.ringkv.protocol.access.Eviction;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.check.NoEarlyExpiry;
 import io.ringkv.simulation.check.SafetyViolation;

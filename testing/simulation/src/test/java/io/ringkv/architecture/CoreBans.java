@@ -101,7 +101,8 @@ final class CoreBans {
 
     /** Jackson declares this exception even for parsing an array. */
     private static boolean isJacksonException(JavaClass origin, Ban.Use use) {
-        return origin.getName().equals("io.ringkv.redis.json.JsonReader") && use.type().equals("java.io.IOException");
+        return origin.getName().equals("io.ringkv.redis.json.JsonReader")
+                && use.type().equals("java.io.IOException");
     }
 
     /** The shards of a process share its memory budget. In the simulator they have one thread, so a run is still deterministic. */
@@ -120,7 +121,7 @@ final class CoreBans {
                     for (Ban ban : BANS) {
                         if (ban.matches().test(use)
                                 && !isRdbStream(origin, use)
-&& !isJacksonException(origin, use)
+                                && !isJacksonException(origin, use)
                                 && !isBudgetCounter(origin, use)) {
                             events.add(SimpleConditionEvent.violated(origin, ban.message(use)));
                         }

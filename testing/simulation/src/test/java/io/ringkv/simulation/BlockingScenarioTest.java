@@ -63,7 +63,8 @@ class BlockingScenarioTest extends Scenario {
         run("XGROUP CREATE " + KEY + " g $ MKSTREAM");
         run("XADD " + KEY + " 1 f v");
         run("XREADGROUP GROUP g first STREAMS " + KEY + " >");
-        RedisClient claimer = block(1, "XREADGROUP GROUP g second CLAIM 1000 BLOCK 0 STREAMS " + KEY + " >");
+        RedisClient claimer =
+                block(1, "XREADGROUP GROUP g second CLAIM 1000 BLOCK 0 STREAMS " + KEY + " >");
         script.seconds(0.5);
         assertThat(claimer.received()).isEmpty();
         script.seconds(0.6);

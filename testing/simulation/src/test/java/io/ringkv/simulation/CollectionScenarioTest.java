@@ -2,7 +2,6 @@ package io.ringkv.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.protocol.access.Eviction;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.protocol.Option;
@@ -10,6 +9,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Eviction;
 import io.ringkv.simulation.cluster.PageAudit;
 import io.ringkv.simulation.settings.ClusterSettings;
 import io.ringkv.simulation.settings.SimSettings;

@@ -123,8 +123,13 @@ class EvictionScenarioTest {
     void a_limit_and_a_policy_that_are_set_at_run_time_apply_to_every_node(String policy) {
         script = script(Eviction.NOEVICTION, 100 * LIMIT, Slots.COUNT);
         fill("first");
-        assertThat(script.redis(nodes().get(1), "CONFIG SET maxmemory " + LIMIT + " maxmemory-policy " + policy)).isEqualTo("OK");
-        script.waitFor("the stores to shrink", () -> nodes().stream().allMatch(node -> bytes(node) < LIMIT));
+        assertThat(script.redis(
+                        nodes().get(1),
+                        "CONFIG SET maxmemory " + LIMIT + " maxmemory-policy " + policy))
+                .isEqualTo("OK");
+        script.waitFor(
+                "the stores to shrink",
+                () -> nodes().stream().allMatch(node -> bytes(node) < LIMIT));
         fill("second");
         assertThat(remaining("second")).isBetween(KEYS / 5L, KEYS / 2L);
     }

@@ -7,6 +7,9 @@ import io.ringkv.node.port.StoreHealth;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 class FieldExpiryScenarioTest extends Scenario {
     private String run(String command, String... more) {
         return script.redis(replicas.get(2), command, more);
@@ -14,7 +17,11 @@ class FieldExpiryScenarioTest extends Scenario {
 
     private void fill(int fields, int ttlMs) {
         run("HSET " + KEY + " lasting v");
-        run("EVAL", "for i = 1, ARGV[1] do redis.call('HSETEX', KEYS[1], 'PX', ARGV[2], 'FIELDS', 1, i, 'v') end", "1", KEY, "" + fields, "" + ttlMs);
+        String pairs = IntStream.range(0, fields)
+                .mapToObj(i -> " " + i + " v")
+                .collect(Collectors.joining());
+        assertThat(run("HSETEX " + KEY + " PX " + ttlMs + " FIELDS " + fields + pairs))
+                .isEqualTo("1");
     }
 
     private long storedRows() {
@@ -23,7 +30,7 @@ class FieldExpiryScenarioTest extends Scenario {
 
     @Test
     void the_next_primary_removes_expired_fields_without_any_request() {
-        fill(1_000, 20_000);
+        fill(1_000, 8_000);
         long before = storedRows();
         script.cluster().kill(replicas.get(0));
         script.seconds(3);
@@ -38,9 +45,12 @@ class FieldExpiryScenarioTest extends Scenario {
         run("CONFIG SET notify-keyspace-events Kgh");
         run("HSETEX " + KEY + " PX 1000 FIELDS 1 early v");
         run("HSETEX " + KEY + " PX 2000 FIELDS 1 late v");
-        RedisClient subscriber = script.redis(replicas.get(1)).send("SUBSCRIBE __keyspace@0__:" + KEY);
+        RedisClient subscriber =
+                script.redis(replicas.get(1)).send("SUBSCRIBE __keyspace@0__:" + KEY);
         script.seconds(3);
-        assertThat(subscriber.received().stream().skip(1).map(message -> message.replaceAll(".* |]", "")))
+        assertThat(subscriber.received().stream()
+                        .skip(1)
+                        .map(message -> message.replaceAll(".* |]", "")))
                 .containsExactly("hexpired", "hexpired", "del");
     }
 
@@ -55,7 +65,9 @@ class FieldExpiryScenarioTest extends Scenario {
         script.seconds(3);
         assertThat(run("JSON.ARRAPPEND " + KEY + " $.list 2")).isEqualTo("[2]");
         script.cluster().startNode(replicas.get(0), StoreHealth.INTACT);
-        script.waitFor("all replicas to be in sync", () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
+        script.waitFor(
+                "all replicas to be in sync",
+                () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
         assertThat(run("BF.MEXISTS " + filter + " 1 2000")).isEqualTo("[1, 1]");
         assertThat(run("BF.CARD " + filter)).isEqualTo(count);
     }

@@ -13,7 +13,9 @@ import java.util.List;
 
 class WaitForSyncScenarioTest extends Scenario {
     private RedisClient writeAndWait(String value, int timeoutMs) {
-        RedisClient client = script.redis(replicas.get(1)).send("SET " + KEY + " " + value).send("WAITAOF 1 2 " + timeoutMs);
+        RedisClient client = script.redis(replicas.get(1))
+                .send("SET " + KEY + " " + value)
+                .send("WAITAOF 1 2 " + timeoutMs);
         script.waitFor("both replies", () -> client.received().size() == 2);
         return client;
     }
@@ -23,14 +25,21 @@ class WaitForSyncScenarioTest extends Scenario {
         for (int round = 0; round < 3; round++) {
             String value = "v" + round;
             assertThat(writeAndWait(value, 0).received()).containsExactly("OK", "[1, 2]");
-            List<StoreHealth> stores = replicas.stream().map(script.cluster()::powerCut).toList();
+            List<StoreHealth> stores =
+                    replicas.stream().map(script.cluster()::powerCut).toList();
             for (int i = 0; i < replicas.size(); i++) {
-                assertThat(script.cluster().disks().rows(replicas.get(i), RowSpace.DATA).values())
-                        .anyMatch(row -> row.contains(HexFormat.of().formatHex(value.getBytes(StandardCharsets.UTF_8))));
+                assertThat(script.cluster()
+                                .disks()
+                                .rows(replicas.get(i), RowSpace.DATA)
+                                .values())
+                        .anyMatch(row -> row.contains(
+                                HexFormat.of().formatHex(value.getBytes(StandardCharsets.UTF_8))));
                 script.cluster().startNode(replicas.get(i), stores.get(i));
             }
             script.seconds(5);
-            script.waitFor("all replicas to be in sync", () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
+            script.waitFor(
+                    "all replicas to be in sync",
+                    () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.ringkv.coordinator.core.move;
 
-import io.ringkv.protocol.view.Assignment;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.Metadata;
@@ -12,6 +11,7 @@ import io.ringkv.hashing.Shards;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.ShardLoad;
@@ -218,7 +218,8 @@ public final class Colocator {
         String preferred = log.voters().get(0).node();
         return preferred.equals(log.primary())
                 ? ""
-                : "; it has left its preferred primary " + Shards.nodeOf(preferred) + ", and need not return";
+                : "; it has left its preferred primary " + Shards.nodeOf(preferred)
+                        + ", and need not return";
     }
 
     /** Returns what happened and why; null if there is nothing to say. */

@@ -39,7 +39,10 @@ public final class BitCommands {
             read("BITPOS key bit [start [end [BYTE|BIT]]]", -3, BitCommands::bitpos)
                     .key(1, READ)
                     .summary("Returns the position of the first bit with this value."),
-            write("BITOP (AND|OR|XOR|NOT|DIFF|DIFF1|ANDOR|ONE) destination key...", -4, BitCommands::bitop)
+            write(
+                            "BITOP (AND|OR|XOR|NOT|DIFF|DIFF1|ANDOR|ONE) destination key...",
+                            -4,
+                            BitCommands::bitop)
                     .key(2, WRITE)
                     .keysFrom(3, READ)
                     .flags(DENYOOM)

@@ -32,7 +32,8 @@ enum BitOperator {
             throw new RespException("ERR BITOP NOT must be called with a single source key.");
         }
         if (hasOneSource && (operator == DIFF || operator == DIFF1 || operator == ANDOR)) {
-            throw new RespException("ERR BITOP " + operator + " must be called with at least two source keys.");
+            throw new RespException(
+                    "ERR BITOP " + operator + " must be called with at least two source keys.");
         }
         return operator;
     }

@@ -24,15 +24,24 @@ import java.util.function.ToLongFunction;
 /** The commands on Bloom filters. */
 public final class BloomCommands {
     public static final List<Command> ALL = CommandGroup.BLOOM.of(
-            write("BF.RESERVE key error-rate capacity [EXPANSION expansion] [NONSCALING]", -4, BloomCommands::reserve)
+            write(
+                            "BF.RESERVE key error-rate capacity [EXPANSION expansion] [NONSCALING]",
+                            -4,
+                            BloomCommands::reserve)
                     .key(1, WRITE)
                     .flags(DENYOOM, FAST)
                     .summary("Creates a filter with a rate of false positives."),
-            write("BF.ADD key item", 3, (args, keys, out) -> add(args, 2, new FilterOptions(), keys, out))
+            write(
+                            "BF.ADD key item",
+                            3,
+                            (args, keys, out) -> add(args, 2, new FilterOptions(), keys, out))
                     .key(1, READ_WRITE)
                     .flags(DENYOOM)
                     .summary("Adds an item, and returns 0 if it may have been there."),
-            write("BF.MADD key item...", -3, (args, keys, out) -> addAll(args, 2, new FilterOptions(), keys, out))
+            write(
+                            "BF.MADD key item...",
+                            -3,
+                            (args, keys, out) -> addAll(args, 2, new FilterOptions(), keys, out))
                     .key(1, READ_WRITE)
                     .flags(DENYOOM)
                     .event("bf.add")
@@ -54,7 +63,11 @@ public final class BloomCommands {
                     })
                     .key(1, READ)
                     .summary("Looks for several items."),
-            read("BF.CARD key", 2, (args, keys, out) -> out.integer(sum(keys.openBloomFilter(args.bytes(1)), BloomLayer::items)))
+            read(
+                            "BF.CARD key",
+                            2,
+                            (args, keys, out) -> out.integer(
+                                    sum(keys.openBloomFilter(args.bytes(1)), BloomLayer::items)))
                     .key(1, READ)
                     .flags(FAST)
                     .summary("Returns the number of items that were added."),
@@ -70,9 +83,10 @@ public final class BloomCommands {
                     .flags(DENYOOM)
                     .summary("Restores a chunk of BF.SCANDUMP."));
 
-    private static final List<String> INFO_OPTIONS = List.of("capacity", "size", "filters", "items", "expansion");
-    private static final List<String> INFO_NAMES =
-            List.of("Capacity", "Size", "Number of filters", "Number of items inserted", "Expansion rate");
+    private static final List<String> INFO_OPTIONS =
+            List.of("capacity", "size", "filters", "items", "expansion");
+    private static final List<String> INFO_NAMES = List.of(
+            "Capacity", "Size", "Number of filters", "Number of items inserted", "Expansion rate");
 
     /** Looking at a layer's block takes about as long as reading a kilobyte. */
     private static final int STEPS_PER_LAYER = 4;
@@ -96,12 +110,16 @@ public final class BloomCommands {
         addAll(args, options.parseInsert(args), options, keys, out);
     }
 
-    private static void addAll(Args args, int first, FilterOptions options, Keyspace keys, RespWriter out) throws RespException {
+    private static void addAll(
+            Args args, int first, FilterOptions options, Keyspace keys, RespWriter out)
+            throws RespException {
         out.array(args.count() - first);
         add(args, first, options, keys, out);
     }
 
-    private static void add(Args args, int first, FilterOptions options, Keyspace keys, RespWriter out) throws RespException {
+    private static void add(
+            Args args, int first, FilterOptions options, Keyspace keys, RespWriter out)
+            throws RespException {
         BloomFilter filter = keys.openBloomFilter(args.bytes(1));
         if (!filter.exists()) {
             options.create(filter);
@@ -114,7 +132,8 @@ public final class BloomCommands {
             } else {
                 String error = filter.expansion() == BloomFilter.NONSCALING
                         ? "ERR non scaling filter is full"
-                        : "ERR the filter has grown " + BloomFilter.LAYERS_MAX + " times and is full; use a larger capacity or EXPANSION";
+                        : "ERR the filter has grown " + BloomFilter.LAYERS_MAX
+                                + " times and is full; use a larger capacity or EXPANSION";
                 keys.reserve(error.length());
                 out.error(error);
             }
@@ -156,7 +175,11 @@ public final class BloomCommands {
             throw new RespException("ERR Invalid information value");
         }
         long[] values = {
-            sum(filter, BloomLayer::capacity), sum(filter, BloomLayer::bytes), filter.layers().size(), sum(filter, BloomLayer::items), filter.expansion()
+            sum(filter, BloomLayer::capacity),
+            sum(filter, BloomLayer::bytes),
+            filter.layers().size(),
+            sum(filter, BloomLayer::items),
+            filter.expansion()
         };
         int count = isAll ? values.length : 1;
         boolean hasNames = isAll || out.isResp3();
@@ -188,7 +211,8 @@ public final class BloomCommands {
                 ? new BloomFilter(keys.replace(args.bytes(1), ValueType.BLOOM)).loadHeader(chunk)
                 : existing(args, keys).loadBlocks(chunk);
         if (!fits) {
-            throw new RespException("ERR received bad data: this is no chunk of RingKV's BF.SCANDUMP for this filter. Those of Redis cannot be loaded");
+            throw new RespException(
+                    "ERR received bad data: this is no chunk of RingKV's BF.SCANDUMP for this filter. Those of Redis cannot be loaded");
         }
         out.ok();
     }

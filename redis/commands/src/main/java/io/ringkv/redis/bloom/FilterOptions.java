@@ -27,7 +27,9 @@ final class FilterOptions {
         while (at < args.count()) {
             at = options.parseGrowth(args, at);
         }
-        if (options.isNonscaling && options.hasExpansion && options.expansion != BloomFilter.NONSCALING) {
+        if (options.isNonscaling
+                && options.hasExpansion
+                && options.expansion != BloomFilter.NONSCALING) {
             throw new RespException("ERR Nonscaling filters cannot expand");
         }
         return options;
@@ -61,7 +63,8 @@ final class FilterOptions {
     }
 
     private void parseCapacity(Args args, int i) throws RespException {
-        capacity = args.integer(i, 1, CAPACITY_MAX, "capacity must be in the range [1, " + CAPACITY_MAX + "]");
+        capacity = args.integer(
+                i, 1, CAPACITY_MAX, "capacity must be in the range [1, " + CAPACITY_MAX + "]");
     }
 
     private int parseGrowth(Args args, int at) throws RespException {
@@ -73,7 +76,11 @@ final class FilterOptions {
             throw RespException.syntax();
         }
         hasExpansion = true;
-        expansion = (int) args.integer(at + 1, 0, BloomFilter.EXPANSION_MAX, "expansion must be in the range [0, " + BloomFilter.EXPANSION_MAX + "]");
+        expansion = (int) args.integer(
+                at + 1,
+                0,
+                BloomFilter.EXPANSION_MAX,
+                "expansion must be in the range [0, " + BloomFilter.EXPANSION_MAX + "]");
         return at + 2;
     }
 
@@ -81,7 +88,10 @@ final class FilterOptions {
         if (!creates) {
             throw notFound();
         }
-        filter.create(capacity, Math.min(errorRate, ERROR_RATE_MAX), isNonscaling ? BloomFilter.NONSCALING : expansion);
+        filter.create(
+                capacity,
+                Math.min(errorRate, ERROR_RATE_MAX),
+                isNonscaling ? BloomFilter.NONSCALING : expansion);
     }
 
     static RespException notFound() {

@@ -89,7 +89,9 @@ public final class BloomFilter {
     }
 
     private void addLayer(long capacity) {
-        layers.add(BloomLayer.sized(capacity, expansion == NONSCALING ? errorRate : Math.scalb(errorRate, -1 - layers.size())));
+        layers.add(BloomLayer.sized(
+                capacity,
+                expansion == NONSCALING ? errorRate : Math.scalb(errorRate, -1 - layers.size())));
     }
 
     public int expansion() {
@@ -152,7 +154,8 @@ public final class BloomFilter {
     }
 
     private byte[] blockKey(HashValue128 hash, int layer) {
-        long block = Long.remainderUnsigned(mix(hash.getMostSignificantBits(), layer), layers.get(layer).blocks());
+        long block = Long.remainderUnsigned(
+                mix(hash.getMostSignificantBits(), layer), layers.get(layer).blocks());
         return key((long) layer << BLOCK_NUMBER_BITS | block);
     }
 
@@ -161,7 +164,8 @@ public final class BloomFilter {
     }
 
     private static int bit(HashValue128 hash, int layer, int i, byte[] block) {
-        long random = mix(hash.getLeastSignificantBits(), layer * BloomLayer.HASHES_MAX + i) >>> Integer.SIZE;
+        long random = mix(hash.getLeastSignificantBits(), layer * BloomLayer.HASHES_MAX + i)
+                >>> Integer.SIZE;
         return (int) (random * block.length * Byte.SIZE >>> Integer.SIZE);
     }
 
@@ -183,7 +187,8 @@ public final class BloomFilter {
         }
         long from = blocks.rank(key(cursor - 1));
         long to = Math.min(blocks.size(), from + CHUNK_BLOCKS);
-        ByteBuffer chunk = ByteBuffer.allocate((int) (to - from) * (Long.BYTES + Short.BYTES + BloomLayer.BLOCK_BYTES_MAX));
+        ByteBuffer chunk = ByteBuffer.allocate(
+                (int) (to - from) * (Long.BYTES + Short.BYTES + BloomLayer.BLOCK_BYTES_MAX));
         long next = 0;
         for (Entry block : blocks.range(from, to, false)) {
             chunk.put(block.key()).putShort((short) block.value().length).put(block.value());
@@ -195,13 +200,18 @@ public final class BloomFilter {
     /** Creates the filter from the first chunk of a dump. Returns false if it is no such chunk. */
     public boolean loadHeader(byte[] chunk) {
         int layerBytes = chunk.length - HEADER_BYTES;
-        if (layerBytes <= 0 || layerBytes % BloomLayer.BYTES != 0 || layerBytes / BloomLayer.BYTES > LAYERS_MAX
+        if (layerBytes <= 0
+                || layerBytes % BloomLayer.BYTES != 0
+                || layerBytes / BloomLayer.BYTES > LAYERS_MAX
                 || ByteBuffer.wrap(chunk).getInt() != MAGIC) {
             return false;
         }
         readHeader(ByteBuffer.wrap(chunk));
         writeHeader();
-        return errorRate > 0 && errorRate < 1 && expansion >= 0 && expansion <= EXPANSION_MAX
+        return errorRate > 0
+                && errorRate < 1
+                && expansion >= 0
+                && expansion <= EXPANSION_MAX
                 && layers.stream().allMatch(BloomLayer::isValid);
     }
 
@@ -219,7 +229,8 @@ public final class BloomFilter {
             int number = (int) (position >>> BLOCK_NUMBER_BITS);
             if (number < layers.size()) {
                 BloomLayer layer = layers.get(number);
-                if (length != layer.blockBytes() || (position & (1L << BLOCK_NUMBER_BITS) - 1) >= layer.blocks()) {
+                if (length != layer.blockBytes()
+                        || (position & (1L << BLOCK_NUMBER_BITS) - 1) >= layer.blocks()) {
                     return false;
                 }
                 blocks.put(key(position), block);

@@ -1,8 +1,5 @@
 package io.ringkv.redis.collection;
 
-import static io.ringkv.redis.command.Declaration.read;
-import static io.ringkv.redis.command.Declaration.write;
-
 import java.nio.ByteBuffer;
 
 /**
@@ -33,7 +30,8 @@ public record BloomLayer(long capacity, long blocks, int blockBytes, int hashes,
         while (true) {
             long bytes = Math.max(Long.BYTES, (long) Math.ceil(bits / Byte.SIZE));
             long blocks = (bytes + BLOCK_BYTES_MAX - 1) / BLOCK_BYTES_MAX;
-            BloomLayer layer = new BloomLayer(capacity, blocks, (int) ((bytes + blocks - 1) / blocks), hashes, 0);
+            BloomLayer layer = new BloomLayer(
+                    capacity, blocks, (int) ((bytes + blocks - 1) / blocks), hashes, 0);
             if (layer.errorRateWhenFull() <= target) {
                 return layer;
             }
@@ -60,7 +58,8 @@ public record BloomLayer(long capacity, long blocks, int blockBytes, int hashes,
     }
 
     private double errorRateOfBlock(double count) {
-        return StrictMath.pow(-StrictMath.expm1(-hashes * count / (blockBytes * Byte.SIZE - 1)), hashes);
+        return StrictMath.pow(
+                -StrictMath.expm1(-hashes * count / (blockBytes * Byte.SIZE - 1)), hashes);
     }
 
     BloomLayer withOneMore() {
@@ -72,18 +71,28 @@ public record BloomLayer(long capacity, long blocks, int blockBytes, int hashes,
     }
 
     boolean isValid() {
-        return capacity > 0 && capacity <= CAPACITY_MAX
-                && blocks > 0 && blocks <= CAPACITY_MAX
-                && blockBytes > 0 && blockBytes <= BLOCK_BYTES_MAX
-                && hashes > 0 && hashes <= HASHES_MAX
-                && items >= 0 && items <= capacity;
+        return capacity > 0
+                && capacity <= CAPACITY_MAX
+                && blocks > 0
+                && blocks <= CAPACITY_MAX
+                && blockBytes > 0
+                && blockBytes <= BLOCK_BYTES_MAX
+                && hashes > 0
+                && hashes <= HASHES_MAX
+                && items >= 0
+                && items <= capacity;
     }
 
     static BloomLayer read(ByteBuffer from) {
-        return new BloomLayer(from.getLong(), from.getLong(), from.getShort(), from.getShort(), from.getLong());
+        return new BloomLayer(
+                from.getLong(), from.getLong(), from.getShort(), from.getShort(), from.getLong());
     }
 
     void write(ByteBuffer to) {
-        to.putLong(capacity).putLong(blocks).putShort((short) blockBytes).putShort((short) hashes).putLong(items);
+        to.putLong(capacity)
+                .putLong(blocks)
+                .putShort((short) blockBytes)
+                .putShort((short) hashes)
+                .putLong(items);
     }
 }

@@ -35,7 +35,8 @@ public final class CollectionDump {
 
     public CollectionDump(byte[] key, Row row, PageReader pages) {
         ValueType type = Objects.requireNonNull(row.type());
-        Head trees = new Head(new PageBuffer(pages), type == ValueType.JSON ? Entry.empty() : row.value());
+        Head trees = new Head(
+                new PageBuffer(pages), type == ValueType.JSON ? Entry.empty() : row.value());
         this.key = key;
         this.command = switch (type) {
             case HASH -> row.fieldExpiry() == null ? "HSET" : "";
@@ -46,10 +47,14 @@ public final class CollectionDump {
         };
         this.elements = switch (type) {
             case STREAM -> new StreamDump(key, new StreamValue(trees));
-            case JSON -> List.of(CollectionPart.withKey(CollectionPart.document(row.value()), key)).iterator();
+            case JSON ->
+                List.of(CollectionPart.withKey(CollectionPart.document(row.value()), key))
+                        .iterator();
             case BLOOM -> chunks(key, new BloomFilter(trees));
             case STRING -> ranges(key, new StringValue(new PageBuffer(pages), row));
-            default -> (command.isEmpty() ? fields(key, new HashValue(trees)) : elements(type, trees)).iterator();
+            default ->
+                (command.isEmpty() ? fields(key, new HashValue(trees)) : elements(type, trees))
+                        .iterator();
         };
     }
 
@@ -63,8 +68,13 @@ public final class CollectionDump {
     }
 
     private static Iterator<List<byte[]>> chunks(byte[] key, BloomFilter filter) {
-        byte[] name = CollectionPart.commandNames(ValueType.BLOOM).get(0).getBytes(StandardCharsets.US_ASCII);
-        return Stream.iterate(filter.dump(0), chunk -> chunk.cursor() != 0, chunk -> filter.dump(chunk.cursor()))
+        byte[] name = CollectionPart.commandNames(ValueType.BLOOM)
+                .get(0)
+                .getBytes(StandardCharsets.US_ASCII);
+        return Stream.iterate(
+                        filter.dump(0),
+                        chunk -> chunk.cursor() != 0,
+                        chunk -> filter.dump(chunk.cursor()))
                 .map(chunk -> List.of(name, key, WholeNumber.text(chunk.cursor()), chunk.bytes()))
                 .iterator();
     }
@@ -73,7 +83,10 @@ public final class CollectionDump {
     private static Iterable<List<byte[]>> fields(byte[] key, HashValue hash) {
         return Iterables.map(
                 hash.entries(),
-                field -> CollectionPart.withKey(ExpiringField.toCommand(field.key(), field.value(), hash.deadline(field.key())), key));
+                field -> CollectionPart.withKey(
+                        ExpiringField.toCommand(
+                                field.key(), field.value(), hash.deadline(field.key())),
+                        key));
     }
 
     private static Iterable<List<byte[]>> elements(ValueType type, Head head) {

@@ -109,7 +109,10 @@ final class FieldDeadlines {
         long count = count();
         return count == 0
                 ? null
-                : new FieldExpiry(deadlineAt(0), count == storedFields ? deadlineAt(count - 1) : Row.NEVER, nowMs);
+                : new FieldExpiry(
+                        deadlineAt(0),
+                        count == storedFields ? deadlineAt(count - 1) : Row.NEVER,
+                        nowMs);
     }
 
     private long deadlineAt(long rank) {
@@ -117,6 +120,9 @@ final class FieldDeadlines {
     }
 
     private static byte[] timeKey(long deadlineMs, byte[] field) {
-        return ByteBuffer.allocate(Long.BYTES + field.length).putLong(deadlineMs).put(field).array();
+        return ByteBuffer.allocate(Long.BYTES + field.length)
+                .putLong(deadlineMs)
+                .put(field)
+                .array();
     }
 }

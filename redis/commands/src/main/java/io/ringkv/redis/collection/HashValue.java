@@ -1,17 +1,17 @@
 package io.ringkv.redis.collection;
 
-import java.util.function.Consumer;
-import io.ringkv.redis.tree.Entry;
-import io.ringkv.redis.tree.Tree;
-import io.ringkv.redis.tree.Head;
 import io.ringkv.protocol.record.FieldExpiry;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.tree.Entry;
+import io.ringkv.redis.tree.Head;
+import io.ringkv.redis.tree.Tree;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A hash, or a set, whose members are fields with empty values. A small one keeps the order of insertion, as in Redis.
@@ -214,7 +214,9 @@ public final class HashValue {
         Iterable<Entry> stored = isSmall()
                 ? small.range(0, small.size(), false)
                 : Iterables.map(large.range(0, large.size(), false), HashIndex::withoutHash);
-        return deadlines.expiredCount() == 0 ? stored : Iterables.filter(stored, entry -> !deadlines.hasExpired(entry.key()));
+        return deadlines.expiredCount() == 0
+                ? stored
+                : Iterables.filter(stored, entry -> !deadlines.hasExpired(entry.key()));
     }
 
     /** Passes on about {@code count} entries, or all of a small hash. Returns the next cursor; 0 at the end. */

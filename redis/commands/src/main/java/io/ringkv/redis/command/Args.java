@@ -171,7 +171,9 @@ public final class Args implements Invocation {
     public void validateKeys(Limits limits) throws RespException {
         for (int i = 0; i < command.keySpecs().size(); i++) {
             KeyPositions spec = command.keySpecs().get(i).positions();
-            if (spec.step() > 1 && !spec.isMovable() && (count() - spec.first()) % spec.step() != 0) {
+            if (spec.step() > 1
+                    && !spec.isMovable()
+                    && (count() - spec.first()) % spec.step() != 0) {
                 throw RespException.wrongArity(name());
             }
         }

@@ -1,7 +1,7 @@
 package io.ringkv.redis.command;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;

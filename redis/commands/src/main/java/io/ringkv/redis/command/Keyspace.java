@@ -47,7 +47,12 @@ public final class Keyspace {
      * @param fieldExpiry returns the summary of a hash's deadlines after the command
      */
     private record Opened(
-            byte[] key, ValueType type, Head head, long expiryMs, boolean replaces, Supplier<@Nullable FieldExpiry> fieldExpiry) {}
+            byte[] key,
+            ValueType type,
+            Head head,
+            long expiryMs,
+            boolean replaces,
+            Supplier<@Nullable FieldExpiry> fieldExpiry) {}
 
     private final KeyStore store;
     private final boolean ownsPages;
@@ -330,7 +335,8 @@ public final class Keyspace {
         if (row.hasPages()) {
             Head head = new Head(from.pages(source), value.bytes());
             head.copyPages(pages(destination));
-            replacement = new Opened(destination, value.type(), head, row.expiryMs(), true, value::fieldExpiry);
+            replacement = new Opened(
+                    destination, value.type(), head, row.expiryMs(), true, value::fieldExpiry);
         } else {
             store.put(destination, value, row.expiryMs());
         }
@@ -377,8 +383,11 @@ public final class Keyspace {
         return fields == null ? nowMs() : Math.max(nowMs(), fields.expiredThroughMs());
     }
 
-    private Supplier<@Nullable FieldExpiry> fieldExpiryOf(ValueType type, Head head, @Nullable Row before) {
-        return type == ValueType.HASH ? () -> new HashValue(head, fieldsNowMs(before)).fieldExpiry() : () -> null;
+    private Supplier<@Nullable FieldExpiry> fieldExpiryOf(
+            ValueType type, Head head, @Nullable Row before) {
+        return type == ValueType.HASH
+                ? () -> new HashValue(head, fieldsNowMs(before)).fieldExpiry()
+                : () -> null;
     }
 
     public HashValue openSet(byte[] key) throws RespException {
@@ -444,7 +453,13 @@ public final class Keyspace {
         Head head = new Head(pages(key), stored);
         opened.put(
                 ByteBuffer.wrap(key),
-                new Opened(key, type, head, row == null ? NO_EXPIRY : row.expiryMs(), false, fieldExpiryOf(type, head, row)));
+                new Opened(
+                        key,
+                        type,
+                        head,
+                        row == null ? NO_EXPIRY : row.expiryMs(),
+                        false,
+                        fieldExpiryOf(type, head, row)));
         return head;
     }
 
@@ -473,7 +488,8 @@ public final class Keyspace {
         Head head = collection.head;
         // The flag also tells the head of a string from its bytes.
         boolean hasPages = head.hasPages() || collection.type == ValueType.STRING;
-        StoredValue value = new StoredValue(collection.type, head.encode(), hasPages, collection.fieldExpiry.get());
+        StoredValue value = new StoredValue(
+                collection.type, head.encode(), hasPages, collection.fieldExpiry.get());
         if (!head.isEmpty() || !collection.replaces && exists(collection.key)) {
             addEvent(collection.type, event, collection.key);
         }

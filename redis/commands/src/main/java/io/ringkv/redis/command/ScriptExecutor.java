@@ -126,7 +126,8 @@ public final class ScriptExecutor {
             throw new RespException("ERR This Redis command is not allowed from script");
         }
         if (command.format() > keys.format()) {
-            throw new RespException("ERR " + command + " needs a cluster whose members are all upgraded");
+            throw new RespException(
+                    "ERR " + command + " needs a cluster whose members are all upgraded");
         }
         Args args = new Args(command, words);
         authorize(args);
@@ -148,7 +149,9 @@ public final class ScriptExecutor {
     }
 
     private @Nullable Denial denialOf(Args args) {
-        return user == null ? null : CommandPermissions.denial(user, args, Slots.databaseOf(keys.slot()));
+        return user == null
+                ? null
+                : CommandPermissions.denial(user, args, Slots.databaseOf(keys.slot()));
     }
 
     private void authorize(Args args) throws RespException {

@@ -32,7 +32,8 @@ public final class GeoCommands {
     private static final String STORE = " [STORE key|STOREDIST key]";
     private static final String SEARCH =
             " [FROMMEMBER member|FROMLONLAT longitude latitude] (BYRADIUS radius" + UNIT
-                    + "|BYBOX width height" + UNIT + "|BYPOLYGON count (longitude latitude)...)" + ORDER;
+                    + "|BYBOX width height" + UNIT + "|BYPOLYGON count (longitude latitude)...)"
+                    + ORDER;
 
     public static final List<Command> ALL = CommandGroup.GEO.of(
             write("GEOADD key [NX|XX] [CH] (longitude latitude member)...", -5, GeoCommands::geoadd)

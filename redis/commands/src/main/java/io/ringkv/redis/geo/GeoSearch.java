@@ -165,7 +165,9 @@ final class GeoSearch {
             return parseCenter(at + 1, option.equals("frommember"));
         }
         boolean isBox = args.is(at, "bybox", 3);
-        if ((isBox || args.is(at, "byradius", 2)) && polygon == null && (extent == null || extent.isBox() == isBox)) {
+        if ((isBox || args.is(at, "byradius", 2))
+                && polygon == null
+                && (extent == null || extent.isBox() == isBox)) {
             return parseExtent(at + 1, isBox);
         }
         throw RespException.syntax();
@@ -208,7 +210,8 @@ final class GeoSearch {
             if (takesAny && matches.size() >= count) {
                 return;
             }
-            keys.spend(STEPS_PER_CANDIDATE + (polygon == null ? 0 : polygon.vertices().size() / VERTICES_PER_STEP));
+            keys.spend(STEPS_PER_CANDIDATE
+                    + (polygon == null ? 0 : polygon.vertices().size() / VERTICES_PER_STEP));
             Position position = Position.ofScore(element.score());
             Double meters = shape.distanceTo(position);
             if (meters != null && (polygon == null || polygon.contains(position))) {

@@ -43,7 +43,8 @@ record Polygon(List<Position> vertices) {
                 Math.toDegrees(StrictMath.atan2(y, x)),
                 Math.max(-Position.LATITUDE_MAX, Math.min(Position.LATITUDE_MAX, latitude)));
         // No point is farther away than a walk along a meridian and then along a parallel.
-        double degrees = farthest(longitudes, center.longitude()) + farthest(latitudes, center.latitude());
+        double degrees =
+                farthest(longitudes, center.longitude()) + farthest(latitudes, center.latitude());
         double radius = Position.radians(degrees) * Position.EARTH_RADIUS_METERS;
         return new Shape(center, false, radius, radius);
     }
@@ -58,8 +59,10 @@ record Polygon(List<Position> vertices) {
         Position from = vertices.get(vertices.size() - 1);
         for (Position to : vertices) {
             if ((from.latitude() > position.latitude()) != (to.latitude() > position.latitude())) {
-                double share = (position.latitude() - to.latitude()) / (from.latitude() - to.latitude());
-                isInside ^= position.longitude() < to.longitude() + share * (from.longitude() - to.longitude());
+                double share =
+                        (position.latitude() - to.latitude()) / (from.latitude() - to.latitude());
+                isInside ^= position.longitude()
+                        < to.longitude() + share * (from.longitude() - to.longitude());
             }
             from = to;
         }

@@ -21,11 +21,17 @@ import java.util.List;
 /** The commands on the arrays in JSON documents. */
 public final class ArrayCommands {
     public static final List<Command> ALL = CommandGroup.JSON.of(
-            write("JSON.ARRAPPEND key path value...", -4, (args, keys, out) -> insert(args, null, keys, out))
+            write(
+                            "JSON.ARRAPPEND key path value...",
+                            -4,
+                            (args, keys, out) -> insert(args, null, keys, out))
                     .key(1, READ_WRITE)
                     .flags(DENYOOM)
                     .summary("Appends values to arrays, and returns their lengths."),
-            write("JSON.ARRINSERT key path index value...", -5, (args, keys, out) -> insert(args, args.integer(3), keys, out))
+            write(
+                            "JSON.ARRINSERT key path index value...",
+                            -5,
+                            (args, keys, out) -> insert(args, args.integer(3), keys, out))
                     .key(1, READ_WRITE)
                     .flags(DENYOOM)
                     .summary("Inserts values before an index, and returns the lengths."),
@@ -45,28 +51,41 @@ public final class ArrayCommands {
     private ArrayCommands() {}
 
     /** @param index null for the end */
-    private static void insert(Args args, @Nullable Long index, Keyspace keys, RespWriter out) throws RespException {
+    private static void insert(Args args, @Nullable Long index, Keyspace keys, RespWriter out)
+            throws RespException {
         Document document = Document.of(args, keys);
         List<JsonNode> values = new ArrayList<>();
         for (int i = index == null ? 3 : 4; i < args.count(); i++) {
             values.add(document.value(args, i));
         }
-        document.change(document.path(args, 2), JsonNode.Kind.ARRAY, array -> {
-            List<JsonNode> elements = array.elements();
-            if (index != null && (index < -elements.size() || index > elements.size())) {
-                throw new RespException("ERR index out of bounds");
-            }
-            document.cost().addBytes((long) Long.BYTES * values.size());
-            document.cost().addVisit(elements.size());
-            elements.addAll(index == null ? elements.size() : Selector.Slice.clamp(index, elements.size()), values);
-            return Document.integer(elements.size());
-        }, out);
+        document.change(
+                document.path(args, 2),
+                JsonNode.Kind.ARRAY,
+                array -> {
+                    List<JsonNode> elements = array.elements();
+                    if (index != null && (index < -elements.size() || index > elements.size())) {
+                        throw new RespException("ERR index out of bounds");
+                    }
+                    document.cost().addBytes((long) Long.BYTES * values.size());
+                    document.cost().addVisit(elements.size());
+                    elements.addAll(
+                            index == null
+                                    ? elements.size()
+                                    : Selector.Slice.clamp(index, elements.size()),
+                            values);
+                    return Document.integer(elements.size());
+                },
+                out);
     }
 
     private static void length(Args args, Keyspace keys, RespWriter out) throws RespException {
         DocumentCommands.requireAtMost(3, args);
         Document document = Document.of(args, keys);
-        document.read(document.path(args, 2), JsonNode.Kind.ARRAY, array -> Document.integer(array.elements().size()), out);
+        document.read(
+                document.path(args, 2),
+                JsonNode.Kind.ARRAY,
+                array -> Document.integer(array.elements().size()),
+                out);
     }
 
     /** The stop is excluded, and 0 stands for the end. */
@@ -76,46 +95,62 @@ public final class ArrayCommands {
         JsonNode wanted = document.value(args, 3);
         long start = args.count() > 4 ? args.integer(4) : 0;
         long stop = args.count() > 5 ? args.integer(5) : 0;
-        document.read(document.path(args, 2), JsonNode.Kind.ARRAY, array -> {
-            List<JsonNode> elements = array.elements();
-            int end = stop == 0 ? elements.size() : Selector.Slice.clamp(stop, elements.size());
-            for (int i = Selector.Slice.clamp(start, elements.size()); i < end; i++) {
-                if (elements.get(i).isSameAs(wanted, document.cost())) {
-                    return Document.integer(i);
-                }
-            }
-            return Document.integer(-1);
-        }, out);
+        document.read(
+                document.path(args, 2),
+                JsonNode.Kind.ARRAY,
+                array -> {
+                    List<JsonNode> elements = array.elements();
+                    int end = stop == 0
+                            ? elements.size()
+                            : Selector.Slice.clamp(stop, elements.size());
+                    for (int i = Selector.Slice.clamp(start, elements.size()); i < end; i++) {
+                        if (elements.get(i).isSameAs(wanted, document.cost())) {
+                            return Document.integer(i);
+                        }
+                    }
+                    return Document.integer(-1);
+                },
+                out);
     }
 
     private static void pop(Args args, Keyspace keys, RespWriter out) throws RespException {
         DocumentCommands.requireAtMost(4, args);
         Document document = Document.of(args, keys);
         long index = args.count() > 3 ? args.integer(3) : -1;
-        document.change(document.path(args, 2), JsonNode.Kind.ARRAY, array -> {
-            List<JsonNode> elements = array.elements();
-            if (elements.isEmpty()) {
-                return RespWriter::nil;
-            }
-            document.cost().addVisit(elements.size());
-            int at = Math.min(Selector.Slice.clamp(index, elements.size()), elements.size() - 1);
-            byte[] text = JsonWriter.text(elements.remove(at), document.cost());
-            return to -> to.bulk(text);
-        }, out);
+        document.change(
+                document.path(args, 2),
+                JsonNode.Kind.ARRAY,
+                array -> {
+                    List<JsonNode> elements = array.elements();
+                    if (elements.isEmpty()) {
+                        return RespWriter::nil;
+                    }
+                    document.cost().addVisit(elements.size());
+                    int at = Math.min(
+                            Selector.Slice.clamp(index, elements.size()), elements.size() - 1);
+                    byte[] text = JsonWriter.text(elements.remove(at), document.cost());
+                    return to -> to.bulk(text);
+                },
+                out);
     }
 
     private static void trim(Args args, Keyspace keys, RespWriter out) throws RespException {
         Document document = Document.of(args, keys);
         long start = args.integer(3);
         long stop = args.integer(4);
-        document.change(document.path(args, 2), JsonNode.Kind.ARRAY, array -> {
-            List<JsonNode> elements = array.elements();
-            document.cost().addVisit(elements.size());
-            int from = Selector.Slice.clamp(start, elements.size());
-            int to = Math.min(elements.size(), Selector.Slice.clamp(stop, elements.size()) + 1);
-            elements.subList(to, elements.size()).clear();
-            elements.subList(0, Math.min(from, to)).clear();
-            return Document.integer(elements.size());
-        }, out);
+        document.change(
+                document.path(args, 2),
+                JsonNode.Kind.ARRAY,
+                array -> {
+                    List<JsonNode> elements = array.elements();
+                    document.cost().addVisit(elements.size());
+                    int from = Selector.Slice.clamp(start, elements.size());
+                    int to = Math.min(
+                            elements.size(), Selector.Slice.clamp(stop, elements.size()) + 1);
+                    elements.subList(to, elements.size()).clear();
+                    elements.subList(0, Math.min(from, to)).clear();
+                    return Document.integer(elements.size());
+                },
+                out);
     }
 }

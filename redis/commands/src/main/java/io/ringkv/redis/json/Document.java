@@ -1,7 +1,5 @@
 package io.ringkv.redis.json;
 
-import static io.ringkv.redis.command.Declaration.read;
-
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Keyspace;
@@ -49,8 +47,9 @@ public final class Document {
 
     private static byte[] withinLimit(byte[] text, Keyspace keys) throws RespException {
         if (text.length > keys.valueBytesMax()) {
-            throw new RespException("ERR the JSON document would have " + text.length + " bytes, but --max-value-bytes is "
-                    + keys.valueBytesMax() + "; nothing was applied");
+            throw new RespException("ERR the JSON document would have " + text.length
+                    + " bytes, but --max-value-bytes is " + keys.valueBytesMax()
+                    + "; nothing was applied");
         }
         return text;
     }
@@ -75,7 +74,8 @@ public final class Document {
     /** Returns the text as it was before the command. */
     byte[] storedText() throws RespException {
         if (stored == null) {
-            throw new RespException("ERR could not perform this operation on a key that doesn't exist");
+            throw new RespException(
+                    "ERR could not perform this operation on a key that doesn't exist");
         }
         return stored;
     }
@@ -109,7 +109,8 @@ public final class Document {
     }
 
     /** Replies for each selected value, with nil for those of other kinds. A legacy path gets only the first reply. */
-    void read(JsonPath path, JsonNode.Kind kind, Action action, RespWriter out) throws RespException {
+    void read(JsonPath path, JsonNode.Kind kind, Action action, RespWriter out)
+            throws RespException {
         if (!path.isLegacy()) {
             replyToAll(applyToAll(select(path), kind, action), out);
         } else if (!exists()) {
@@ -117,28 +118,32 @@ public final class Document {
         } else {
             JsonNode value = first(path);
             if (value.kind() != kind) {
-                throw new RespException("WRONGTYPE wrong type of path value - expected " + kind.typeName()
-                        + " but found " + value.kind().typeName());
+                throw new RespException("WRONGTYPE wrong type of path value - expected "
+                        + kind.typeName() + " but found " + value.kind().typeName());
             }
             action.apply(value).accept(out);
         }
     }
 
     /** Like {@link #read}, but stores the changes. A legacy path changes all values too, and gets the last reply. */
-    void change(JsonPath path, JsonNode.Kind kind, Action action, RespWriter out) throws RespException {
+    void change(JsonPath path, JsonNode.Kind kind, Action action, RespWriter out)
+            throws RespException {
         List<Optional<Consumer<RespWriter>>> replies = applyToAll(select(path), kind, action);
-        Optional<Consumer<RespWriter>> last = replies.stream().flatMap(Optional::stream).reduce((earlier, later) -> later);
+        Optional<Consumer<RespWriter>> last =
+                replies.stream().flatMap(Optional::stream).reduce((earlier, later) -> later);
         if (last.isPresent()) {
             store();
         }
         if (path.isLegacy()) {
-            last.orElseThrow(() -> missing(path, " or is not of type " + kind.typeName())).accept(out);
+            last.orElseThrow(() -> missing(path, " or is not of type " + kind.typeName()))
+                    .accept(out);
         } else {
             replyToAll(replies, out);
         }
     }
 
-    private List<Optional<Consumer<RespWriter>>> applyToAll(List<JsonNode> values, JsonNode.Kind kind, Action action) throws RespException {
+    private List<Optional<Consumer<RespWriter>>> applyToAll(
+            List<JsonNode> values, JsonNode.Kind kind, Action action) throws RespException {
         List<Optional<Consumer<RespWriter>>> replies = new ArrayList<>();
         for (JsonNode value : values) {
             cost.addBytes(JsonReader.NODE_BYTES);

@@ -38,7 +38,10 @@ public final class DocumentCommands {
                     .key(1, READ_WRITE)
                     .flags(DENYOOM)
                     .summary("Applies a merge patch, in which null deletes a member."),
-            read("JSON.GET key [INDENT indent] [NEWLINE newline] [SPACE space] [path...]", -2, DocumentCommands::get)
+            read(
+                            "JSON.GET key [INDENT indent] [NEWLINE newline] [SPACE space] [path...]",
+                            -2,
+                            DocumentCommands::get)
                     .key(1, READ)
                     .summary("Returns the values at paths as JSON text."),
             read("JSON.MGET key... path", -3, DocumentCommands::mget)
@@ -61,10 +64,11 @@ public final class DocumentCommands {
                     .key(1, READ)
                     .summary("Returns the values at a path as nested replies."),
             Declaration.container(
-                    "JSON.DEBUG",
-                    read("MEMORY key [path]", -3, DocumentCommands::memory)
-                            .key(2, READ)
-                            .summary("Returns the stored size of the values at a path.")).summary("Inspects documents."));
+                            "JSON.DEBUG",
+                            read("MEMORY key [path]", -3, DocumentCommands::memory)
+                                    .key(2, READ)
+                                    .summary("Returns the stored size of the values at a path."))
+                    .summary("Inspects documents."));
 
     private DocumentCommands() {}
 
@@ -90,7 +94,9 @@ public final class DocumentCommands {
     }
 
     /** Returns whether anything was set. */
-    private static boolean set(Document document, JsonPath path, JsonNode value, boolean adds, boolean replaces) throws RespException {
+    private static boolean set(
+            Document document, JsonPath path, JsonNode value, boolean adds, boolean replaces)
+            throws RespException {
         if (path.isRoot()) {
             boolean sets = document.exists() ? replaces : adds;
             document.setRoot(value);
@@ -113,16 +119,21 @@ public final class DocumentCommands {
     }
 
     /** Adds the last name of a path that selects nothing to its parents, and returns the new values, which are null. */
-    private static List<JsonNode> addMembers(Document document, JsonPath path) throws RespException {
+    private static List<JsonNode> addMembers(Document document, JsonPath path)
+            throws RespException {
         Selector last = path.lastSelector();
         if (!(last instanceof Selector.Name member)) {
-            throw new RespException(last instanceof Selector.Index ? "ERR array index out of range" : "ERR wrong static path");
+            throw new RespException(
+                    last instanceof Selector.Index
+                            ? "ERR array index out of range"
+                            : "ERR wrong static path");
         }
         List<JsonNode> added = new ArrayList<>();
         for (JsonNode parent : path.selectParents(document.root(), document.cost())) {
             if (parent.kind() == JsonNode.Kind.OBJECT) {
                 document.cost().addBytes(JsonReader.NODE_BYTES + JsonReader.MEMBER_BYTES);
-                added.add(parent.members().computeIfAbsent(member.name(), any -> JsonNode.ofNull()));
+                added.add(
+                        parent.members().computeIfAbsent(member.name(), any -> JsonNode.ofNull()));
             }
         }
         return added;
@@ -146,7 +157,10 @@ public final class DocumentCommands {
             texts.put(key, document.encode());
         }
         for (byte[] key : args.keys()) {
-            keys.setJson(key, Objects.requireNonNull(texts.get(ByteBuffer.wrap(key))), keys.expiryMs(key));
+            keys.setJson(
+                    key,
+                    Objects.requireNonNull(texts.get(ByteBuffer.wrap(key))),
+                    keys.expiryMs(key));
         }
         out.ok();
     }
@@ -196,22 +210,42 @@ public final class DocumentCommands {
             }
         }
         JsonWriter.Layout layout = new JsonWriter.Layout(indent, newline, space);
-        out.bulkOrNil(document.exists() ? text(document, paths.isEmpty() ? List.of(JsonPath.LEGACY_ROOT) : paths, layout) : null);
+        out.bulkOrNil(
+                document.exists()
+                        ? text(
+                                document,
+                                paths.isEmpty() ? List.of(JsonPath.LEGACY_ROOT) : paths,
+                                layout)
+                        : null);
     }
 
-    private static byte[] text(Document document, List<JsonPath> paths, JsonWriter.Layout layout) throws RespException {
+    private static byte[] text(Document document, List<JsonPath> paths, JsonWriter.Layout layout)
+            throws RespException {
         boolean isLegacy = paths.stream().allMatch(JsonPath::isLegacy);
-        if (paths.size() == 1 && paths.get(0).isRoot() && layout.equals(JsonWriter.Layout.COMPACT)) {
+        if (paths.size() == 1
+                && paths.get(0).isRoot()
+                && layout.equals(JsonWriter.Layout.COMPACT)) {
             byte[] whole = document.storedText();
             document.cost().addVisit(whole.length);
-            return isLegacy ? whole : ByteBuffer.allocate(whole.length + 2).put((byte) '[').put(whole).put((byte) ']').array();
+            return isLegacy
+                    ? whole
+                    : ByteBuffer.allocate(whole.length + 2)
+                            .put((byte) '[')
+                            .put(whole)
+                            .put((byte) ']')
+                            .array();
         }
         Map<String, JsonNode> results = new LinkedHashMap<>();
         for (JsonPath path : paths) {
-            results.put(path.text(), isLegacy ? document.first(path) : JsonNode.of(document.select(path)));
+            results.put(
+                    path.text(),
+                    isLegacy ? document.first(path) : JsonNode.of(document.select(path)));
         }
         return new JsonWriter(layout, Integer.MAX_VALUE, document.cost())
-                .write(paths.size() == 1 ? results.values().iterator().next() : JsonNode.of(results));
+                .write(
+                        paths.size() == 1
+                                ? results.values().iterator().next()
+                                : JsonNode.of(results));
     }
 
     private static void mget(Args args, Keyspace keys, RespWriter out) throws RespException {
@@ -219,8 +253,12 @@ public final class DocumentCommands {
         JsonPath path = PathParser.parse(args.bytes(args.count() - 1), cost);
         out.array(args.keys().size());
         for (byte[] key : args.keys()) {
-            Document document = keys.type(key) == ValueType.JSON ? new Document(keys, key, cost) : null;
-            if (document == null || path.isLegacy() && !path.isRoot() && document.select(path).isEmpty()) {
+            Document document =
+                    keys.type(key) == ValueType.JSON ? new Document(keys, key, cost) : null;
+            if (document == null
+                    || path.isLegacy()
+                            && !path.isRoot()
+                            && document.select(path).isEmpty()) {
                 out.nil();
             } else {
                 out.bulk(text(document, List.of(path), JsonWriter.Layout.COMPACT));
@@ -249,7 +287,9 @@ public final class DocumentCommands {
         Document document = Document.of(args, keys);
         long cleared = 0;
         for (JsonNode value : document.select(document.path(args, 2))) {
-            if (value.isNumber() ? value.number().doubleValue() != 0 : !value.children().isEmpty()) {
+            if (value.isNumber()
+                    ? value.number().doubleValue() != 0
+                    : !value.children().isEmpty()) {
                 cleared++;
                 if (value.isNumber()) {
                     value.become(JsonNode.of(0L));
@@ -283,7 +323,8 @@ public final class DocumentCommands {
     }
 
     /** Begins the reply for a path, and returns the values that it must have. */
-    private static List<JsonNode> beginReply(Document document, JsonPath path, RespWriter out) throws RespException {
+    private static List<JsonNode> beginReply(Document document, JsonPath path, RespWriter out)
+            throws RespException {
         if (path.isLegacy()) {
             return List.of(document.first(path));
         }

@@ -15,7 +15,8 @@ interface Filter {
         List<JsonNode> values(JsonNode current, JsonPath.Context context) throws RespException;
 
         /** Returns null unless there is exactly one value. */
-        default @Nullable JsonNode single(JsonNode current, JsonPath.Context context) throws RespException {
+        default @Nullable JsonNode single(JsonNode current, JsonPath.Context context)
+                throws RespException {
             List<JsonNode> values = values(current, context);
             return values.size() == 1 ? values.get(0) : null;
         }
@@ -56,11 +57,13 @@ interface Filter {
         }
 
         /** Returns null for values that are neither equal nor ordered. */
-        private static @Nullable Integer compare(JsonNode a, JsonNode b, Cost cost) throws RespException {
+        private static @Nullable Integer compare(JsonNode a, JsonNode b, Cost cost)
+                throws RespException {
             if (a.isNumber() && b.isNumber()) {
                 return a.number() instanceof Long x && b.number() instanceof Long y
                         ? Long.compare(x, y)
-                        : (int) Math.signum(a.number().doubleValue() - b.number().doubleValue());
+                        : (int) Math.signum(
+                                a.number().doubleValue() - b.number().doubleValue());
             }
             if (a.kind() == JsonNode.Kind.STRING && b.kind() == JsonNode.Kind.STRING) {
                 cost.addVisit(a.string().length());

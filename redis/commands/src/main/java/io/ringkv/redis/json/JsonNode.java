@@ -96,7 +96,9 @@ final class JsonNode {
 
     /** Returns the elements of an array, or the values of an object; otherwise nothing. */
     Collection<JsonNode> children() {
-        return kind == Kind.ARRAY ? elements() : kind == Kind.OBJECT ? members().values() : List.of();
+        return kind == Kind.ARRAY
+                ? elements()
+                : kind == Kind.OBJECT ? members().values() : List.of();
     }
 
     /** Takes the other node's value. Its children are then shared. */
@@ -123,7 +125,9 @@ final class JsonNode {
             if (member.getValue().kind == Kind.NULL) {
                 members().remove(member.getKey());
             } else {
-                members().computeIfAbsent(member.getKey(), any -> ofNull()).merge(member.getValue(), cost);
+                members()
+                        .computeIfAbsent(member.getKey(), any -> ofNull())
+                        .merge(member.getValue(), cost);
             }
         }
     }

@@ -44,7 +44,8 @@ record JsonPath(String text, List<Segment> segments, boolean isLegacy) {
         return last.isRecursive || last.selectors.size() > 1 ? null : last.selectors.get(0);
     }
 
-    static List<JsonNode> select(List<Segment> segments, JsonNode start, Context context) throws RespException {
+    static List<JsonNode> select(List<Segment> segments, JsonNode start, Context context)
+            throws RespException {
         List<JsonNode> nodes = List.of(start);
         for (int i = 0; i < segments.size() && !nodes.isEmpty(); i++) {
             List<JsonNode> next = new ArrayList<>();
@@ -56,12 +57,15 @@ record JsonPath(String text, List<Segment> segments, boolean isLegacy) {
         return nodes;
     }
 
-    private static void select(Segment segment, JsonNode node, Context context, List<JsonNode> selected) throws RespException {
+    private static void select(
+            Segment segment, JsonNode node, Context context, List<JsonNode> selected)
+            throws RespException {
         for (Selector selector : segment.selectors) {
             int before = selected.size();
             selector.select(node, context, selected);
             // A filter selects a single value for each element, and drops it at once.
-            context.cost.addBytes(selected.size() == 1 ? 0 : (long) REFERENCE_BYTES * (selected.size() - before));
+            context.cost.addBytes(
+                    selected.size() == 1 ? 0 : (long) REFERENCE_BYTES * (selected.size() - before));
         }
         for (JsonNode child : segment.isRecursive ? node.children() : List.<JsonNode>of()) {
             select(segment, child, context, selected);

@@ -64,13 +64,15 @@ final class JsonReader {
             return root;
         } catch (JsonProcessingException e) {
             // The rest of Jackson's message is advice for programmers.
-            throw invalid(e.getOriginalMessage().split(": | \\(for| \\(start|, from", 2)[0] + where(e.getLocation()));
+            throw invalid(e.getOriginalMessage().split(": | \\(for| \\(start|, from", 2)[0]
+                    + where(e.getLocation()));
         } catch (IOException e) {
             throw new IllegalStateException("parsing an array involves no IO", e);
         }
     }
 
-    private static JsonNode read(JsonParser parser, int depth, Cost cost) throws IOException, RespException {
+    private static JsonNode read(JsonParser parser, int depth, Cost cost)
+            throws IOException, RespException {
         JsonToken token = parser.currentToken();
         if (token == null) {
             throw invalid("expected a value");
@@ -82,7 +84,9 @@ final class JsonReader {
         return switch (token) {
             case START_OBJECT -> {
                 Map<String, JsonNode> members = new LinkedHashMap<>();
-                for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                for (String name = parser.nextFieldName();
+                        name != null;
+                        name = parser.nextFieldName()) {
                     cost.addBytes(MEMBER_BYTES);
                     parser.nextToken();
                     members.put(name, read(parser, depth + 1, cost));
@@ -122,7 +126,9 @@ final class JsonReader {
     }
 
     private static String where(@Nullable JsonLocation location) {
-        return location == null ? "" : " at line " + location.getLineNr() + " column " + location.getColumnNr();
+        return location == null
+                ? ""
+                : " at line " + location.getLineNr() + " column " + location.getColumnNr();
     }
 
     private static RespException invalid(String why) {
@@ -130,6 +136,7 @@ final class JsonReader {
     }
 
     static RespException tooDeep() {
-        return new RespException("ERR a JSON document may have at most " + DEPTH_MAX + " levels; nothing was applied");
+        return new RespException("ERR a JSON document may have at most " + DEPTH_MAX
+                + " levels; nothing was applied");
     }
 }

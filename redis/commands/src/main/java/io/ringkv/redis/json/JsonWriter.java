@@ -73,7 +73,9 @@ final class JsonWriter {
         if (depth > depthMax) {
             throw JsonReader.tooDeep();
         }
-        Iterator<String> names = parent.kind() == JsonNode.Kind.OBJECT ? parent.members().keySet().iterator() : null;
+        Iterator<String> names = parent.kind() == JsonNode.Kind.OBJECT
+                ? parent.members().keySet().iterator()
+                : null;
         text.append(names == null ? '[' : '{');
         boolean isEmpty = true;
         for (JsonNode child : parent.children()) {
@@ -112,11 +114,15 @@ final class JsonWriter {
         while (at < string.length()) {
             int character = string.codePointAt(at);
             // UTF-8 cannot encode half of a surrogate pair.
-            boolean isHalf = character >= Character.MIN_SURROGATE && character <= Character.MAX_SURROGATE;
+            boolean isHalf =
+                    character >= Character.MIN_SURROGATE && character <= Character.MAX_SURROGATE;
             if (character < ' ' || character == '"' || character == '\\' || isHalf) {
                 int shortEscape = "\"\\\b\f\n\r\t".indexOf(character);
                 text.append(string, plainFrom, at).append('\\');
-                text.append(shortEscape < 0 ? "u" + HexFormat.of().toHexDigits((char) character) : "\"\\bfnrt".charAt(shortEscape));
+                text.append(
+                        shortEscape < 0
+                                ? "u" + HexFormat.of().toHexDigits((char) character)
+                                : "\"\\bfnrt".charAt(shortEscape));
                 plainFrom = at + 1;
             }
             at += Character.charCount(character);

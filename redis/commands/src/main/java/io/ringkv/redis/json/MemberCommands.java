@@ -28,7 +28,10 @@ public final class MemberCommands {
                     .key(1, READ_WRITE)
                     .flags(DENYOOM)
                     .summary("Adds to numbers, and returns the results."),
-            write("JSON.NUMMULTBY key path number", 4, arithmetic(Math::multiplyExact, (a, b) -> a * b))
+            write(
+                            "JSON.NUMMULTBY key path number",
+                            4,
+                            arithmetic(Math::multiplyExact, (a, b) -> a * b))
                     .key(1, READ_WRITE)
                     .flags(DENYOOM)
                     .summary("Multiplies numbers, and returns the results."),
@@ -42,7 +45,10 @@ public final class MemberCommands {
             read("JSON.STRLEN key [path]", -2, MemberCommands::length)
                     .key(1, READ)
                     .summary("Returns the lengths of strings in bytes."),
-            read("JSON.OBJLEN key [path]", -2, objects(value -> Document.integer(value.members().size())))
+            read(
+                            "JSON.OBJLEN key [path]",
+                            -2,
+                            objects(value -> Document.integer(value.members().size())))
                     .key(1, READ)
                     .summary("Returns the numbers of members of objects."),
             read("JSON.OBJKEYS key [path]", -2, objects(MemberCommands::names))
@@ -51,13 +57,15 @@ public final class MemberCommands {
 
     private MemberCommands() {}
 
-    private static Handler.Data arithmetic(LongBinaryOperator exact, DoubleBinaryOperator approximate) {
+    private static Handler.Data arithmetic(
+            LongBinaryOperator exact, DoubleBinaryOperator approximate) {
         return (args, keys, out) -> {
             Document document = Document.of(args, keys);
             JsonPath path = document.path(args, 2);
             JsonNode operand = document.value(args, 3);
             if (!operand.isNumber()) {
-                throw new RespException("ERR expected a number but found " + operand.kind().typeName());
+                throw new RespException(
+                        "ERR expected a number but found " + operand.kind().typeName());
             }
             List<JsonNode> results = new ArrayList<>();
             JsonNode last = null;
@@ -77,7 +85,9 @@ public final class MemberCommands {
                 throw Document.missing(path, " or is not of type number");
             }
             if (!out.isResp3()) {
-                out.bulk(JsonWriter.text(last != null && path.isLegacy() ? last : JsonNode.of(results), document.cost()));
+                out.bulk(JsonWriter.text(
+                        last != null && path.isLegacy() ? last : JsonNode.of(results),
+                        document.cost()));
                 return;
             }
             out.array(results.size());
@@ -87,7 +97,9 @@ public final class MemberCommands {
         };
     }
 
-    private static JsonNode calculate(Number a, Number b, LongBinaryOperator exact, DoubleBinaryOperator approximate) throws RespException {
+    private static JsonNode calculate(
+            Number a, Number b, LongBinaryOperator exact, DoubleBinaryOperator approximate)
+            throws RespException {
         if (a instanceof Long x && b instanceof Long y) {
             try {
                 return JsonNode.of(exact.applyAsLong(x, y));
@@ -106,11 +118,17 @@ public final class MemberCommands {
         DocumentCommands.requireAtMost(3, args);
         Document document = Document.of(args, keys);
         JsonPath path = document.path(args, 2);
-        document.change(path, JsonNode.Kind.BOOLEAN, value -> {
-            boolean result = !value.bool();
-            value.become(JsonNode.of(result));
-            return path.isLegacy() ? to -> to.bulk(Boolean.toString(result)) : to -> to.integer(result);
-        }, out);
+        document.change(
+                path,
+                JsonNode.Kind.BOOLEAN,
+                value -> {
+                    boolean result = !value.bool();
+                    value.become(JsonNode.of(result));
+                    return path.isLegacy()
+                            ? to -> to.bulk(Boolean.toString(result))
+                            : to -> to.integer(result);
+                },
+                out);
     }
 
     private static void append(Args args, Keyspace keys, RespWriter out) throws RespException {
@@ -119,19 +137,30 @@ public final class MemberCommands {
         JsonPath path = args.count() == 4 ? document.path(args, 2) : JsonPath.LEGACY_ROOT;
         JsonNode suffix = document.value(args, args.count() - 1);
         if (suffix.kind() != JsonNode.Kind.STRING) {
-            throw new RespException("ERR expected a string but found " + suffix.kind().typeName());
+            throw new RespException(
+                    "ERR expected a string but found " + suffix.kind().typeName());
         }
-        document.change(path, JsonNode.Kind.STRING, value -> {
-            document.cost().addBytes(2L * (value.string().length() + suffix.string().length()));
-            value.become(JsonNode.of(value.string() + suffix.string()));
-            return length(value, document.cost());
-        }, out);
+        document.change(
+                path,
+                JsonNode.Kind.STRING,
+                value -> {
+                    document.cost()
+                            .addBytes(2L
+                                    * (value.string().length() + suffix.string().length()));
+                    value.become(JsonNode.of(value.string() + suffix.string()));
+                    return length(value, document.cost());
+                },
+                out);
     }
 
     private static void length(Args args, Keyspace keys, RespWriter out) throws RespException {
         DocumentCommands.requireAtMost(3, args);
         Document document = Document.of(args, keys);
-        document.read(document.path(args, 2), JsonNode.Kind.STRING, value -> length(value, document.cost()), out);
+        document.read(
+                document.path(args, 2),
+                JsonNode.Kind.STRING,
+                value -> length(value, document.cost()),
+                out);
     }
 
     private static Consumer<RespWriter> length(JsonNode value, Cost cost) throws RespException {

@@ -59,7 +59,8 @@ final class PathParser {
         List<JsonPath.Segment> segments = new ArrayList<>();
         while (peek() == '.' || peek() == '[') {
             boolean isRecursive = take(".") && peek() == '.' && take(".");
-            segments.add(new JsonPath.Segment(peek() == '[' ? bracketed() : List.of(shorthand()), isRecursive));
+            segments.add(new JsonPath.Segment(
+                    peek() == '[' ? bracketed() : List.of(shorthand()), isRecursive));
         }
         return segments;
     }
@@ -147,7 +148,9 @@ final class PathParser {
             if (escape >= 0) {
                 character = "\"'\\/\b\f\n\r\t".charAt(escape);
                 at++;
-            } else if (character == '\\' && text.substring(at, Math.min(text.length(), at + 5)).matches("u\\p{XDigit}{4}")) {
+            } else if (character == '\\'
+                    && text.substring(at, Math.min(text.length(), at + 5))
+                            .matches("u\\p{XDigit}{4}")) {
                 character = (char) HexFormat.fromHexDigits(text, at + 1, at + 5);
                 at += 5;
             }
@@ -167,7 +170,8 @@ final class PathParser {
 
     private Filter condition() throws RespException {
         if (++nesting > NESTING_MAX) {
-            throw new RespException("ERR the filters of a JSON path may have at most " + NESTING_MAX + " levels");
+            throw new RespException(
+                    "ERR the filters of a JSON path may have at most " + NESTING_MAX + " levels");
         }
         Filter filter;
         if (take("!")) {
@@ -200,7 +204,8 @@ final class PathParser {
         boolean isRelative = take("@");
         if (isRelative || take("$")) {
             List<JsonPath.Segment> segments = segments();
-            return (current, context) -> JsonPath.select(segments, isRelative ? current : context.root(), context);
+            return (current, context) ->
+                    JsonPath.select(segments, isRelative ? current : context.root(), context);
         }
         List<JsonNode> literal = List.of(isAtQuote() ? JsonNode.of(quoted()) : literal());
         return (current, context) -> literal;
@@ -242,6 +247,7 @@ final class PathParser {
     }
 
     private RespException expected(String what) {
-        return new RespException("ERR invalid JSON path: expected " + what + " at character " + (at + 1));
+        return new RespException(
+                "ERR invalid JSON path: expected " + what + " at character " + (at + 1));
     }
 }

@@ -18,7 +18,8 @@ final class RegexFilter implements Filter {
     private static final int GROUPS_MAX = 100;
 
     /** Finds a counted repetition, and whether it repeats more than one character. */
-    private static final Pattern REPETITION = Pattern.compile("([)}*+?]?)\\{(?:[0-9]+,)?([0-9]+),?\\}");
+    private static final Pattern REPETITION =
+            Pattern.compile("([)}*+?]?)\\{(?:[0-9]+,)?([0-9]+),?\\}");
 
     private final Filter.Operand text;
     private final Filter.Operand pattern;
@@ -33,21 +34,28 @@ final class RegexFilter implements Filter {
     public boolean accepts(JsonNode current, JsonPath.Context context) throws RespException {
         JsonNode subject = text.single(current, context);
         JsonNode source = pattern.single(current, context);
-        if (subject == null || source == null || subject.kind() != JsonNode.Kind.STRING || source.kind() != JsonNode.Kind.STRING) {
+        if (subject == null
+                || source == null
+                || subject.kind() != JsonNode.Kind.STRING
+                || source.kind() != JsonNode.Kind.STRING) {
             return false;
         }
         if (compiled == null || !compiled.pattern().equals(source.string())) {
             compiled = compile(source.string(), context.cost());
         }
-        context.cost().addSteps((1L + subject.string().length()) * compiled.programSize() / COMPARISONS_PER_STEP);
+        context.cost()
+                .addSteps((1L + subject.string().length())
+                        * compiled.programSize()
+                        / COMPARISONS_PER_STEP);
         return compiled.matcher(subject.string()).find();
     }
 
     private static Pattern compile(String source, Cost cost) throws RespException {
         double size = source.length() > SIZE_MAX ? source.length() : expandedSize(source);
-        if (size > SIZE_MAX || source.chars().filter(character -> character == '(').count() > GROUPS_MAX) {
-            throw new RespException("ERR a regular expression may have at most " + GROUPS_MAX + " groups and " + SIZE_MAX
-                    + " characters, with its repetitions written out");
+        if (size > SIZE_MAX
+                || source.chars().filter(character -> character == '(').count() > GROUPS_MAX) {
+            throw new RespException("ERR a regular expression may have at most " + GROUPS_MAX
+                    + " groups and " + SIZE_MAX + " characters, with its repetitions written out");
         }
         cost.addSteps((long) size * COMPILE_STEPS_PER_CHARACTER);
         try {

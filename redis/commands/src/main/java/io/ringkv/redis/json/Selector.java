@@ -8,12 +8,14 @@ import java.util.List;
 interface Selector {
     Selector ALL = (parent, context, selected) -> selected.addAll(parent.children());
 
-    void select(JsonNode parent, JsonPath.Context context, List<JsonNode> selected) throws RespException;
+    void select(JsonNode parent, JsonPath.Context context, List<JsonNode> selected)
+            throws RespException;
 
     record Name(String name) implements Selector {
         @Override
         public void select(JsonNode parent, JsonPath.Context context, List<JsonNode> selected) {
-            JsonNode member = parent.kind() == JsonNode.Kind.OBJECT ? parent.members().get(name) : null;
+            JsonNode member =
+                    parent.kind() == JsonNode.Kind.OBJECT ? parent.members().get(name) : null;
             if (member != null) {
                 selected.add(member);
             }
@@ -49,7 +51,8 @@ interface Selector {
 
     record Matching(Filter filter) implements Selector {
         @Override
-        public void select(JsonNode parent, JsonPath.Context context, List<JsonNode> selected) throws RespException {
+        public void select(JsonNode parent, JsonPath.Context context, List<JsonNode> selected)
+                throws RespException {
             for (JsonNode child : parent.children()) {
                 context.cost().addSteps(1);
                 if (filter.accepts(child, context)) {

@@ -106,7 +106,8 @@ public final class DumpCommands {
                 super.write(bytes, from, length);
             }
         };
-        ValueWriter value = new ValueWriter(buffer, type == ValueType.HASH && keys.openHash(args.bytes(1)).hasDeadlines());
+        ValueWriter value = new ValueWriter(
+                buffer, type == ValueType.HASH && keys.openHash(args.bytes(1)).hasDeadlines());
         KeyspaceValues.read(keys, args.bytes(1), type, value);
         Limits limits = keys.stringLimits().protocol();
         if (buffer.size() > limits.commandBytesMax() - 2L * limits.keyBytesMax()) {
@@ -148,7 +149,8 @@ public final class DumpCommands {
             throw new RespException(BAD_FORMAT);
         }
         if (value.format > keys.format()) {
-            throw new RespException("ERR this value needs a cluster whose members are all upgraded; nothing was applied");
+            throw new RespException(
+                    "ERR this value needs a cluster whose members are all upgraded; nothing was applied");
         }
         if (expiryMs != Keyspace.NO_EXPIRY && expiryMs <= keys.nowMs()) {
             keys.delete(key);
@@ -204,8 +206,7 @@ public final class DumpCommands {
         });
 
         try {
-            Encoding encoding =
-                    Encoding.of(in.unsignedByte(), Payload.version(payload));
+            Encoding encoding = Encoding.of(in.unsignedByte(), Payload.version(payload));
             StringLimits strings = keys.stringLimits();
             Limits limits = strings.protocol().withStringBytesMax(strings.lengthMax());
             String unsupported = ValueReader.read(in, encoding, limits, sink);

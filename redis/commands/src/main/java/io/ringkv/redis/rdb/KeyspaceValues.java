@@ -30,7 +30,9 @@ final class KeyspaceValues {
             case STRING -> read(keys, keys.openString(key), sink);
             case HASH -> {
                 HashValue hash = keys.openHash(key);
-                hash.entries().forEach(entry -> sink.field(entry.key(), entry.value(), hash.deadline(entry.key())));
+                hash.entries()
+                        .forEach(entry ->
+                                sink.field(entry.key(), entry.value(), hash.deadline(entry.key())));
             }
             case SET -> keys.openSet(key).entries().forEach(entry -> sink.element(entry.key()));
             case LIST -> {
@@ -44,7 +46,9 @@ final class KeyspaceValues {
             }
             case STREAM -> read(keys, keys.openStream(key), sink);
             case JSON -> sink.element(Objects.requireNonNull(keys.getJson(key)));
-            case BLOOM -> throw new RespException("ERR Redis could not restore this Bloom filter; copy it with BF.SCANDUMP or COPY");
+            case BLOOM ->
+                throw new RespException(
+                        "ERR Redis could not restore this Bloom filter; copy it with BF.SCANDUMP or COPY");
         }
     }
 

@@ -56,8 +56,9 @@ public final class Payload {
                 RdbException.require(in.unsignedByte() == RdbReader.FUNCTION, "a library");
                 byte[] source = in.string(bytesLeft);
                 if (source == null || source.length == 0) {
-                    throw new IllegalArgumentException("ERR a library is empty, or all together have more than "
-                            + (Libraries.BYTES_MAX >> 10) + " KiB; nothing was changed");
+                    throw new IllegalArgumentException(
+                            "ERR a library is empty, or all together have more than "
+                                    + (Libraries.BYTES_MAX >> 10) + " KiB; nothing was changed");
                 }
                 bytesLeft -= source.length;
                 sources.add(source);

@@ -112,8 +112,8 @@ public final class RdbReader {
             case EXPIRY_SECONDS -> expiryMs = Math.max(1, 1_000 * in.littleEndian(Integer.BYTES));
             case FUNCTION -> library();
             case MODULE_DATA ->
-                handler.omitted(
-                        "the global data of the module type " + ForeignTypes.skipModule(in, in.number()));
+                handler.omitted("the global data of the module type "
+                        + ForeignTypes.skipModule(in, in.number()));
             case PROPERTY -> property();
             case FREQUENCY -> in.skip(1);
             case IDLE_TIME -> skipNumbers(1);

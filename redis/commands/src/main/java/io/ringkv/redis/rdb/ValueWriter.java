@@ -108,7 +108,8 @@ public final class ValueWriter implements ValueSink {
             case ZSET -> Encoding.ZSET;
             case STREAM -> Encoding.STREAM_WITH_COUNTERS;
             case JSON -> Encoding.MODULE;
-            case BLOOM -> throw new IllegalStateException("RDB has no encoding for this Bloom filter");
+            case BLOOM ->
+                throw new IllegalStateException("RDB has no encoding for this Bloom filter");
         };
     }
 

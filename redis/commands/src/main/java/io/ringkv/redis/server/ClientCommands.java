@@ -43,11 +43,15 @@ public final class ClientCommands {
                             .summary("Ends the wait of a blocked client."),
                     session("PAUSE milliseconds [WRITE|ALL]", -3, ClientCommands::pause)
                             .flags(ADMIN)
-                            .summary("Holds the commands of the clients of all nodes, or only their writes."),
-                    session("UNPAUSE", 2, ClientCommands::pause).flags(ADMIN).summary("Ends a pause."),
+                            .summary(
+                                    "Holds the commands of the clients of all nodes, or only their writes."),
+                    session("UNPAUSE", 2, ClientCommands::pause)
+                            .flags(ADMIN)
+                            .summary("Ends a pause."),
                     session("NO-TOUCH (ON|OFF)", 3, ClientCommands::noTouch)
                             .flags(STATEFUL)
-                            .summary("Keeps the connection's commands from counting as uses of their keys."),
+                            .summary(
+                                    "Keeps the connection's commands from counting as uses of their keys."),
                     session("REPLY (ON|OFF|SKIP)", 3, ClientCommands::reply)
                             .flags(STATEFUL, NO_MULTI)
                             .summary("Turns replies on or off, or skips the next."),
@@ -130,7 +134,8 @@ public final class ClientCommands {
     private static void selectClients(Call call) throws RespException {
         ClientFilter.parse(call.args(), 0);
         for (int i = 2; i + 1 < call.count(); i += 2) {
-            if (call.option(i).equals("user") && call.login().users().find(call.text(i + 1)) == null) {
+            if (call.option(i).equals("user")
+                    && call.login().users().find(call.text(i + 1)) == null) {
                 throw new RespException("ERR No such user '" + call.text(i + 1) + "'");
             }
         }

@@ -64,28 +64,33 @@ public final class ConfigCommands {
 
     private static void get(Call call) throws RespException {
         if (call.count() > Verb.SET_CONFIG.shape().max()
-                || call.args().from(2).stream().anyMatch(pattern -> pattern.length > PATTERN_BYTES_MAX)) {
+                || call.args().from(2).stream()
+                        .anyMatch(pattern -> pattern.length > PATTERN_BYTES_MAX)) {
             throw new RespException("ERR there are too many patterns, or one is too long");
         }
         List<Glob> patterns = IntStream.range(2, call.count())
                 .mapToObj(i -> new Glob(call.option(i).getBytes(StandardCharsets.UTF_8)))
                 .toList();
-        call.send(Request.builder(Verb.INFO).argument(Settings.SECTION), ReplyHandlers.single((settings, out) -> {
-            Map<String, String> matching = fixedParameters();
-            for (Item item : settings.items()) {
-                Setting setting = Setting.named(item.word(0));
-                if (setting != null) {
-                    setting.names().forEach(name -> matching.put(name, item.word(1)));
-                }
-            }
-            matching.keySet()
-                    .removeIf(name -> patterns.stream().noneMatch(glob -> glob.matches(name.getBytes(StandardCharsets.UTF_8))));
-            out.map(matching.size());
-            matching.forEach((name, value) -> {
-                out.bulk(name);
-                out.bulk(value);
-            });
-        }));
+        call.send(
+                Request.builder(Verb.INFO).argument(Settings.SECTION),
+                ReplyHandlers.single((settings, out) -> {
+                    Map<String, String> matching = fixedParameters();
+                    for (Item item : settings.items()) {
+                        Setting setting = Setting.named(item.word(0));
+                        if (setting != null) {
+                            setting.names().forEach(name -> matching.put(name, item.word(1)));
+                        }
+                    }
+                    matching.keySet()
+                            .removeIf(name -> patterns.stream()
+                                    .noneMatch(glob ->
+                                            glob.matches(name.getBytes(StandardCharsets.UTF_8))));
+                    out.map(matching.size());
+                    matching.forEach((name, value) -> {
+                        out.bulk(name);
+                        out.bulk(value);
+                    });
+                }));
     }
 
     private static void set(Call call) throws RespException {
@@ -124,8 +129,8 @@ public final class ConfigCommands {
     private static void requireUnchanged(Call call, int i) throws RespException {
         String value = fixedParameters().get(call.option(i));
         if (value == null) {
-            throw new RespException(
-                    "ERR Unknown option or number of arguments for CONFIG SET - '" + call.text(i) + "'");
+            throw new RespException("ERR Unknown option or number of arguments for CONFIG SET - '"
+                    + call.text(i) + "'");
         }
         if (!value.equals(call.text(i + 1))) {
             throw new IllegalArgumentException("can't set immutable config");

@@ -62,7 +62,8 @@ public final class ConnectionCommands {
                     .flags(UNRESTRICTED, STATEFUL)
                     .summary("Returns how many replicas acknowledged the last write."),
             session("WAITAOF local replicas timeout", 4, ConnectionCommands::waitForSyncs)
-                    .summary("Waits until all earlier writes are on the disks of their primaries and replicas."),
+                    .summary(
+                            "Waits until all earlier writes are on the disks of their primaries and replicas."),
             session("READONLY", 1, readOnly(true))
                     .flags(LOADING, STALE, FAST, UNRESTRICTED, STATEFUL)
                     .summary("Allows stale reads from replicas."),
@@ -143,7 +144,8 @@ public final class ConnectionCommands {
         });
     }
 
-    private static void writeHello(ClientState client, boolean useResp3, String mode, RespWriter out) {
+    private static void writeHello(
+            ClientState client, boolean useResp3, String mode, RespWriter out) {
         out.map(7);
         out.bulk("server");
         out.bulk("redis");
@@ -260,7 +262,10 @@ public final class ConnectionCommands {
         call.send(
                 Request.builder(Verb.WAIT_SYNC)
                         .option(Option.COUNT, Math.min(replicas, Integer.MAX_VALUE))
-                        .option(Option.TIMEOUT, (timeoutMs == 0 ? SYNC_MS_MAX : Math.min(timeoutMs, SYNC_MS_MAX)) + "ms"),
+                        .option(
+                                Option.TIMEOUT,
+                                (timeoutMs == 0 ? SYNC_MS_MAX : Math.min(timeoutMs, SYNC_MS_MAX))
+                                        + "ms"),
                 ReplyHandlers.single((reply, out) -> {
                     out.array(2);
                     out.integer(reply.longField("local", 0));

@@ -54,7 +54,11 @@ public final class IntrospectionCommands {
                                         (args, nowMs, out) -> out.integer(
                                                 table.get().commands().size()))
                                 .summary("Returns the number of commands."),
-                        local("LIST [FILTERBY (MODULE name|ACLCAT category|PATTERN pattern)]", -2, this::list).summary("Lists the names of the commands."),
+                        local(
+                                        "LIST [FILTERBY (MODULE name|ACLCAT category|PATTERN pattern)]",
+                                        -2,
+                                        this::list)
+                                .summary("Lists the names of the commands."),
                         local("INFO [name...]", -2, this::info)
                                 .summary(
                                         "Describes commands: arity, flags, keys and ACL categories."),
@@ -63,7 +67,8 @@ public final class IntrospectionCommands {
                         local("GETKEYS command argument...", -4, this::getKeys)
                                 .summary("Returns the keys of a command."),
                         local("GETKEYSANDFLAGS command argument...", -4, this::getKeysAndFlags)
-                                .summary("Returns the keys of a command, and how it accesses each."))
+                                .summary(
+                                        "Returns the keys of a command, and how it accesses each."))
                 .flags(LOADING, STALE, UNRESTRICTED)
                 .summary("Describes all commands."));
     }
@@ -72,7 +77,9 @@ public final class IntrospectionCommands {
         if (args.count() == 2) {
             return command -> true;
         }
-        if (args.count() != 5 || !args.is(2, "filterby", 0) || args.bytes(4).length > PATTERN_BYTES_MAX) {
+        if (args.count() != 5
+                || !args.is(2, "filterby", 0)
+                || args.bytes(4).length > PATTERN_BYTES_MAX) {
             throw RespException.syntax();
         }
         String value = args.option(4);
@@ -80,7 +87,8 @@ public final class IntrospectionCommands {
         return switch (args.option(3)) {
             case "module" -> command -> false;
             case "aclcat" -> command -> command.acl().categories().contains(value);
-            case "pattern" -> command -> glob.matches(command.name().getBytes(StandardCharsets.UTF_8));
+            case "pattern" ->
+                command -> glob.matches(command.name().getBytes(StandardCharsets.UTF_8));
             default -> throw RespException.syntax();
         };
     }
@@ -111,7 +119,8 @@ public final class IntrospectionCommands {
     private static void writeInfo(Command command, RespWriter out) {
         List<KeySpec> specs = command.keySpecs();
         List<KeyPositions> positions = specs.stream().map(KeySpec::positions).toList();
-        boolean movableKeys = command.readsPatterns() || positions.stream().anyMatch(KeyPositions::isMovable);
+        boolean movableKeys =
+                command.readsPatterns() || positions.stream().anyMatch(KeyPositions::isMovable);
         List<String> flags = Stream.of(Flag.values())
                 .filter(flag -> flag.isReported() && command.has(flag))
                 .map(flag -> flag.name().toLowerCase(Locale.ROOT))
@@ -257,7 +266,9 @@ public final class IntrospectionCommands {
             for (byte[] key : keys) {
                 out.array(2);
                 out.bulk(key);
-                writeSet(keyFlags(inner.hasReadOption() ? KeySpec.Access.READ_WRITE : spec.access()), out);
+                writeSet(
+                        keyFlags(inner.hasReadOption() ? KeySpec.Access.READ_WRITE : spec.access()),
+                        out);
             }
         }
     }

@@ -37,7 +37,13 @@ public final class LatencyCommands {
                             session("LEN", 2, LatencyCommands::slowlogLength)
                                     .flags(ADMIN)
                                     .summary("Returns the length of the slow log."),
-                            session("RESET", 2, call -> call.send(Request.builder(Verb.SLOWLOG).argument("RESET"), ReplyHandlers.OK))
+                            session(
+                                            "RESET",
+                                            2,
+                                            call -> call.send(
+                                                    Request.builder(Verb.SLOWLOG)
+                                                            .argument("RESET"),
+                                                    ReplyHandlers.OK))
                                     .flags(ADMIN)
                                     .summary("Clears the slow log."))
                     .flags(LOADING, STALE)
@@ -49,13 +55,15 @@ public final class LatencyCommands {
                                     .summary("Returns the latest and the longest latency spike."),
                             session("HISTORY event", 3, LatencyCommands::history)
                                     .flags(ADMIN)
-                                    .summary("Returns the recent latency spikes of the event command."),
+                                    .summary(
+                                            "Returns the recent latency spikes of the event command."),
                             session("RESET [event...]", -2, LatencyCommands::reset)
                                     .flags(ADMIN)
                                     .summary("Forgets the latency spikes."),
                             session("HISTOGRAM [command...]", -2, LatencyCommands::histogram)
                                     .flags(ADMIN)
-                                    .summary("Returns the cumulative latency distribution of commands on keys."))
+                                    .summary(
+                                            "Returns the cumulative latency distribution of commands on keys."))
                     .flags(NOSCRIPT, LOADING, STALE)
                     .summary("Reads the latency monitor of this node."));
 
@@ -88,7 +96,8 @@ public final class LatencyCommands {
     private static void history(Call call) {
         LatencyMonitor monitor = call.client().server().latency();
         call.reply(out -> {
-            List<LatencyMonitor.Sample> samples = call.text(2).equals(EVENT) ? monitor.samples() : List.of();
+            List<LatencyMonitor.Sample> samples =
+                    call.text(2).equals(EVENT) ? monitor.samples() : List.of();
             out.array(samples.size());
             for (LatencyMonitor.Sample sample : samples) {
                 out.array(2);
@@ -99,12 +108,14 @@ public final class LatencyCommands {
     }
 
     private static void reset(Call call) {
-        call.reply(out -> out.integer(selects(call, EVENT) && call.client().server().latency().clear()));
+        call.reply(out -> out.integer(
+                selects(call, EVENT) && call.client().server().latency().clear()));
     }
 
     /** Whether the arguments have this name, or none. */
     private static boolean selects(Call call, String name) {
-        return call.count() == 2 || IntStream.range(2, call.count()).anyMatch(i -> call.args().is(i, name, 0));
+        return call.count() == 2
+                || IntStream.range(2, call.count()).anyMatch(i -> call.args().is(i, name, 0));
     }
 
     private static void histogram(Call call) throws RespException {
@@ -112,14 +123,16 @@ public final class LatencyCommands {
             NodeReport node = new NodeReport(replies);
             NodeReport atReset = call.client().server().atReset();
             List<String> commands = node.commands().stream()
-                    .filter(command -> selects(call, command) && node.since(atReset, command, "calls") > 0)
+                    .filter(command ->
+                            selects(call, command) && node.since(atReset, command, "calls") > 0)
                     .toList();
             out.map(commands.size());
             commands.forEach(command -> writeHistogram(command, node, atReset, out));
         }));
     }
 
-    private static void writeHistogram(String command, NodeReport node, NodeReport atReset, RespWriter out) {
+    private static void writeHistogram(
+            String command, NodeReport node, NodeReport atReset, RespWriter out) {
         Map<Long, Long> buckets = new TreeMap<>();
         for (String counter : node.countersOf(command)) {
             long count = node.since(atReset, command, counter);

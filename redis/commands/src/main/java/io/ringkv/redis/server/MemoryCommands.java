@@ -31,7 +31,11 @@ public final class MemoryCommands {
                             .summary("Estimates the bytes that a key takes."),
                     session("STATS", 2, MemoryCommands::stats)
                             .summary("Returns the size of this node's data and of its heap."),
-                    local("MALLOC-STATS", 2, (args, nowMs, out) -> out.verbatim("Stats not supported for the current allocator"))
+                    local(
+                                    "MALLOC-STATS",
+                                    2,
+                                    (args, nowMs, out) -> out.verbatim(
+                                            "Stats not supported for the current allocator"))
                             .summary("Replies that the JVM has no such statistics."),
                     local("PURGE", 2, (args, nowMs, out) -> out.ok()).summary("Has no effect."))
             .summary("Inspects memory usage."));

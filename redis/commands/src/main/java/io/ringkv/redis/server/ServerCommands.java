@@ -63,7 +63,8 @@ public final class ServerCommands {
 
     private static void replicaOf(Args args, long nowMs, RespWriter out) throws RespException {
         if (!args.is(1, "no", 0) || !args.is(2, "one", 0)) {
-            throw new RespException("ERR a node cannot replicate another server; to copy from Redis, use kv load --from-redis");
+            throw new RespException(
+                    "ERR a node cannot replicate another server; to copy from Redis, use kv load --from-redis");
         }
         out.ok();
     }

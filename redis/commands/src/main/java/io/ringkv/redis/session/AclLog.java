@@ -23,7 +23,8 @@ public final class AclLog {
     /** Why a request was denied, in Redis' words, and what it has tried to access. */
     private record Event(String reason, String context, String object, String user) {}
 
-    private record Entry(Event event, long id, long count, long createdMs, long updatedMs, String client) {}
+    private record Entry(
+            Event event, long id, long count, long createdMs, long updatedMs, String client) {}
 
     /** The newest is first. */
     private final Deque<Entry> entries = new ArrayDeque<>();
@@ -32,9 +33,17 @@ public final class AclLog {
     private long nextId;
 
     /** @param client the connection's line of {@code CLIENT LIST} */
-    public void denied(Denial denial, boolean inTransaction, String user, String client, long nowMs) {
+    public void denied(
+            Denial denial, boolean inTransaction, String user, String client, long nowMs) {
         String reason = denial.kind().name().toLowerCase(Locale.ROOT);
-        add(new Event(reason, inTransaction ? "multi" : "toplevel", shortened(denial.name()), user), client, nowMs);
+        add(
+                new Event(
+                        reason,
+                        inTransaction ? "multi" : "toplevel",
+                        shortened(denial.name()),
+                        user),
+                client,
+                nowMs);
     }
 
     public void loginFailed(String user, String client, long nowMs) {
@@ -55,7 +64,8 @@ public final class AclLog {
             entries.addFirst(new Entry(event, nextId++, 1, nowMs, nowMs, client));
         } else {
             entries.remove(earlier);
-            entries.addFirst(new Entry(event, earlier.id, earlier.count + 1, earlier.createdMs, nowMs, client));
+            entries.addFirst(new Entry(
+                    event, earlier.id, earlier.count + 1, earlier.createdMs, nowMs, client));
         }
         if (entries.size() > ENTRIES_MAX) {
             entries.removeLast();
@@ -85,7 +95,15 @@ public final class AclLog {
         out.map(10);
         out.bulk("count");
         out.integer(entry.count);
-        List.of("reason", event.reason, "context", event.context, "object", event.object, "username", event.user)
+        List.of(
+                        "reason",
+                        event.reason,
+                        "context",
+                        event.context,
+                        "object",
+                        event.object,
+                        "username",
+                        event.user)
                 .forEach(out::bulk);
         out.bulk("age-seconds");
         out.decimal((nowMs - entry.updatedMs) / 1000.0);

@@ -73,7 +73,8 @@ public final class ClientFilter {
             case "addr" -> client -> client.address().equals(value);
             case "maxage" -> {
                 args.integer(i + 1);
-                long seconds = args.integer(i + 1, 1, Long.MAX_VALUE, "maxage should be greater than 0");
+                long seconds =
+                        args.integer(i + 1, 1, Long.MAX_VALUE, "maxage should be greater than 0");
                 yield client -> client.ageSeconds() >= seconds;
             }
             case "laddr" -> client -> client.localAddress().equals(value);

@@ -138,7 +138,13 @@ public final class ClientState {
 
     /** Adds a request that the user's rules deny to {@code ACL LOG}. */
     public void logDenial(Denial denial, Login login, boolean inTransaction) {
-        server.aclLog().denied(denial, inTransaction, login.user().name(), info(0, login, 0).line(), clock.millis());
+        server.aclLog()
+                .denied(
+                        denial,
+                        inTransaction,
+                        login.user().name(),
+                        info(0, login, 0).line(),
+                        clock.millis());
     }
 
     public void logFailedLogin(String user, Login login) {
@@ -341,7 +347,8 @@ public final class ClientState {
                 + " user=" + login.user().name() + " redir="
                 + (tracking == null ? -1 : tracking.redirect())
                 + " resp=" + (resp3 ? 3 : 2) + " lib-name=" + library + " lib-ver=" + libraryVersion
-                + " tot-net-in=" + bytesReceived + " tot-net-out=" + bytesSent + " tot-cmds=" + commands + "\n";
+                + " tot-net-in=" + bytesReceived + " tot-net-out=" + bytesSent + " tot-cmds="
+                + commands + "\n";
         return new ClientInfo(
                 connection,
                 id,
@@ -359,7 +366,8 @@ public final class ClientState {
                 + (blocked ? "b" : "")
                 + (tracking == null ? "" : tracking.prefixes().isEmpty() ? "t" : "tB")
                 + (readOnly ? "r" : "")
-                + (noEvict ? "e" : "") + (noTouch ? "T" : "");
+                + (noEvict ? "e" : "")
+                + (noTouch ? "T" : "");
         return flags.isEmpty() ? "N" : flags;
     }
 

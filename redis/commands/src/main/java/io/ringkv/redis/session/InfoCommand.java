@@ -42,7 +42,9 @@ public final class InfoCommand {
 
     private InfoCommand(List<Reply> replies, ClientState client) {
         this.node = new NodeReport(replies);
-        this.keyCounts = replies.size() > NodeReport.REQUESTS.size() ? replies.get(replies.size() - 1) : null;
+        this.keyCounts = replies.size() > NodeReport.REQUESTS.size()
+                ? replies.get(replies.size() - 1)
+                : null;
         this.client = client;
         this.atReset = client.server().atReset();
     }
@@ -54,7 +56,8 @@ public final class InfoCommand {
                 call.gather(
                         requests,
                         NodeReport.REQUESTS.size(),
-                        (all, out) -> out.verbatim(new InfoCommand(all, call.client()).format(call.args()))));
+                        (all, out) -> out.verbatim(
+                                new InfoCommand(all, call.client()).format(call.args()))));
     }
 
     /** Runs the command for a script, which can wait for each reply of its node. */
@@ -66,7 +69,8 @@ public final class InfoCommand {
                 .findFirst()
                 .ifPresentOrElse(
                         error -> out.error(ReplyHandlers.error(error)),
-                        () -> out.verbatim(new InfoCommand(replies, new ClientState(0, "", false)).format(args)));
+                        () -> out.verbatim(new InfoCommand(replies, new ClientState(0, "", false))
+                                .format(args)));
     }
 
     private static boolean hasArgument(Args args, String name) {
@@ -74,7 +78,9 @@ public final class InfoCommand {
     }
 
     private static boolean isRequested(Args args, String section) {
-        return hasArgument(args, section) || hasArgument(args, "all") || hasArgument(args, "everything");
+        return hasArgument(args, section)
+                || hasArgument(args, "all")
+                || hasArgument(args, "everything");
     }
 
     private static boolean isIncluded(Args args, String section) {
@@ -89,7 +95,9 @@ public final class InfoCommand {
             Request.Builder count =
                     Request.builder(Verb.COUNT).option(Option.DB, 0).option(Option.SAMPLE);
             // Clients send a plain INFO when they connect. It must not wait for a failover.
-            requests.add((isRequested(args, "keyspace") ? count : count.option(Option.TIMEOUT, "200ms")).build());
+            requests.add(
+                    (isRequested(args, "keyspace") ? count : count.option(Option.TIMEOUT, "200ms"))
+                            .build());
         }
         return requests;
     }
@@ -136,7 +144,9 @@ public final class InfoCommand {
         gauge("process_id", "pid");
         gauge("run_id", "run-id");
         if (!client.localAddress().isEmpty()) {
-            field("tcp_port", client.localAddress().substring(client.localAddress().lastIndexOf(':') + 1));
+            field(
+                    "tcp_port",
+                    client.localAddress().substring(client.localAddress().lastIndexOf(':') + 1));
         }
         field("server_time_usec", node.number("clock") * 1000);
         field("uptime_in_seconds", uptime);
@@ -230,8 +240,8 @@ public final class InfoCommand {
                 String prefix = database == 0 ? "" : "db" + database + "-";
                 field(
                         "db" + database,
-                        "keys=" + keys + ",expires=" + keyCounts.longField(prefix + "expires", 0) + ",avg_ttl="
-                                + keyCounts.longField(prefix + "avg-ttl-ms", 0));
+                        "keys=" + keys + ",expires=" + keyCounts.longField(prefix + "expires", 0)
+                                + ",avg_ttl=" + keyCounts.longField(prefix + "avg-ttl-ms", 0));
             }
         }
     }
@@ -264,6 +274,10 @@ public final class InfoCommand {
                 name + "_human",
                 power == 0
                         ? bytes + "B"
-                        : String.format(Locale.ROOT, "%.2f%c", bytes / Math.pow(1024, power), " KMGTPE".charAt(power)));
+                        : String.format(
+                                Locale.ROOT,
+                                "%.2f%c",
+                                bytes / Math.pow(1024, power),
+                                " KMGTPE".charAt(power)));
     }
 }

@@ -50,7 +50,9 @@ final class KeyRouting {
         boolean staysUntouched = client.noTouch()
                 && request.verb().supports(Option.NO_TOUCH)
                 && !(request.invocation() instanceof Args args && args.name().equals("touch"));
-        return routed(staysUntouched ? request.toBuilder().option(Option.NO_TOUCH).build() : request, client);
+        return routed(
+                staysUntouched ? request.toBuilder().option(Option.NO_TOUCH).build() : request,
+                client);
     }
 
     private static Request routed(Request request, ClientState client) {

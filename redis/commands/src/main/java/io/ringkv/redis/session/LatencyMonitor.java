@@ -27,7 +27,8 @@ public final class LatencyMonitor {
     public synchronized void add(long nowMs, long millis) {
         long second = nowMs / 1000;
         boolean isSameSecond = !samples.isEmpty() && samples.getLast().second == second;
-        samples.add(new Sample(second, isSameSecond ? Math.max(millis, samples.removeLast().millis) : millis));
+        samples.add(new Sample(
+                second, isSameSecond ? Math.max(millis, samples.removeLast().millis) : millis));
         if (samples.size() > SAMPLES_MAX) {
             samples.remove();
         }

@@ -22,7 +22,8 @@ public final class NodeReport {
             Request.of(Verb.STATS),
             Request.builder(Verb.INFO).argument("commands").build());
 
-    static final NodeReport EMPTY = new NodeReport(Collections.nCopies(REQUESTS.size(), Reply.ok()));
+    static final NodeReport EMPTY =
+            new NodeReport(Collections.nCopies(REQUESTS.size(), Reply.ok()));
 
     private final Map<String, String> values = new LinkedHashMap<>();
     private final Map<String, Item> commands = new TreeMap<>();

@@ -18,9 +18,11 @@ public record PauseOptions(long nanos, boolean onlyWrites) {
         if (args.count() == 4 && !args.is(3, "write", 0) && !args.is(3, "all", 0)) {
             throw new RespException("ERR CLIENT PAUSE mode must be WRITE or ALL");
         }
-        args.integer(2, Long.MIN_VALUE, Long.MAX_VALUE, "timeout is not an integer or out of range");
+        args.integer(
+                2, Long.MIN_VALUE, Long.MAX_VALUE, "timeout is not an integer or out of range");
         long millis = args.integer(2, 0, Long.MAX_VALUE, "timeout is negative");
         // A pause of no time must not end a longer one.
-        return new PauseOptions(1 + Math.min(millis, MILLIS_MAX) * 1_000_000, args.is(3, "write", 0));
+        return new PauseOptions(
+                1 + Math.min(millis, MILLIS_MAX) * 1_000_000, args.is(3, "write", 0));
     }
 }

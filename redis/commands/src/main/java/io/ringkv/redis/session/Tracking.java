@@ -94,7 +94,8 @@ public final class Tracking {
             byte[] shorter = sorted.get(i - 1);
             if (Arrays.mismatch(shorter, sorted.get(i)) == shorter.length) {
                 throw new RespException("ERR Prefix '" + new String(shorter, StandardCharsets.UTF_8)
-                        + "' overlaps with another provided prefix '" + new String(sorted.get(i), StandardCharsets.UTF_8)
+                        + "' overlaps with another provided prefix '"
+                        + new String(sorted.get(i), StandardCharsets.UTF_8)
                         + "'. Prefixes for a single client must not overlap.");
             }
         }

@@ -37,14 +37,17 @@ final class BlockingRead implements Blocking {
                 throw RespException.noSuchKey();
             }
             long undelivered = stream.size() - stream.countThrough(group.lastDelivered());
-            return undelivered > 0 || claimIdleMs < 0 ? undelivered : hasIdleEntry(stream, group, keys.nowMs()) ? 1 : 0;
+            return undelivered > 0 || claimIdleMs < 0
+                    ? undelivered
+                    : hasIdleEntry(stream, group, keys.nowMs()) ? 1 : 0;
         }
 
         /** Runs on the event loop, so it looks only at the first entries. Each is acknowledged or becomes idle soon. */
         private boolean hasIdleEntry(StreamValue stream, ConsumerGroup group, long nowMs) {
             return StreamSupport.stream(group.allPending(null).entries().spliterator(), false)
                     .limit(PENDING_CHECKED_MAX)
-                    .anyMatch(pending -> pending.idleMs(nowMs) >= claimIdleMs && stream.get(pending.id()) != null);
+                    .anyMatch(pending -> pending.idleMs(nowMs) >= claimIdleMs
+                            && stream.get(pending.id()) != null);
         }
 
         @Override
@@ -74,7 +77,8 @@ final class BlockingRead implements Blocking {
         byte[] group = read.group();
         return group == null
                 ? new EntriesAfter(Streams.parse(args.text(idIndex(args, index)), 0))
-                : new Undelivered(new String(group, StandardCharsets.ISO_8859_1), read.claimIdleMs());
+                : new Undelivered(
+                        new String(group, StandardCharsets.ISO_8859_1), read.claimIdleMs());
     }
 
     private static int idIndex(Args args, int keyIndex) {
@@ -104,7 +108,8 @@ final class BlockingRead implements Blocking {
         for (int i = 0; i < args.keys().size(); i++) {
             String id = args.text(idIndex(args, i));
             if (id.equals("$") || id.equals("+") && !args.writes()) {
-                String last = ReadCommands.after(id, keys.openStream(args.keys().get(i))).toString();
+                String last = ReadCommands.after(id, keys.openStream(args.keys().get(i)))
+                        .toString();
                 words.set(idIndex(args, i), last.getBytes(StandardCharsets.US_ASCII));
             }
         }

@@ -31,10 +31,12 @@ final class Deletion {
             if (references == null && References.at(args, i) != null) {
                 references = References.at(args, i);
             } else if (args.is(i, "ids", 1)) {
-                long count = args.integer(i + 1, 1, Long.MAX_VALUE, "Number of IDs must be a positive integer");
+                long count = args.integer(
+                        i + 1, 1, Long.MAX_VALUE, "Number of IDs must be a positive integer");
                 firstId = i + 2;
                 if (count > args.count() - firstId) {
-                    throw new RespException("ERR The `numids` parameter must match the number of arguments");
+                    throw new RespException(
+                            "ERR The `numids` parameter must match the number of arguments");
                 }
                 idCount = (int) count;
                 i += 1 + idCount;

@@ -125,8 +125,13 @@ public final class ReadCommands {
                     + " option is only supported by XREADGROUP. You called XREAD instead.");
         }
         if (isClaim) {
-            args.integer(at + 1, Long.MIN_VALUE, Long.MAX_VALUE, "min-idle-time is not an integer or out of range");
-            claimIdleMs = args.integer(at + 1, 0, Long.MAX_VALUE, "min-idle-time must be a positive integer");
+            args.integer(
+                    at + 1,
+                    Long.MIN_VALUE,
+                    Long.MAX_VALUE,
+                    "min-idle-time is not an integer or out of range");
+            claimIdleMs = args.integer(
+                    at + 1, 0, Long.MAX_VALUE, "min-idle-time must be a positive integer");
             return at + 2;
         }
         groupIndex = isGroup ? at + 1 : groupIndex;
@@ -161,7 +166,8 @@ public final class ReadCommands {
             }
             boolean isRepeated =
                     source.after == null && !delivering.add(ByteBuffer.wrap(source.key));
-            if (source.readsHistory() || !isRepeated && source.claimed.size() + newEntries(source).size() > 0) {
+            if (source.readsHistory()
+                    || !isRepeated && source.claimed.size() + newEntries(source).size() > 0) {
                 ready.add(source);
             }
         }
@@ -184,8 +190,9 @@ public final class ReadCommands {
                     + args.text(groupIndex) + "' in XREADGROUP with GROUP option");
         }
         if ((id.equals("$") || id.equals("+")) && group != null) {
-            throw new RespException(
-                    "ERR The " + id + " ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. The " + id + " ID would just return an empty result set.");
+            throw new RespException("ERR The " + id
+                    + " ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. The "
+                    + id + " ID would just return an empty result set.");
         }
         if (id.equals(">") && group == null) {
             throw new RespException(
@@ -205,12 +212,14 @@ public final class ReadCommands {
     }
 
     /** Returns the pending entries that still exist and have been idle for long enough, the longest idle first. */
-    private List<ConsumerGroup.Pending> claimable(StreamValue stream, ConsumerGroup group, Keyspace keys) {
+    private List<ConsumerGroup.Pending> claimable(
+            StreamValue stream, ConsumerGroup group, Keyspace keys) {
         if (claimIdleMs < 0) {
             return List.of();
         }
-        NavigableSet<ConsumerGroup.Pending> found = new TreeSet<>(
-                Comparator.comparingLong(ConsumerGroup.Pending::deliveredMs).thenComparing(ConsumerGroup.Pending::id));
+        NavigableSet<ConsumerGroup.Pending> found =
+                new TreeSet<>(Comparator.comparingLong(ConsumerGroup.Pending::deliveredMs)
+                        .thenComparing(ConsumerGroup.Pending::id));
         for (ConsumerGroup.Pending pending : group.allPending(null).entries()) {
             boolean isFull = found.size() == count;
             if (pending.idleMs(keys.nowMs()) >= claimIdleMs
@@ -253,7 +262,11 @@ public final class ReadCommands {
         IndexRange range = newEntries(source);
         out.array(source.claimed.size() + range.size());
         for (ConsumerGroup.Pending pending : source.claimed) {
-            writeDelivered(Objects.requireNonNull(source.stream.get(pending.id())), pending.idleMs(keys.nowMs()), pending.deliveries(), out);
+            writeDelivered(
+                    Objects.requireNonNull(source.stream.get(pending.id())),
+                    pending.idleMs(keys.nowMs()),
+                    pending.deliveries(),
+                    out);
             group.assign(pending.id(), consumer, keys.nowMs(), pending.deliveries() + 1);
         }
         for (StreamEntry entry : source.stream.range(range.from(), range.to(), false)) {

@@ -24,7 +24,9 @@ enum References {
 
     /** Returns null if the argument is no such option. */
     static @Nullable References at(Args args, int i) {
-        return args.is(i, "keepref", 0) ? KEEPREF : args.is(i, "delref", 0) ? DELREF : args.is(i, "acked", 0) ? ACKED : null;
+        return args.is(i, "keepref", 0)
+                ? KEEPREF
+                : args.is(i, "delref", 0) ? DELREF : args.is(i, "acked", 0) ? ACKED : null;
     }
 
     /** Returns the groups that matter to {@link #release}. The stream's groups may change while they are used. */

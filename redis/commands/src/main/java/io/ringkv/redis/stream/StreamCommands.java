@@ -27,7 +27,8 @@ import java.util.List;
 
 /** The commands on the entries of a stream. */
 public final class StreamCommands {
-    private static final String TRIM = "(MAXLEN|MINID) threshold [LIMIT count] " + References.SYNTAX;
+    private static final String TRIM =
+            "(MAXLEN|MINID) threshold [LIMIT count] " + References.SYNTAX;
 
     public static final List<Command> ALL = CommandGroup.STREAM.of(
             write(
@@ -66,7 +67,8 @@ public final class StreamCommands {
                     .key(1, WRITE)
                     .flags(FAST)
                     .event("")
-                    .summary("Deletes entries, with a choice for those that groups still refer to."),
+                    .summary(
+                            "Deletes entries, with a choice for those that groups still refer to."),
             write("XACKDEL key group " + Deletion.SYNTAX, -6, Deletion::run)
                     .key(1, WRITE)
                     .flags(FAST)

@@ -82,7 +82,9 @@ final class Trim {
         if (isApproximate && count > 0) {
             count = limit == 0 ? count : Math.min(count, limit < 0 ? DEFAULT_LIMIT : limit);
             long position = stream.entriesAdded() - stream.size() + count;
-            count = count == stream.size() ? count : Math.max(0, count - position % blockEntries(stream));
+            count = count == stream.size()
+                    ? count
+                    : Math.max(0, count - position % blockEntries(stream));
         }
         if (references == null || references == References.KEEPREF || count == 0) {
             stream.removeFirst(count);
@@ -100,7 +102,8 @@ final class Trim {
     }
 
     /** Later entries are removed in place of those that must be kept. */
-    private long removeReleased(StreamValue stream, long count, References how, List<ConsumerGroup> groups) {
+    private long removeReleased(
+            StreamValue stream, long count, References how, List<ConsumerGroup> groups) {
         long end = minId == null ? stream.size() : stream.countBefore(minId);
         for (ConsumerGroup group : how == References.ACKED ? groups : List.<ConsumerGroup>of()) {
             end = Math.min(end, stream.countThrough(group.lastDelivered()));

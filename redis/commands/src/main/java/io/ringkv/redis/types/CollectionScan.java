@@ -51,7 +51,8 @@ public final class CollectionScan {
             } else if (args.is(i, "novalues", 0) || args.is(i, "noscores", 0)) {
                 String command = args.is(i, "novalues", 0) ? "HSCAN" : "ZSCAN";
                 if (!args.name().equalsIgnoreCase(command)) {
-                    throw new RespException("ERR " + args.text(i).toUpperCase(Locale.ROOT) + " option can only be used in " + command);
+                    throw new RespException("ERR " + args.text(i).toUpperCase(Locale.ROOT)
+                            + " option can only be used in " + command);
                 }
                 withValues = false;
             } else {

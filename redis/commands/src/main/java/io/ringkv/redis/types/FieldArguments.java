@@ -18,10 +18,13 @@ final class FieldArguments {
     /** Returns the fields of a command without options. */
     static List<byte[]> only(Args args) throws RespException {
         if (!args.is(2, "fields", 1)) {
-            throw new RespException("ERR Mandatory argument FIELDS is missing or not at the right position");
+            throw new RespException(
+                    "ERR Mandatory argument FIELDS is missing or not at the right position");
         }
-        if (args.integer(3, 1, Long.MAX_VALUE, "Number of fields must be a positive integer") != args.count() - 4) {
-            throw new RespException("ERR The `numfields` parameter must match the number of arguments");
+        if (args.integer(3, 1, Long.MAX_VALUE, "Number of fields must be a positive integer")
+                != args.count() - 4) {
+            throw new RespException(
+                    "ERR The `numfields` parameter must match the number of arguments");
         }
         return args.from(4);
     }
@@ -32,7 +35,9 @@ final class FieldArguments {
      * @param width the number of words for each field
      * @param badCount the error for an invalid number of fields
      */
-    static List<byte[]> among(Args args, int first, int width, String badCount, OptionParser options) throws RespException {
+    static List<byte[]> among(
+            Args args, int first, int width, String badCount, OptionParser options)
+            throws RespException {
         List<byte[]> fields = null;
         int at = first;
         while (at < args.count()) {
@@ -48,7 +53,8 @@ final class FieldArguments {
                 throw new RespException("ERR FIELDS keyword specified multiple times");
             }
             if (at + 2 >= args.count()) {
-                throw new RespException("ERR FIELDS requires at least numfields and one field argument");
+                throw new RespException(
+                        "ERR FIELDS requires at least numfields and one field argument");
             }
             long words = width * args.integer(at + 1, 1, Integer.MAX_VALUE, badCount);
             if (words > args.count() - at - 2) {

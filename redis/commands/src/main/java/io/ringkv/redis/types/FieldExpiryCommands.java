@@ -31,33 +31,45 @@ import java.util.Locale;
 /** The commands on the deadlines of hash fields. */
 public final class FieldExpiryCommands {
     private static final String FIELDS = " FIELDS numfields field...";
-    private static final String TIMES = "EX seconds|PX milliseconds|EXAT unix-time|PXAT unix-time-ms";
+    private static final String TIMES =
+            "EX seconds|PX milliseconds|EXAT unix-time|PXAT unix-time-ms";
 
     public static final List<Command> ALL = CommandGroup.HASH.of(
-            setter("HEXPIRE key seconds", ExpiryUnit.EX).summary("Sets the time to live of fields in seconds."),
-            setter("HPEXPIRE key milliseconds", ExpiryUnit.PX).summary("Sets the time to live of fields in milliseconds."),
-            setter("HEXPIREAT key unix-time", ExpiryUnit.EXAT).summary("Sets the expiry time of fields in seconds since 1970."),
-            setter("HPEXPIREAT key unix-time-ms", ExpiryUnit.PXAT).summary("Sets the expiry time of fields in milliseconds since 1970."),
+            setter("HEXPIRE key seconds", ExpiryUnit.EX)
+                    .summary("Sets the time to live of fields in seconds."),
+            setter("HPEXPIRE key milliseconds", ExpiryUnit.PX)
+                    .summary("Sets the time to live of fields in milliseconds."),
+            setter("HEXPIREAT key unix-time", ExpiryUnit.EXAT)
+                    .summary("Sets the expiry time of fields in seconds since 1970."),
+            setter("HPEXPIREAT key unix-time-ms", ExpiryUnit.PXAT)
+                    .summary("Sets the expiry time of fields in milliseconds since 1970."),
             write("HPERSIST key" + FIELDS, -5, FieldExpiryCommands::hpersist)
                     .key(1, WRITE)
                     .flags(FAST)
                     .summary("Removes the expiry time of fields."),
             getter("HTTL", ExpiryUnit.EX).summary("Returns the time to live of fields in seconds."),
-            getter("HPTTL", ExpiryUnit.PX).summary("Returns the time to live of fields in milliseconds."),
-            getter("HEXPIRETIME", ExpiryUnit.EXAT).summary("Returns the expiry time of fields in seconds since 1970."),
-            getter("HPEXPIRETIME", ExpiryUnit.PXAT).summary("Returns the expiry time of fields in milliseconds since 1970."),
+            getter("HPTTL", ExpiryUnit.PX)
+                    .summary("Returns the time to live of fields in milliseconds."),
+            getter("HEXPIRETIME", ExpiryUnit.EXAT)
+                    .summary("Returns the expiry time of fields in seconds since 1970."),
+            getter("HPEXPIRETIME", ExpiryUnit.PXAT)
+                    .summary("Returns the expiry time of fields in milliseconds since 1970."),
             write("HGETDEL key" + FIELDS, -5, FieldExpiryCommands::hgetdel)
                     .key(1, READ_WRITE)
                     .flags(FAST)
                     .event("hdel")
                     .summary("Deletes fields and returns their values."),
-            write("HGETEX key [" + TIMES + "|PERSIST]" + FIELDS, -5, (args, keys, out) -> new FieldExpiryCommands(args, keys).hgetex(out))
+            write(
+                            "HGETEX key [" + TIMES + "|PERSIST]" + FIELDS,
+                            -5,
+                            (args, keys, out) -> new FieldExpiryCommands(args, keys).hgetex(out))
                     .key(1, READ_WRITE)
                     .flags(FAST)
                     .event("")
                     .summary("Returns the values of fields and changes their expiry time."),
             write(
-                            "HSETEX key [NX|XX] [FNX|FXX] [" + TIMES + "|KEEPTTL] FIELDS numfields (field value)...",
+                            "HSETEX key [NX|XX] [FNX|FXX] [" + TIMES
+                                    + "|KEEPTTL] FIELDS numfields (field value)...",
                             -6,
                             (args, keys, out) -> new FieldExpiryCommands(args, keys).hsetex(out))
                     .key(1, WRITE)
@@ -102,12 +114,18 @@ public final class FieldExpiryCommands {
             words.add(word.getBytes(StandardCharsets.US_ASCII));
         }
         words.add(1, key);
-        Command command = ALL.stream().filter(each -> each.name().equals("hpexpireat")).findAny().orElseThrow();
+        Command command = ALL.stream()
+                .filter(each -> each.name().equals("hpexpireat"))
+                .findAny()
+                .orElseThrow();
         return new Args(command, words);
     }
 
     private static Declaration setter(String syntax, ExpiryUnit unit) {
-        return write(syntax + " [NX|XX|GT|LT]" + FIELDS, -6, (args, keys, out) -> new FieldExpiryCommands(args, keys).expire(unit, out))
+        return write(
+                        syntax + " [NX|XX|GT|LT]" + FIELDS,
+                        -6,
+                        (args, keys, out) -> new FieldExpiryCommands(args, keys).expire(unit, out))
                 .key(1, WRITE)
                 .flags(FAST)
                 .event("");
@@ -119,7 +137,8 @@ public final class FieldExpiryCommands {
                 .flags(FAST);
     }
 
-    private static void ttl(Args args, Keyspace keys, ExpiryUnit unit, RespWriter out) throws RespException {
+    private static void ttl(Args args, Keyspace keys, ExpiryUnit unit, RespWriter out)
+            throws RespException {
         HashValue hash = keys.openHash(args.bytes(1));
         List<byte[]> fields = FieldArguments.only(args);
         out.array(fields.size());
@@ -128,7 +147,10 @@ public final class FieldExpiryCommands {
             if (!hash.contains(field)) {
                 out.integer(NO_FIELD);
             } else {
-                out.integer(deadlineMs == Row.NEVER ? NO_DEADLINE : unit.formatDeadline(deadlineMs, keys.nowMs()));
+                out.integer(
+                        deadlineMs == Row.NEVER
+                                ? NO_DEADLINE
+                                : unit.formatDeadline(deadlineMs, keys.nowMs()));
             }
         }
     }
@@ -181,7 +203,8 @@ public final class FieldExpiryCommands {
 
     private void expire(ExpiryUnit unit, RespWriter out) throws RespException {
         deadlineMs = unit.parseDeadline(args, 2, keys.nowMs());
-        List<byte[]> fields = FieldArguments.among(args, 3, 1, "Parameter `numFields` should be greater than 0", this::parseCondition);
+        List<byte[]> fields = FieldArguments.among(
+                args, 3, 1, "Parameter `numFields` should be greater than 0", this::parseCondition);
         HashValue hash = openAndRemoveExpired(fields.size());
         String event = "";
         out.array(fields.size());
@@ -217,7 +240,8 @@ public final class FieldExpiryCommands {
             return i;
         }
         if (hasKeyword || deadlineMs != Row.NEVER) {
-            throw new RespException("ERR Only one of EX, PX, EXAT, PXAT or " + keyword.toUpperCase(Locale.ROOT) + " arguments can be specified");
+            throw new RespException("ERR Only one of EX, PX, EXAT, PXAT or "
+                    + keyword.toUpperCase(Locale.ROOT) + " arguments can be specified");
         }
         if (unit == null) {
             hasKeyword = true;
@@ -231,14 +255,17 @@ public final class FieldExpiryCommands {
     }
 
     private void hgetex(RespWriter out) throws RespException {
-        List<byte[]> fields = FieldArguments.among(args, 2, 1, BAD_COUNT, i -> parseTime(i, "persist"));
+        List<byte[]> fields =
+                FieldArguments.among(args, 2, 1, BAD_COUNT, i -> parseTime(i, "persist"));
         HashValue hash = openAndRemoveExpired(fields.size());
         String event = "";
         out.array(fields.size());
         for (byte[] field : fields) {
             byte[] value = hash.get(field);
             out.bulkOrNil(value);
-            if (value != null && (deadlineMs != Row.NEVER || hasKeyword && hash.deadline(field) != Row.NEVER)) {
+            if (value != null
+                    && (deadlineMs != Row.NEVER
+                            || hasKeyword && hash.deadline(field) != Row.NEVER)) {
                 event = applyDeadline(hash, field);
             }
         }

@@ -94,7 +94,10 @@ public final class HashCommands {
             read("HRANDFIELD key [count [WITHVALUES]]", -2, HashCommands::hrandfield)
                     .key(1, READ)
                     .summary("Returns random fields; with a negative count they may repeat."),
-            read("HSCAN key cursor [MATCH pattern] [COUNT count] [NOVALUES]", -3, HashCommands::hscan)
+            read(
+                            "HSCAN key cursor [MATCH pattern] [COUNT count] [NOVALUES]",
+                            -3,
+                            HashCommands::hscan)
                     .key(1, READ)
                     .summary("Iterates over the fields and values."));
 

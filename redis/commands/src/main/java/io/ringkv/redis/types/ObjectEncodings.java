@@ -38,7 +38,9 @@ public final class ObjectEncodings {
                     case HASH -> {
                         HashValue hash = keys.openHash(key);
                         String encoding = ofHash(hash);
-                        yield hash.hasDeadlines() && encoding.equals("listpack") ? "listpackex" : encoding;
+                        yield hash.hasDeadlines() && encoding.equals("listpack")
+                                ? "listpackex"
+                                : encoding;
                     }
                     case LIST ->
                         keys.estimateBytes(key) <= LISTPACK_LIST_BYTES_MAX

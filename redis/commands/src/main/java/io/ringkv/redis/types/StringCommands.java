@@ -24,7 +24,8 @@ import java.util.List;
 
 /** The commands on strings, except for the counters. */
 public final class StringCommands {
-    private static final String EXPIRY = "[EX seconds|PX milliseconds|EXAT unix-time|PXAT unix-time-ms|KEEPTTL]";
+    private static final String EXPIRY =
+            "[EX seconds|PX milliseconds|EXAT unix-time|PXAT unix-time-ms|KEEPTTL]";
 
     public static final List<Command> ALL = CommandGroup.STRING.of(
             read("GET key", 2, StringCommands::get)
@@ -37,7 +38,7 @@ public final class StringCommands {
                             StringCommands::set)
                     .key(1, WRITE)
                     .readsWith("get")
-.readsWith(ValueCondition.OPTIONS)
+                    .readsWith(ValueCondition.OPTIONS)
                     .flags(DENYOOM)
                     .summary("Sets the value of a key."),
             write("SETNX key value", 3, StringCommands::setnx)
@@ -98,7 +99,14 @@ public final class StringCommands {
                     .readsWith(ValueCondition.OPTIONS)
                     .flags(FAST)
                     .summary("Deletes a key if its value meets a condition."),
-            write("DELIFEQ key value", 3, (args, keys, out) -> deleteIf(new ValueCondition("ifeq", args.bytes(2)), args.bytes(1), keys, out))
+            write(
+                            "DELIFEQ key value",
+                            3,
+                            (args, keys, out) -> deleteIf(
+                                    new ValueCondition("ifeq", args.bytes(2)),
+                                    args.bytes(1),
+                                    keys,
+                                    out))
                     .key(1, READ_WRITE)
                     .flags(FAST)
                     .summary("Deletes a key if it has this value."),
@@ -159,7 +167,9 @@ public final class StringCommands {
         }
         byte[] key = args.bytes(1);
         long expiryMs = expiry.hasKeyword() ? keys.expiryMs(key) : expiry.timeMs(keys.nowMs());
-        boolean sets = condition == null ? !nx && !xx || keys.exists(key) == xx : condition.holds(keys, key);
+        boolean sets = condition == null
+                ? !nx && !xx || keys.exists(key) == xx
+                : condition.holds(keys, key);
         if (get) {
             out.bulkOrNil(keys.get(key));
         } else if (sets) {
@@ -257,7 +267,9 @@ public final class StringCommands {
             throw RespException.syntax();
         }
         long expiryMs = expiry.timeMs(keys.nowMs());
-        boolean sets = nx ? args.keys().stream().noneMatch(keys::exists) : !xx || args.keys().stream().allMatch(keys::exists);
+        boolean sets = nx
+                ? args.keys().stream().noneMatch(keys::exists)
+                : !xx || args.keys().stream().allMatch(keys::exists);
         for (int i = 2; sets && i < end; i += 2) {
             byte[] key = args.bytes(i);
             keys.set(key, args.bytes(i + 1), expiry.hasKeyword() ? keys.expiryMs(key) : expiryMs);
@@ -284,7 +296,9 @@ public final class StringCommands {
         deleteIf(condition, key, keys, out);
     }
 
-    private static void deleteIf(ValueCondition condition, byte[] key, Keyspace keys, RespWriter out) throws RespException {
+    private static void deleteIf(
+            ValueCondition condition, byte[] key, Keyspace keys, RespWriter out)
+            throws RespException {
         out.integer(condition.holds(keys, key) && keys.delete(key));
     }
 

@@ -45,8 +45,10 @@ record ValueCondition(String option, byte[] expected) {
             return Arrays.equals(value, expected);
         }
         if (expected.length != DIGEST_CHARS) {
-            throw new RespException("ERR must be exactly " + DIGEST_CHARS + " hexadecimal characters");
+            throw new RespException(
+                    "ERR must be exactly " + DIGEST_CHARS + " hexadecimal characters");
         }
-        return digest(value, keys).equalsIgnoreCase(new String(expected, StandardCharsets.US_ASCII));
+        return digest(value, keys)
+                .equalsIgnoreCase(new String(expected, StandardCharsets.US_ASCII));
     }
 }

@@ -118,7 +118,10 @@ public final class SortedSetCommands {
             read("ZRANDMEMBER key [count [WITHSCORES]]", -2, SortedSetCommands::zrandmember)
                     .key(1, READ)
                     .summary("Returns random members; with a negative count they may repeat."),
-            read("ZSCAN key cursor [MATCH pattern] [COUNT count] [NOSCORES]", -3, SortedSetCommands::zscan)
+            read(
+                            "ZSCAN key cursor [MATCH pattern] [COUNT count] [NOSCORES]",
+                            -3,
+                            SortedSetCommands::zscan)
                     .key(1, READ)
                     .summary("Iterates over the members and scores."));
 

@@ -54,7 +54,9 @@ public enum BlockTimeout {
             if (is(option, "block")) {
                 index = at + 1;
             }
-            at += is(option, "group") ? 3 : is(option, "count") || is(option, "block") || is(option, "claim") ? 2 : 1;
+            at += is(option, "group")
+                    ? 3
+                    : is(option, "count") || is(option, "block") || is(option, "claim") ? 2 : 1;
         }
         return index;
     }

@@ -41,8 +41,8 @@ public record KeyPositions(
         long end = last == TO_END || last == BEFORE_LAST ? words.size() + last + 1L : last + 1L;
         if (last == COUNTED) {
             byte[] count = words.get(first - 1);
-            boolean isValid =
-                    WholeNumber.isNumber(count) && WholeNumber.parse(count) <= (words.size() - first) / step;
+            boolean isValid = WholeNumber.isNumber(count)
+                    && WholeNumber.parse(count) <= (words.size() - first) / step;
             end = isValid ? first + step * WholeNumber.parse(count) : first;
         }
         for (int i = first; i < end && i < words.size(); i += step) {

@@ -15,7 +15,7 @@ const range = (command, rows, ...options) => async (run, from = 0) => {
   return [found, found.length < PAGE ? null : from + PAGE];
 };
 
-/** For each type: the command for its length, and a function that returns rows and the next position. */
+/** For each type: the command for its length, if any, and a function that returns rows and the next position. */
 const TYPES = {
   string: ['STRLEN', async (run, from = 0) => {
     const part = await run('GETRANGE', from, from + STRING_PAGE - 1);
@@ -33,9 +33,15 @@ const TYPES = {
     const rows = entries.map(([id, fields]) => [show(id), pairs(fields).map(pair => pair.join(': ')).join('\n')]);
     return [rows, rows.length < PAGE ? null : `(${rows.at(-1)[0]}`];
   }],
+  // The server formats the text, because JSON.parse would round large integers.
+  'ReJSON-RL': [null, async run => [[[show(await run('JSON.GET', 'INDENT', '  ', 'NEWLINE', '\n', 'SPACE', ' '))]], null]],
+  'MBbloom--': ['BF.CARD', async run => {
+    const info = await run('BF.INFO');
+    return [info.flatMap((name, i) => i % 2 ? [] : [[name, info[i + 1] ?? 'none']]), null];
+  }],
 };
 
-const COLUMNS = { string: [], hash: ['field', 'value'], set: ['member'], list: ['index', 'element'], zset: ['member', 'score'], stream: ['id', 'fields'] };
+const COLUMNS = { hash: ['field', 'value'], set: ['member'], list: ['index', 'element'], zset: ['member', 'score'], stream: ['id', 'fields'] };
 
 let shown = null;
 
@@ -72,10 +78,10 @@ export function showValue(database, key, onChange) {
     const type = await run('TYPE');
     if (!TYPES[type]) throw new Error('The key does not exist.');
     const [lengthCommand, page] = TYPES[type];
-    const [length, ttl] = await Promise.all([run(lengthCommand), run('TTL')]);
+    const [length, ttl] = await Promise.all([lengthCommand && run(lengthCommand), run('TTL')]);
     if (shown !== current) return;
-    byId('value-status').replaceChildren(typeBadge(type), ` length ${count(length)}, ${ttl < 0 ? 'no expiry' : `expires in ${duration(ttl)}`}`);
-    byId('elements').tHead.append(element('tr', COLUMNS[type].map(name => element('th', name))));
+    byId('value-status').replaceChildren(typeBadge(type), ` ${lengthCommand ? `length ${count(length)}, ` : ''}${ttl < 0 ? 'no expiry' : `expires in ${duration(ttl)}`}`);
+    byId('elements').tHead.append(element('tr', (COLUMNS[type] ?? []).map(name => element('th', name))));
     await addPage(Object.assign(current, { page }), run);
   });
 }

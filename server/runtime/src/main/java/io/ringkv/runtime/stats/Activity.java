@@ -5,7 +5,11 @@ import io.ringkv.redis.session.ServerState;
 
 /** What a whole process has done recently, for {@code HISTORY}, {@code EVENTS}, {@code HOT_KEYS} and Redis' logs. Thread-safe. */
 public record Activity(
-        Timeline history, Timeline events, HotKeys hotKeys, TransactionPrefixes prefixes, ServerState server) {
+        Timeline history,
+        Timeline events,
+        HotKeys hotKeys,
+        TransactionPrefixes prefixes,
+        ServerState server) {
     private static final int EVENT_CHARS_MAX = 1_000;
 
     public Activity() {
@@ -14,7 +18,7 @@ public record Activity(
                 new Timeline(),
                 new HotKeys(System.nanoTime()),
                 new TransactionPrefixes(System.nanoTime()),
-new ServerState());
+                new ServerState());
     }
 
     /** Keeps a line of the journal. */

@@ -49,7 +49,8 @@ public final class ClientCounts {
 
     public void tick(long now) {
         if (now - sampledAt >= SECOND_NANOS) {
-            commandsPerSecond = Math.round((double) (commands - commandsAtSample) * SECOND_NANOS / (now - sampledAt));
+            commandsPerSecond = Math.round(
+                    (double) (commands - commandsAtSample) * SECOND_NANOS / (now - sampledAt));
             commandsAtSample = commands;
             sampledAt = now;
         }

@@ -65,9 +65,15 @@ public final class ProcessInfo {
             // The fields after the process name, which may contain anything.
             String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
             return List.of(
-                    Item.of("cpu-user-ms", Long.toString(Long.parseLong(fields[11]) * MILLIS_PER_CLOCK_TICK)),
-                    Item.of("cpu-system-ms", Long.toString(Long.parseLong(fields[12]) * MILLIS_PER_CLOCK_TICK)),
-                    Item.of("memory-resident", Long.toString(bytesIn("/proc/self/status", "VmRSS:"))),
+                    Item.of(
+                            "cpu-user-ms",
+                            Long.toString(Long.parseLong(fields[11]) * MILLIS_PER_CLOCK_TICK)),
+                    Item.of(
+                            "cpu-system-ms",
+                            Long.toString(Long.parseLong(fields[12]) * MILLIS_PER_CLOCK_TICK)),
+                    Item.of(
+                            "memory-resident",
+                            Long.toString(bytesIn("/proc/self/status", "VmRSS:"))),
                     Item.of("memory-total", Long.toString(bytesIn("/proc/meminfo", "MemTotal:"))));
         } catch (IOException notLinux) {
             return List.of();

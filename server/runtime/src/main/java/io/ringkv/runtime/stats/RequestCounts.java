@@ -97,7 +97,10 @@ public final class RequestCounts {
         Map<String, Map<String, Long>> sums = new TreeMap<>();
         byName.forEach((name, counts) -> {
             if (LongStream.of(counts.buckets).sum() > 0) {
-                addTo(sums.computeIfAbsent(name.equals("put") ? "set" : name, any -> new LinkedHashMap<>()), counts);
+                addTo(
+                        sums.computeIfAbsent(
+                                name.equals("put") ? "set" : name, any -> new LinkedHashMap<>()),
+                        counts);
             }
         });
         List<Item> items = new ArrayList<>();
@@ -117,7 +120,10 @@ public final class RequestCounts {
         sums.merge("failed", LongStream.of(counts.errors).sum(), Long::sum);
         for (int i = 0; i < BUCKET_BOUNDS_MICROS.length; i++) {
             if (counts.buckets[i] > 0) {
-                sums.merge(LatencyCommands.BUCKET_PREFIX + BUCKET_BOUNDS_MICROS[i], counts.buckets[i], Long::sum);
+                sums.merge(
+                        LatencyCommands.BUCKET_PREFIX + BUCKET_BOUNDS_MICROS[i],
+                        counts.buckets[i],
+                        Long::sum);
             }
         }
     }

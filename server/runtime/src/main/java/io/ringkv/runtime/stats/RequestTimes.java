@@ -86,7 +86,9 @@ public final class RequestTimes {
                 activity.prefixes().sample(now, request, reply);
             }
         }
-        if (!fromServer && request.verb().isData() && activity.server().latency().isSpike(took / 1_000_000)) {
+        if (!fromServer
+                && request.verb().isData()
+                && activity.server().latency().isSpike(took / 1_000_000)) {
             activity.server().latency().add(System.currentTimeMillis(), took / 1_000_000);
         }
         if (log.isSlow(took)) {

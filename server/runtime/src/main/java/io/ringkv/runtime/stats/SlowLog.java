@@ -71,12 +71,18 @@ public final class SlowLog {
             requests.clear();
             return Reply.ok();
         }
-        String count = request.argumentCount() == 0 ? Long.toString(lengthMax) : request.argument(0);
+        String count =
+                request.argumentCount() == 0 ? Long.toString(lengthMax) : request.argument(0);
         if (!count.matches("[0-9]{1,9}")) {
-            return Reply.error(ErrorCode.BAD_ARGUMENT, "SLOWLOG needs a whole number: how many requests to list");
+            return Reply.error(
+                    ErrorCode.BAD_ARGUMENT,
+                    "SLOWLOG needs a whole number: how many requests to list");
         }
         return Reply.ok()
-                .withItems(requests.stream().limit(Long.parseLong(count)).map(SlowRequest::item).toList())
+                .withItems(requests.stream()
+                        .limit(Long.parseLong(count))
+                        .map(SlowRequest::item)
+                        .toList())
                 .with("slow-after-ms", Math.floorDiv(slowAfterNanos, 1_000_000))
                 .with(LENGTH_MAX_FIELD, lengthMax);
     }

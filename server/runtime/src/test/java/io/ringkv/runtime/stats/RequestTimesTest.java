@@ -31,7 +31,8 @@ class RequestTimesTest {
     }
 
     private Reply newest(int count) {
-        return log.reply(Request.builder(Verb.SLOWLOG).argument(Integer.toString(count)).build());
+        return log.reply(
+                Request.builder(Verb.SLOWLOG).argument(Integer.toString(count)).build());
     }
 
     private List<String> keys() {

@@ -261,6 +261,6 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     @Override
     public Reply addStats(Reply stats) {
         return stats.withItem(StatsSource.count("blocked-clients", byId.size()))
-.withItem(StatsSource.count("blocking-keys", localQueues.keyCount()));
+                .withItem(StatsSource.count("blocking-keys", localQueues.keyCount()));
     }
 }

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.clients;
 
-import io.ringkv.redis.session.PauseOptions;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -22,6 +21,7 @@ import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.session.ClientFilter;
+import io.ringkv.redis.session.PauseOptions;
 import io.ringkv.redis.wire.CommandReader;
 import io.ringkv.redis.wire.RespException;
 

@@ -1,9 +1,11 @@
 package io.ringkv.node.core.config;
 
-import java.util.Objects;
-import io.ringkv.protocol.access.Settings;
-import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.access.Eviction;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.access.Settings;
+
+import java.util.Objects;
+
 /**
  * The size limit for a node's rows, including its replicas of other primaries' slots.
  *

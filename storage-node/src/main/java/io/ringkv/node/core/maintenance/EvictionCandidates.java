@@ -1,6 +1,5 @@
 package io.ringkv.node.core.maintenance;
 
-import io.ringkv.protocol.access.Eviction;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.AccessTimes;
@@ -9,6 +8,7 @@ import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.write.WritePath;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
+import io.ringkv.protocol.access.Eviction;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
@@ -128,8 +128,7 @@ final class EvictionCandidates {
                 read++;
                 bytes += row.bytes().length;
                 lastSampledKey[slot] = key.bytes();
-                if (row.holdsKey()
-                        && (!policy.isVolatile() || row.expiryMs() != Row.NEVER)) {
+                if (row.holdsKey() && (!policy.isVolatile() || row.expiryMs() != Row.NEVER)) {
                     addToPool(new Candidate(
                             role, key, row.version(), rank(now, nowMs, slot, key, row)));
                 }

@@ -3,7 +3,6 @@ package io.ringkv.node.core.maintenance;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.protocol.access.Eviction;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.StoreLimit;
@@ -16,6 +15,7 @@ import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.write.WritePath;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.access.Eviction;
 
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +99,8 @@ public final class Evictions implements StatsSource {
         return stats.withItem(StatsSource.count("evicted", evicted))
                 .withItem(StatsSource.count("store-bytes", capacity.usedBytes()))
                 .withItem(StatsSource.count("store-bytes-peak", capacity.peakBytes()))
-                .withItem(StatsSource.count("store-bytes-max", limit.isLimited() ? limit.bytesMax() : 0))
+                .withItem(StatsSource.count(
+                        "store-bytes-max", limit.isLimited() ? limit.bytesMax() : 0))
                 .withItem(Item.of("eviction", limit.eviction().optionName()));
     }
 

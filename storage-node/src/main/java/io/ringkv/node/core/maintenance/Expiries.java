@@ -244,8 +244,14 @@ public final class Expiries implements StatsSource {
             return 1;
         }
         // If fields remain, this write queues the key again. If it fails, the next scan does.
-        Request removal = Request.call(FieldExpiryCommands.removalOfExpired(next.key().bytes()));
-        ownRequests.submit(now, removal.toBuilder().option(Option.NO_TOUCH).build().in(Slots.databaseOf(next.slot())));
+        Request removal =
+                Request.call(FieldExpiryCommands.removalOfExpired(next.key().bytes()));
+        ownRequests.submit(
+                now,
+                removal.toBuilder()
+                        .option(Option.NO_TOUCH)
+                        .build()
+                        .in(Slots.databaseOf(next.slot())));
         return row.hasPages() ? ROWS_PER_LARGE_HASH : ROWS_PER_SMALL_HASH;
     }
 

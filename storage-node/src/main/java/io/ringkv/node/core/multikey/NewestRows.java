@@ -1,8 +1,8 @@
 package io.ringkv.node.core.multikey;
 
-import io.ringkv.redis.command.KeyUsage;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.command.KeyUsage;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;

@@ -96,7 +96,11 @@ public final class OperationMessages {
             Row before = write.before();
             boolean hasExpired = before != null && before.hasExpiredAt(nowMs);
             if (before != null && hasExpired && !before.isFlushed()) {
-                KeyEvents.ofExpired(before, nowMs, (eventClass, event) -> first.addEvent(eventClass, event, write.key().bytes()));
+                KeyEvents.ofExpired(
+                        before,
+                        nowMs,
+                        (eventClass, event) ->
+                                first.addEvent(eventClass, event, write.key().bytes()));
             }
             if (write.row().holdsKey() && (before == null || before.isTombstone() || hasExpired)) {
                 first.addEvent(KeyEvents.NEW_KEY, "new", write.key().bytes());

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.multikey;
 
-import io.ringkv.redis.command.KeyUsage;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.protocol.keys.KeyRange;
@@ -8,6 +7,7 @@ import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.command.KeyUsage;
 
 import org.jspecify.annotations.Nullable;
 
@@ -222,7 +222,9 @@ public final class OperationRows {
         }
         if (row != null && row.hasExpiredAt(nowMs)) {
             expire(entry);
-        } else if (row != null && row.hasUnrecordedExpiryAt(nowMs) && position.rules().isEnabled(Rule.G6)) {
+        } else if (row != null
+                && row.hasUnrecordedExpiryAt(nowMs)
+                && position.rules().isEnabled(Rule.G6)) {
             write(entry, StoredValue.of(row).withFieldsExpiredThrough(nowMs), row.expiryMs());
         }
         return entry;

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.multikey;
 
-import io.ringkv.redis.command.KeyUsage;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.command.KeyStore;
+import io.ringkv.redis.command.KeyUsage;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,5 @@
 package io.ringkv.node.core.request;
 
-import io.ringkv.redis.command.Flag;
-import io.ringkv.redis.command.Args;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.forward.Forwarded;
@@ -11,6 +9,8 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Flag;
 
 import org.jspecify.annotations.Nullable;
 
@@ -122,7 +122,8 @@ public record Operation(
     /** Whether the operation counts as a use of its keys. */
     public boolean touchesKeys() {
         return !(request.optionCount() > 0 && request.has(Option.NO_TOUCH))
-                && !(request.invocation() instanceof Args args && args.command().has(Flag.NO_TOUCH));
+                && !(request.invocation() instanceof Args args
+                        && args.command().has(Flag.NO_TOUCH));
     }
 
     public boolean isForwarded() {

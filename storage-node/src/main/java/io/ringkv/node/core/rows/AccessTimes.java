@@ -1,12 +1,12 @@
 package io.ringkv.node.core.rows;
 
-import io.ringkv.redis.command.KeyUsage;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.protocol.access.Eviction;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
+import io.ringkv.redis.command.KeyUsage;
 
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +55,8 @@ public final class AccessTimes {
 
     private int bucketsFor(StoreLimit limit) {
         Eviction.Order order = limit.eviction().order();
-        boolean evictsByUse = limit.isLimited() && (order == Eviction.Order.LRU || order == Eviction.Order.LFU);
+        boolean evictsByUse =
+                limit.isLimited() && (order == Eviction.Order.LRU || order == Eviction.Order.LFU);
         long buckets = Math.max(
                 config.bounds().memoryBytes() / MEMORY_BYTES_PER_BUCKET,
                 evictsByUse ? limit.bytesMax() / BYTES_PER_KEY : 1);
@@ -73,7 +74,9 @@ public final class AccessTimes {
         }
         boolean counts = limit.eviction().order() == Eviction.Order.LFU;
         for (int i = 0; counts != countsAccesses && i < entries.length; i++) {
-            entries[i] = entries[i] == 0 ? 0 : entries[i] & ~COUNTER_MAX | (counts ? COUNTER_OF_NEW_KEY : 1);
+            entries[i] = entries[i] == 0
+                    ? 0
+                    : entries[i] & ~COUNTER_MAX | (counts ? COUNTER_OF_NEW_KEY : 1);
         }
         countsAccesses = counts;
     }
@@ -96,7 +99,9 @@ public final class AccessTimes {
         int time = (int) (now >> UNIT_SHIFT);
         int bucket = bucket(key);
         // 0 is reserved for a bucket that was never used.
-        entries[bucket] = countsAccesses ? time & ~COUNTER_MAX | counterAfterAccess(now, entries[bucket]) : time | 1;
+        entries[bucket] = countsAccesses
+                ? time & ~COUNTER_MAX | counterAfterAccess(now, entries[bucket])
+                : time | 1;
     }
 
     private int counterAfterAccess(long now, int entry) {
@@ -114,7 +119,9 @@ public final class AccessTimes {
 
     private long timeOf(long now, int entry) {
         long current = now >> UNIT_SHIFT | 1;
-        return current - Integer.toUnsignedLong((int) current - (countsAccesses ? entry & ~COUNTER_MAX : entry));
+        return current
+                - Integer.toUnsignedLong(
+                        (int) current - (countsAccesses ? entry & ~COUNTER_MAX : entry));
     }
 
     /** Returns the time of the last access, in internal units that are only good for comparisons. */
@@ -128,7 +135,10 @@ public final class AccessTimes {
     public int frequency(long now, int slot, Key key) {
         int entry = entries[bucket(key)];
         return countsAccesses
-                ? decayed(now, entry == 0 ? COUNTER_OF_NEW_KEY : entry & COUNTER_MAX, of(now, slot, key))
+                ? decayed(
+                        now,
+                        entry == 0 ? COUNTER_OF_NEW_KEY : entry & COUNTER_MAX,
+                        of(now, slot, key))
                 : -1;
     }
 

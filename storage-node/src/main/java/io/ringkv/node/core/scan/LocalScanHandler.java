@@ -80,7 +80,11 @@ final class LocalScanHandler {
         }
         if (request.verb() == Verb.WAIT_SYNC) {
             // A primary that has been replaced would have synced without the newest writes.
-            readBarrier.add(now, deadline, Reply.ok(), confirmed -> awaitSyncs(deadline, request, confirmed, onReply));
+            readBarrier.add(
+                    now,
+                    deadline,
+                    Reply.ok(),
+                    confirmed -> awaitSyncs(deadline, request, confirmed, onReply));
             return;
         }
         if (request.verb() == Verb.COUNT) {
@@ -96,7 +100,8 @@ final class LocalScanHandler {
         readBarrier.add(now, deadline, scan(now, request).toReply(), onReply);
     }
 
-    private void awaitSyncs(long deadline, Request request, Reply confirmation, Consumer<Reply> onReply) {
+    private void awaitSyncs(
+            long deadline, Request request, Reply confirmation, Consumer<Reply> onReply) {
         if (confirmation.isError()) {
             onReply.accept(confirmation);
         } else {

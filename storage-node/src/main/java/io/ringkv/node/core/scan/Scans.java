@@ -1,6 +1,5 @@
 package io.ringkv.node.core.scan;
 
-import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.DurableView;
@@ -11,6 +10,7 @@ import io.ringkv.node.core.multikey.WholeStrings;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.rows.DurableEffects;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.protocol.ErrorCode;
@@ -73,7 +73,8 @@ public final class Scans {
         LocalKeyReader keys = new LocalKeyReader(roleTable, strings, requests.writes, clock);
         KeySamples samples = new KeySamples(rows, clock, this.random);
         syncWaits = new SyncWaits(durableEffects, peers, config.bounds().hasStoreInMemory());
-        local = new LocalScanHandler(views, roles, roleTable, keys, samples, readBarrier, syncWaits, requests);
+        local = new LocalScanHandler(
+                views, roles, roleTable, keys, samples, readBarrier, syncWaits, requests);
         primaries = new Primaries(config, views, peers, local::request);
     }
 
@@ -135,7 +136,9 @@ public final class Scans {
         return switch (request.verb()) {
             case COUNT -> new ScatterGatherCount(primaries, random, request, now + timeout);
             case WAIT_SYNC -> new ScatterGatherSync(primaries, request, now + timeout);
-            default -> new ScatterGatherScan(primaries, cursorNumbers, request, now, now + timeout, config.bounds());
+            default ->
+                new ScatterGatherScan(
+                        primaries, cursorNumbers, request, now, now + timeout, config.bounds());
         };
     }
 
@@ -198,8 +201,9 @@ public final class Scans {
     /** Whether a round can start immediately. */
     public boolean hasPendingWork() {
 
-        return syncWaits.hasPendingWork() || !pending.isEmpty()
-                && IntStream.range(0, pending.size()).anyMatch(this::mayStartRound);
+        return syncWaits.hasPendingWork()
+                || !pending.isEmpty()
+                        && IntStream.range(0, pending.size()).anyMatch(this::mayStartRound);
     }
 
     /** Cancels the scans and counts of a closed connection. Deletes continue. */

@@ -30,7 +30,8 @@ final class ScatterGatherSync extends ScatterGatherRequest {
 
     @Override
     Reply merge(List<Reply> parts) {
-        return SyncWaits.reply(lowest(parts, SyncWaits.LOCAL_FIELD), lowest(parts, SyncWaits.REPLICAS_FIELD));
+        return SyncWaits.reply(
+                lowest(parts, SyncWaits.LOCAL_FIELD), lowest(parts, SyncWaits.REPLICAS_FIELD));
     }
 
     private static long lowest(List<Reply> parts, String field) {

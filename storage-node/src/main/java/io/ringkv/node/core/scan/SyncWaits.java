@@ -21,7 +21,8 @@ final class SyncWaits {
     /** A sync that was requested from one run of a peer's process. */
     private record Sync(long incarnation, long requestedBefore) {
         boolean isDone(Peer peer) {
-            return peer.incarnation() == incarnation && peer.syncs().hasSyncedSince(requestedBefore);
+            return peer.incarnation() == incarnation
+                    && peer.syncs().hasSyncedSince(requestedBefore);
         }
     }
 
@@ -50,7 +51,8 @@ final class SyncWaits {
             if (!follower.isVoter() || !peer.ready()) {
                 return;
             }
-            syncs.computeIfAbsent(peer, any -> new Sync(peer.incarnation(), peer.syncs().syncsRequested()));
+            syncs.computeIfAbsent(
+                    peer, any -> new Sync(peer.incarnation(), peer.syncs().syncsRequested()));
             if (follower.syncPeriod() == 0) {
                 lagging.put(follower, Long.MAX_VALUE);
             } else if (follower.matchSequence() < role.lastSequence()) {

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.script;
 
-import io.ringkv.redis.rdb.Payload;
 import io.ringkv.node.core.coordinator.UserSync;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -11,6 +10,7 @@ import io.ringkv.protocol.access.Library;
 import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.command.ScriptSource;
+import io.ringkv.redis.rdb.Payload;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
@@ -135,7 +135,10 @@ public final class Functions {
             if (source != null && LibraryChange.is(request, "LOAD")) {
                 Libraries.Policy policy = LibraryChange.policy(request);
                 change = () -> load(List.of(source), policy);
-            } else if (source != null && LibraryChange.is(request, "RESTORE") && source.length <= 2 * Libraries.BYTES_MAX && Payload.isIntact(source)) {
+            } else if (source != null
+                    && LibraryChange.is(request, "RESTORE")
+                    && source.length <= 2 * Libraries.BYTES_MAX
+                    && Payload.isIntact(source)) {
                 Libraries.Policy policy = LibraryChange.policy(request);
                 List<byte[]> sourcesOfDump = Payload.libraries(source);
                 change = () -> load(sourcesOfDump, policy);
@@ -151,7 +154,9 @@ public final class Functions {
 
     private void load(List<byte[]> librarySources, Libraries.Policy policy) {
         compiler.compile(
-                (scripts, budget) -> librarySources.stream().map(source -> scripts.library(source, budget)).toList(),
+                (scripts, budget) -> librarySources.stream()
+                        .map(source -> scripts.library(source, budget))
+                        .toList(),
                 new BackgroundCompiler.CompileCallback<List<Library>>() {
                     @Override
                     public void compiled(List<Library> libraries) {
@@ -167,7 +172,9 @@ public final class Functions {
                                         change,
                                         reply -> finish(
                                                 reply.isOk() && libraries.size() == 1
-                                                        ? reply.with("library", libraries.get(0).name())
+                                                        ? reply.with(
+                                                                "library",
+                                                                libraries.get(0).name())
                                                         : reply));
                     }
 

@@ -1,11 +1,11 @@
 package io.ringkv.node.core.slot;
 
-import io.ringkv.node.shared.SharedStoreBytes;
-import io.ringkv.protocol.access.Eviction;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.shared.SharedStoreBytes;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.access.Eviction;
 
 /**
  * The free capacity under this node's store limit. Replicas of other primaries' slots use it too, and only those
@@ -46,7 +46,8 @@ public final class StoreCapacity {
     private boolean isDiskExhausted;
     private long coldestIdleMs;
 
-    public StoreCapacity(NodeConfig config, Rows rows, StoredBytes stored, SharedStoreBytes ofAllShards) {
+    public StoreCapacity(
+            NodeConfig config, Rows rows, StoredBytes stored, SharedStoreBytes ofAllShards) {
         this.config = config;
         this.rows = rows;
         this.stored = stored;
@@ -64,9 +65,11 @@ public final class StoreCapacity {
         // A memory store refuses puts within the reserve, so eviction must start before the reserve
         // is reached.
         long reserve = config.bounds().storeReserveBytes();
-        reserveBytes = reserve + (evicts() ? Math.min(reserve, config.storeLimit().bytesMax() / 4) : 0);
+        reserveBytes =
+                reserve + (evicts() ? Math.min(reserve, config.storeLimit().bytesMax() / 4) : 0);
         double values = 2.0 * config.bounds().limits().valueBytesMax();
-        evictionLagMax = MILLION / EVICTION_LAG_DIVISOR + (long) (values / limit.bytesMax() * MILLION);
+        evictionLagMax =
+                MILLION / EVICTION_LAG_DIVISOR + (long) (values / limit.bytesMax() * MILLION);
     }
 
     public void diskExhausted(boolean isExhausted) {
@@ -85,7 +88,8 @@ public final class StoreCapacity {
     /** Returns the space for further values, negative while the store is over its limit. */
     private long bytesFree() {
         long ofOtherShards = limit.isLimited() ? ofAllShards.sum() - sharedBytes : 0;
-        return Math.min(rows.bytesLeft() - reserveBytes, limit.bytesMax() - stored.sum() - ofOtherShards);
+        return Math.min(
+                rows.bytesLeft() - reserveBytes, limit.bytesMax() - stored.sum() - ofOtherShards);
     }
 
     /** Returns how far the store is over its limit, in parts per million of the limit. */
@@ -137,7 +141,8 @@ public final class StoreCapacity {
 
     /** Returns this shard's bytes that count for the limit. */
     public long usedBytes() {
-        return config.bounds().hasStoreInMemory() && limit.bytesMax() == config.storeLimit().bytesMax()
+        return config.bounds().hasStoreInMemory()
+                        && limit.bytesMax() == config.storeLimit().bytesMax()
                 ? Math.max(stored.sum(), limit.bytesMax() - rows.bytesLeft())
                 : stored.sum();
     }

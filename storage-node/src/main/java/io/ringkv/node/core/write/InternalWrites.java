@@ -62,7 +62,10 @@ public final class InternalWrites {
         }
         expirations++;
         Row tombstone = delete(role, key, expired);
-        KeyEvents.ofExpired(expired, nowMs, (eventClass, event) -> messages.addEvent(role, eventClass, event, key));
+        KeyEvents.ofExpired(
+                expired,
+                nowMs,
+                (eventClass, event) -> messages.addEvent(role, eventClass, event, key));
         return tombstone;
     }
 
@@ -71,7 +74,12 @@ public final class InternalWrites {
         Row hash = Objects.requireNonNull(rows.find(role.slotNumber(), key));
         LogEntry entry = log.newEntry(role);
         Row marked = Row.withValue(
-                role.slotNumber(), key.bytes(), entry.nextVersion(), null, hash.expiryMs(), StoredValue.of(hash).withFieldsExpiredThrough(nowMs));
+                role.slotNumber(),
+                key.bytes(),
+                entry.nextVersion(),
+                null,
+                hash.expiryMs(),
+                StoredValue.of(hash).withFieldsExpiredThrough(nowMs));
         entry.addRow(key, hash, marked);
         log.append(entry);
         return marked;

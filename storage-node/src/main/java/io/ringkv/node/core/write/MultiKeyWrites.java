@@ -1,6 +1,5 @@
 package io.ringkv.node.core.write;
 
-import io.ringkv.redis.command.KeyUsage;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
@@ -25,6 +24,7 @@ import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.collection.StringLimits;
+import io.ringkv.redis.command.KeyUsage;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;

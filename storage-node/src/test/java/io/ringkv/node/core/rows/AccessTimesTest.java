@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.TestConfigs;
 import io.ringkv.node.core.TestViews;
-import io.ringkv.protocol.access.Eviction;
 import io.ringkv.node.core.config.StoreLimit;
+import io.ringkv.protocol.access.Eviction;
 import io.ringkv.protocol.view.View;
 
 import org.junit.jupiter.api.Test;

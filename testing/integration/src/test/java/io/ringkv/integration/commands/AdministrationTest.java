@@ -36,7 +36,8 @@ class AdministrationTest {
     @BeforeAll
     static void start() {
         int port = Tool.freePort();
-        server = new RealServer("s1", port, dir, List.of(Tool.KV, "server", "--port=" + port, "--shards=2"));
+        server = new RealServer(
+                "s1", port, dir, List.of(Tool.KV, "server", "--port=" + port, "--shards=2"));
         server.start();
     }
 
@@ -47,13 +48,17 @@ class AdministrationTest {
 
     @BeforeEach
     void connect() throws IOException {
-        wire = new RespWire(server.port(), Tool.TIMEOUT);
+        wire = Await.result(
+                "the server listens",
+                Tool.TIMEOUT,
+                () -> new RespWire(server.port(), Tool.TIMEOUT));
         Await.until("the server serves", Tool.TIMEOUT, () -> call("DBSIZE").startsWith(":"));
     }
 
     @AfterEach
     void reset() throws IOException {
-        call("CONFIG SET maxmemory 0 maxmemory-policy noeviction timeout 0 maxclients 1000 slowlog-log-slower-than 10000");
+        call(
+                "CONFIG SET maxmemory 0 maxmemory-policy noeviction timeout 0 maxclients 1000 slowlog-log-slower-than 10000");
         call("FLUSHALL");
         wire.close();
     }
@@ -63,7 +68,8 @@ class AdministrationTest {
     }
 
     private long info(String field) throws IOException {
-        Matcher line = Pattern.compile("(?m)^" + field + ":(\\d+)").matcher(call("INFO everything"));
+        Matcher line =
+                Pattern.compile("(?m)^" + field + ":(\\d+)").matcher(call("INFO everything"));
         assertThat(line.find()).as(field).isTrue();
         return Long.parseLong(line.group(1));
     }
@@ -76,7 +82,8 @@ class AdministrationTest {
     void settings_change_together_or_not_at_all_and_survive_a_crash() throws IOException {
         assertThat(call("CONFIG SET slowlog-max-len 7 timeout x")).contains("'timeout'", "integer");
         assertThat(call("CONFIG GET slowlog-max-len")).contains("128");
-        assertThat(call("CONFIG SET slowlog-max-len 7 hash-max-ziplist-value 1kb")).isEqualTo(OK);
+        assertThat(call("CONFIG SET slowlog-max-len 7 hash-max-ziplist-value 1kb"))
+                .isEqualTo(OK);
         kv("config", "set", "maxmemory-policy", "volatile-lfu").assertSucceeded();
 
         wire.close();
@@ -84,7 +91,8 @@ class AdministrationTest {
         server.start();
         connect();
 
-        assertThat(call("CONFIG GET hash-max-listpack-value maxmemory-*")).contains("1024", "volatile-lfu");
+        assertThat(call("CONFIG GET hash-max-listpack-value maxmemory-*"))
+                .contains("1024", "volatile-lfu");
         assertThat(kv("config").assertSucceeded().out()).containsPattern("slowlog-max-len\\W+7");
         kv("config", "reset", "slowlog-max-len").assertSucceeded();
         assertThat(call("CONFIG GET slowlog-max-len")).contains("128");
@@ -94,24 +102,36 @@ class AdministrationTest {
     void maxmemory_limits_the_sum_of_the_shards() throws IOException {
         call("CONFIG SET maxmemory 2mb maxmemory-policy allkeys-lfu");
         for (int i = 0; i < 600; i++) {
-            assertThat(call("JSON.SET key" + i + " $ \"" + "x".repeat(10_000) + '"')).isEqualTo(OK);
+            assertThat(call("JSON.SET key" + i + " $ \"" + "x".repeat(10_000) + '"'))
+                    .isEqualTo(OK);
         }
         Await.until("keys are evicted", Tool.TIMEOUT, () -> info("evicted_keys") > 380);
         assertThat(call("DBSIZE")).matches(":[12]\\d\\d\r\n");
 
         call("CONFIG SET maxmemory 100kb maxmemory-policy noeviction");
-        Await.until("writes are refused", Tool.TIMEOUT, () -> call("SET another value").startsWith("-OOM"));
+        Await.until(
+                "writes are refused",
+                Tool.TIMEOUT,
+                () -> call("SET another value").startsWith("-OOM"));
     }
 
     @Test
     void object_reports_the_use_of_a_key_without_counting_as_one() throws IOException {
         call("SET k v");
-        assertThat(call("OBJECT FREQ k")).startsWith("-ERR An LFU maxmemory policy is not selected");
+        assertThat(call("OBJECT FREQ k"))
+                .startsWith("-ERR An LFU maxmemory policy is not selected");
         call("CLIENT NO-TOUCH ON");
-        Await.until("the key is idle", Tool.TIMEOUT, () -> call("GET k").contains("v") && !call("OBJECT IDLETIME k").equals(":0\r\n"));
+        Await.until(
+                "the key is idle",
+                Tool.TIMEOUT,
+                () -> call("GET k").contains("v") && !call("OBJECT IDLETIME k").equals(":0\r\n"));
         call("CLIENT NO-TOUCH OFF");
         call("CONFIG SET maxmemory-policy allkeys-lfu");
-        Await.until("reads raise the counter", Tool.TIMEOUT, () -> call("GET k").contains("v") && call("OBJECT FREQ k").matches(":([7-9]|\\d\\d)\r\n"));
+        Await.until(
+                "reads raise the counter",
+                Tool.TIMEOUT,
+                () -> call("GET k").contains("v")
+                        && call("OBJECT FREQ k").matches(":([7-9]|\\d\\d)\r\n"));
     }
 
     @Test
@@ -161,7 +181,11 @@ class AdministrationTest {
     @Test
     void the_slow_log_and_the_counters_can_be_reset() throws IOException {
         call("CONFIG SET slowlog-log-slower-than 0");
-        Await.until("a command is logged", Tool.TIMEOUT, () -> call("INCR logged").startsWith(":") && call("SLOWLOG GET").contains("logged"));
+        Await.until(
+                "a command is logged",
+                Tool.TIMEOUT,
+                () -> call("INCR logged").startsWith(":")
+                        && call("SLOWLOG GET").contains("logged"));
         assertThat(call("INFO commandstats")).contains("cmdstat_incr:");
         assertThat(call("SLOWLOG RESET")).isEqualTo(OK);
         assertThat(call("CONFIG RESETSTAT")).isEqualTo(OK);
@@ -175,8 +199,15 @@ class AdministrationTest {
         try (RespWire limited = new RespWire(server.port(), Tool.TIMEOUT)) {
             limited.call("AUTH", "limited", "secret");
             for (String denied : List.of(
-                    "BF.EXISTS in a", "SET out v IFEQ guess", "DELEX out IFNE guess", "DELIFEQ out guess", "DIGEST out",
-                    "MSETEX 2 out v in v", "JSON.SET out $[?(@==1)] 1", "JSON.MGET in out $", "HGETEX out FIELDS 1 f")) {
+                    "BF.EXISTS in a",
+                    "SET out v IFEQ guess",
+                    "DELEX out IFNE guess",
+                    "DELIFEQ out guess",
+                    "DIGEST out",
+                    "MSETEX 2 out v in v",
+                    "JSON.SET out $[?(@==1)] 1",
+                    "JSON.MGET in out $",
+                    "HGETEX out FIELDS 1 f")) {
                 assertThat(limited.call(denied.split(" "))).as(denied).startsWith("-NOPERM");
             }
             assertThat(limited.call("MSETEX", "1", "out", "in", "EX", "9")).isEqualTo(":1\r\n");
@@ -195,8 +226,11 @@ class AdministrationTest {
         assertThat(info("used_memory_peak")).isGreaterThanOrEqualTo(1);
         assertThat(call("MEMORY STATS")).contains("keys.count\r\n:1\r\n");
         assertThat(call("LATENCY HISTOGRAM set")).contains("calls", "histogram_usec");
-        assertThat(wire.call("EVAL", "local start = os.clock() repeat until os.clock() > start", "0")).isEqualTo("$-1\r\n");
+        assertThat(wire.call(
+                        "EVAL", "local start = os.clock() repeat until os.clock() > start", "0"))
+                .isEqualTo("$-1\r\n");
         assertThat(call("WAITAOF 1 0 0")).isEqualTo("*2\r\n:1\r\n:0\r\n");
-        assertThat(call("COMMAND LIST FILTERBY PATTERN hgete*")).isEqualTo("*1\r\n$6\r\nhgetex\r\n");
+        assertThat(call("COMMAND LIST FILTERBY PATTERN hgete*"))
+                .isEqualTo("*1\r\n$6\r\nhgetex\r\n");
     }
 }

@@ -122,9 +122,14 @@ class DifferentialTest {
     @Tag("full")
     @ParameterizedTest
     @CsvSource({"redis-8, 2", "redis-8, 3", "kvrocks, 2"})
-    void newer_commands_get_the_replies_of_their_reference(String name, String protocol) throws IOException {
-        RandomCommands commands = new RandomCommands(Long.getLong("ringkv.differential.seed", 0) + Long.parseLong(protocol), "templates-" + name + ".txt");
-        try (RealRedis other = name.equals("kvrocks") ? RealRedis.kvrocks() : new RealRedis("redis-server-8.8", List.of());
+    void newer_commands_get_the_replies_of_their_reference(String name, String protocol)
+            throws IOException {
+        RandomCommands commands = new RandomCommands(
+                Long.getLong("ringkv.differential.seed", 0) + Long.parseLong(protocol),
+                "templates-" + name + ".txt");
+        try (RealRedis other = name.equals("kvrocks")
+                        ? RealRedis.kvrocks()
+                        : new RealRedis("redis-server-8.8", List.of());
                 RespWire ringKv = new RespWire(server.port());
                 RespWire reference = new RespWire(other.port())) {
             for (RespWire wire : List.of(ringKv, reference)) {
@@ -133,7 +138,10 @@ class DifferentialTest {
             }
             List<String> mismatches = new ArrayList<>();
             for (int sent = 0; sent < COMMANDS && mismatches.size() < 10; sent += PIPELINE_DEPTH) {
-                mismatches.addAll(mismatches(Stream.generate(commands::next).limit(PIPELINE_DEPTH).toList(), ringKv, reference));
+                mismatches.addAll(mismatches(
+                        Stream.generate(commands::next).limit(PIPELINE_DEPTH).toList(),
+                        ringKv,
+                        reference));
             }
             ringKv.call("FLUSHDB");
             assertThat(mismatches).isEmpty();

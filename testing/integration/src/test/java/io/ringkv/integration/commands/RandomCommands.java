@@ -15,8 +15,17 @@ public final class RandomCommands {
     private static final Pattern TOKEN = Pattern.compile("[\\[\\](){}|]|[^\\s\\[\\](){}|]+");
     private static final List<String> TYPED_KEYS =
             List.of("hash", "list", "set", "zset", "stream", "string");
-    private static final List<String> STEPS =
-            List.of(".a", ".b", "['c']", ".*", "..a", "[0]", "[-1]", "[0:2]", "[?(@.a==1)]", "[?(@.a>1&&@.a<3)]");
+    private static final List<String> STEPS = List.of(
+            ".a",
+            ".b",
+            "['c']",
+            ".*",
+            "..a",
+            "[0]",
+            "[-1]",
+            "[0:2]",
+            "[?(@.a==1)]",
+            "[?(@.a>1&&@.a<3)]");
     private static final List<String> JUNK =
             List.of("x", "-1", "0", "1.5", "9223372036854775807", "COUNT");
 
@@ -124,11 +133,14 @@ public final class RandomCommands {
                 Math.max(0, lastId - random.nextInt(120)) + one(List.of("", "-0", "-0", "-1"));
             case "idbound" -> one(List.of("-", "+", value("id"), value("id"), "(" + value("id")));
             case "encoding" -> one(List.of("u1", "u8", "i5", "i16", "u63", "i64"));
-            case "deadline" -> one(List.of("1", "9000000000", "9000000001", "9000000002", "9000000003"));
+            case "deadline" ->
+                one(List.of("1", "9000000000", "9000000001", "9000000002", "9000000003"));
             case "field" -> member(random.nextInt(40));
             case "document", "filter" -> kind + random.nextInt(2);
             case "json" -> json(2);
-            case "object" -> "{\"a\":" + json(2) + ",\"b\":[" + json(1) + ",1,\"x\"],\"c\":{\"a\":" + json(1) + "}}";
+            case "object" ->
+                "{\"a\":" + json(2) + ",\"b\":[" + json(1) + ",1,\"x\"],\"c\":{\"a\":" + json(1)
+                        + "}}";
             case "path" -> "$" + one(STEPS) + (random.nextBoolean() ? one(STEPS) : "");
             case "element" -> "$.b[" + random.nextInt(3) + "]";
             case "definite" -> one(List.of("$.a", "$.b", "$.c", "$.c.a", "$.b[0]", "$.b[1]"));

@@ -51,12 +51,15 @@ class AppendOnlyFilesTest extends MigrationTestBase {
     @Test
     void noFieldExpiresBeforeTheEndOfTheLog() throws IOException {
         long later = System.currentTimeMillis() + 3_600_000;
-        String log = "HSETEX h PXAT 5 FIELDS 3 kept 1 renewed 1 gone 1\nHPERSIST h FIELDS 1 kept\nHPEXPIREAT h " + later
-                + " GT FIELDS 1 renewed\nHINCRBY h gone 1\nMSETEX 1 s v PXAT 5\nPERSIST s\n";
+        String log =
+                "HSETEX h PXAT 5 FIELDS 3 kept 1 renewed 1 gone 1\nHPERSIST h FIELDS 1 kept\nHPEXPIREAT h "
+                        + later
+                        + " GT FIELDS 1 renewed\nHINCRBY h gone 1\nMSETEX 1 s v PXAT 5\nPERSIST s\n";
 
         load(file("a.aof", log)).assertSucceeded();
 
-        assertThat(ask("HPEXPIRETIME h FIELDS 3 kept renewed gone")).isEqualTo("[-1, " + later + ", -2]");
+        assertThat(ask("HPEXPIRETIME h FIELDS 3 kept renewed gone"))
+                .isEqualTo("[-1, " + later + ", -2]");
         assertThat(ask("GET s")).isEqualTo("v");
     }
 

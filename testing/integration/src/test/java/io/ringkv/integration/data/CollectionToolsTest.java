@@ -152,8 +152,7 @@ class CollectionToolsTest extends SharedClusterTestBase {
                 address());
         Tool.Result csv = kv("", "export", "--format=csv");
         assertThat(csv.exitCode()).isEqualTo(4);
-        assertThat(csv.err())
-                .contains(", which --format=csv cannot hold", "--type=string");
+        assertThat(csv.err()).contains(", which --format=csv cannot hold", "--type=string");
         assertThat(out(kv("", "export", "--format=lines", "--type=string")))
                 .isEqualTo("string value\n");
 

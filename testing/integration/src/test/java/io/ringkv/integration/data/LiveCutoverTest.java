@@ -47,9 +47,7 @@ class LiveCutoverTest extends MigrationTestBase {
                 "--partial");
 
         assertThat(result.exitCode()).as(result.err()).isZero();
-        assertThat(result.err())
-                .contains("type vectorset")
-                .doesNotContain("reads every key");
+        assertThat(result.err()).contains("type vectorset").doesNotContain("reads every key");
         assertThat(call(redis.port(), "INFO commandstats"))
                 .doesNotContain("cmdstat_scan")
                 .containsPattern("cmdstat_strlen:calls=\\d\\d,");

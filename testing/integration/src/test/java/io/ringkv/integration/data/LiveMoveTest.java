@@ -295,8 +295,7 @@ class LiveMoveTest extends SharedClusterTestBase {
             source.call("FUNCTION", "FLUSH");
             assertThat(exitCode(load)).isEqualTo(4);
             assertThat(output())
-                    .contains(
-                            "vectors: type vectorset", "would delete data from elsewhere");
+                    .contains("vectors: type vectorset", "would delete data from elsewhere");
         }
     }
 }

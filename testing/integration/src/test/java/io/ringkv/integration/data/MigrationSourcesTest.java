@@ -139,7 +139,14 @@ class MigrationSourcesTest extends MigrationTestBase {
         assertThat(call(node.port(), deadlines)).isEqualTo(call(redis.port(), deadlines));
 
         call(node.port(), "FLUSHALL");
-        loadLive(redis, () -> call(redis.port(), "HSETEX cart EX 5000 FIELDS 1 g 1", "HINCRBYFLOAT cart g 1.5", "HPERSIST cart FIELDS 1 f", "MSETEX 1 plain v EX 5000"))
+        loadLive(
+                        redis,
+                        () -> call(
+                                redis.port(),
+                                "HSETEX cart EX 5000 FIELDS 1 g 1",
+                                "HINCRBYFLOAT cart g 1.5",
+                                "HPERSIST cart FIELDS 1 f",
+                                "MSETEX 1 plain v EX 5000"))
                 .assertSucceeded();
         assertThat(call(node.port(), deadlines)).isEqualTo(call(redis.port(), deadlines));
         assertThat(call(node.port(), "MGET plain")).isEqualTo("[v]");

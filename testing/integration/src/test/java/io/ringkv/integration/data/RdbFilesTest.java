@@ -219,7 +219,8 @@ class RdbFilesTest extends SharedClusterTestBase {
                 assertThat(copy.content()).isEqualTo(keys.content());
             }
             keys.fillWithDocumentsAndFilters();
-            assertThat(shell("kv export --format=rdb > dump.rdb").err()).contains("filter is a Bloom filter");
+            assertThat(shell("kv export --format=rdb > dump.rdb").err())
+                    .contains("filter is a Bloom filter");
             keys.call("DEL", "filter", "empty filter");
             Map<String, String> expected = keys.content();
             shell("kv export --format=rdb > dump.rdb").assertSucceeded();
@@ -232,9 +233,8 @@ class RdbFilesTest extends SharedClusterTestBase {
     @ParameterizedTest
     @ValueSource(strings = {REDIS_8, VALKEY})
     void whatCannotBeStoredIsNamed(String program) throws IOException {
-        List<String> named = new ArrayList<>(List.of(
-                "list: value longer than",
-                "far in database 16: RingKV has the databases"));
+        List<String> named = new ArrayList<>(
+                List.of("list: value longer than", "far in database 16: RingKV has the databases"));
         try (RealRedis redis = new RealRedis(program, List.of("--databases", "17"));
                 SeededCollections source = new SeededCollections(redis.port(), 0)) {
             source.call(

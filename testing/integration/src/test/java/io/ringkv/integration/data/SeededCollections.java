@@ -77,7 +77,11 @@ final class SeededCollections implements AutoCloseable {
     }
 
     void fillWithDocumentsAndFilters() {
-        call("JSON.SET", "document", "$", "{\"a\":[1,2.5,null],\"long\":\"" + "x".repeat(300_000) + "\"}");
+        call(
+                "JSON.SET",
+                "document",
+                "$",
+                "{\"a\":[1,2.5,null],\"long\":\"" + "x".repeat(300_000) + "\"}");
         call("PEXPIREAT", "document", FAR_EXPIRY_MS);
         call("BF.RESERVE", "empty filter", 0.1, 10);
         call("BF.RESERVE", "filter", 0.001, 1_000_000);
@@ -148,7 +152,8 @@ final class SeededCollections implements AutoCloseable {
                             : call("GET", key);
                 case "hash" -> hash(key);
                 case "ReJSON-RL" -> call("JSON.GET", key);
-                case "MBbloom--" -> List.of(call("BF.INFO", key), call("BF.MEXISTS", key, 1, 999, 2_000, "absent"));
+                case "MBbloom--" ->
+                    List.of(call("BF.INFO", key), call("BF.MEXISTS", key, 1, 999, 2_000, "absent"));
                 case "list" -> call("LRANGE", key, 0, -1);
                 case "set" -> list("SMEMBERS", key).stream().sorted().toList();
                 case "zset" -> sortedSet(key);

@@ -34,8 +34,10 @@ public final class RealRedis implements AutoCloseable {
     }
 
     public RealRedis(String program, List<String> options) throws IOException {
-        List<String> command = new ArrayList<>(List.of(program, "--bind", "127.0.0.1", "--port", Integer.toString(port)));
-        command.addAll(program.equals(KVROCKS) ? List.of("--dir", dir.toString()) : List.of("--save", ""));
+        List<String> command = new ArrayList<>(
+                List.of(program, "--bind", "127.0.0.1", "--port", Integer.toString(port)));
+        command.addAll(
+                program.equals(KVROCKS) ? List.of("--dir", dir.toString()) : List.of("--save", ""));
         command.addAll(options);
         process = Tool.builder(dir, command)
                 .redirectErrorStream(true)

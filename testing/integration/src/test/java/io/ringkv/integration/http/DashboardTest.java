@@ -49,6 +49,7 @@ class DashboardTest {
                         SADD tags red
                         ZADD scores 2.5 bob
                         XADD log 1-1 level info
+                        JSON.SET order $ [9007199254740993,[true]]
                         CALL SET %s v
                         SETRANGE big 500000 %s
                         SETRANGE big 65535 €

@@ -67,7 +67,8 @@ public final class PageAudit {
         } else if (row.isPage() && !PageKeys.isDecision(key)) {
             pages.add(HexFormat.of().formatHex(key));
             children = Page.childrenOf(row.value());
-        } else if (row.holdsCollection() && row.type() != ValueType.JSON || row.holdsPagedString()) {
+        } else if (row.holdsCollection() && row.type() != ValueType.JSON
+                || row.holdsPagedString()) {
             children = Head.childrenOf(row.value());
         }
         for (PageId child : children) {

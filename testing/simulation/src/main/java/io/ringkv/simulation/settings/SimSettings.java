@@ -2,11 +2,11 @@ package io.ringkv.simulation.settings;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Durability;
-import io.ringkv.protocol.access.Eviction;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.config.StoreLimit;
+import io.ringkv.protocol.access.Eviction;
 
 import org.jspecify.annotations.Nullable;
 

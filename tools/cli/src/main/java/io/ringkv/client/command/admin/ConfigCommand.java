@@ -1,7 +1,5 @@
 package io.ringkv.client.command.admin;
 
-import io.ringkv.options.ExitCode;
-import io.ringkv.options.CommandException;
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
@@ -9,6 +7,8 @@ import io.ringkv.client.command.cluster.Servers;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.keys.CallCommand;
 import io.ringkv.client.command.output.Report;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -48,10 +48,18 @@ import java.util.stream.Stream;
             "          kv config reset maxmemory"
         })
 public final class ConfigCommand extends InspectCommand {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "list|set|reset", description = "What to show, or to do.")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "list|set|reset",
+            description = "What to show, or to do.")
     private String action = "list";
 
-    @Parameters(index = "1..*", arity = "0..*", paramLabel = "NAME [VALUE ...]", description = "The settings, with their new values.")
+    @Parameters(
+            index = "1..*",
+            arity = "0..*",
+            paramLabel = "NAME [VALUE ...]",
+            description = "The settings, with their new values.")
     private List<String> words = new ArrayList<>();
 
     @Override
@@ -60,13 +68,17 @@ public final class ConfigCommand extends InspectCommand {
             return show(cluster, words);
         }
         if (!action.equalsIgnoreCase("reset")) {
-            List<byte[]> command = Stream.concat(Stream.of("CONFIG", action), words.stream()).map(ConfigCommand::bytes).toList();
+            List<byte[]> command = Stream.concat(Stream.of("CONFIG", action), words.stream())
+                    .map(ConfigCommand::bytes)
+                    .toList();
             return CallCommand.run(options(), cluster, CallCommand.request(command));
         }
         if (words.size() != 1) {
-            throw new CommandException(ExitCode.USAGE, "nothing was changed; write: kv config reset NAME");
+            throw new CommandException(
+                    ExitCode.USAGE, "nothing was changed; write: kv config reset NAME");
         }
-        Reply unused = cluster.sendChecked(Request.builder(Verb.SET_CONFIG).argument(words.get(0)).build());
+        Reply unused = cluster.sendChecked(
+                Request.builder(Verb.SET_CONFIG).argument(words.get(0)).build());
         return ExitCode.OK;
     }
 
@@ -76,11 +88,14 @@ public final class ConfigCommand extends InspectCommand {
         KvException failure = null;
         for (Servers.Server node : Servers.nodes(cluster)) {
             try {
-                Request request = Request.builder(Verb.INFO).argument(Settings.SECTION).build();
-                for (Item item : Cluster.throwIfError(cluster.send(request, node.address())).items()) {
+                Request request =
+                        Request.builder(Verb.INFO).argument(Settings.SECTION).build();
+                for (Item item : Cluster.throwIfError(cluster.send(request, node.address()))
+                        .items()) {
                     Setting setting = Setting.named(item.word(0));
                     if (setting != null && isSelected(setting, patterns)) {
-                        nodesByValue.computeIfAbsent(setting, any -> new TreeMap<>())
+                        nodesByValue
+                                .computeIfAbsent(setting, any -> new TreeMap<>())
                                 .computeIfAbsent(item.word(1), any -> new ArrayList<>())
                                 .add(node.name());
                     }
@@ -91,8 +106,8 @@ public final class ConfigCommand extends InspectCommand {
             }
         }
         Report report = new Report("settings", List.of("setting", "value", "nodes"));
-        nodesByValue.forEach((setting, values) -> values.forEach((value, nodes) ->
-                report.row(setting.toString(), value, values.size() == 1 ? "all" : String.join(",", nodes))));
+        nodesByValue.forEach((setting, values) -> values.forEach((value, nodes) -> report.row(
+                setting.toString(), value, values.size() == 1 ? "all" : String.join(",", nodes))));
         write(report);
         if (nodesByValue.isEmpty()) {
             return failure == null ? ExitCode.NOT_FOUND : ExitCode.of(failure);
@@ -106,7 +121,8 @@ public final class ConfigCommand extends InspectCommand {
                 ? setting.hasEffect()
                 : patterns.stream()
                         .map(pattern -> new Glob(bytes(pattern.toLowerCase(Locale.ROOT))))
-                        .anyMatch(glob -> setting.names().stream().anyMatch(name -> glob.matches(bytes(name))));
+                        .anyMatch(glob -> setting.names().stream()
+                                .anyMatch(name -> glob.matches(bytes(name))));
     }
 
     private static byte[] bytes(String text) {

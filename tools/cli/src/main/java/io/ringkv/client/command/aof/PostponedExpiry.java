@@ -47,7 +47,8 @@ final class PostponedExpiry {
     private final long offsetMs =
             OFFSET_STEP_MS * ThreadLocalRandom.current().nextLong(1 << 8, 1 << 17);
 
-    private final long fieldOffsetMs = OFFSET_STEP_MS * ThreadLocalRandom.current().nextLong(2, FIELD_STEPS_MAX);
+    private final long fieldOffsetMs =
+            OFFSET_STEP_MS * ThreadLocalRandom.current().nextLong(2, FIELD_STEPS_MAX);
     private final long horizonMs = System.currentTimeMillis() + LOAD_TIME_MAX.toMillis();
     private boolean isUsed;
     private boolean isUsedForFields;
@@ -78,13 +79,16 @@ final class PostponedExpiry {
             case "MSETEX" -> {
                 String pairs = LoggedCommands.word(words, 1);
                 yield pairs.matches("[0-9]{1,9}")
-                        ? postponeAt(words, indexOf("PXAT", words, 2 + 2 * Integer.parseInt(pairs)) + 1)
+                        ? postponeAt(
+                                words, indexOf("PXAT", words, 2 + 2 * Integer.parseInt(pairs)) + 1)
                         : words;
             }
             case "HPEXPIREAT" -> postponeAt(withoutCondition(words), 2, this::postponeField);
             case "HSETEX" -> {
                 int option = indexOf("PXAT", words, 2);
-                yield option < indexOf("FIELDS", words, 2) ? postponeAt(words, option + 1, this::postponeField) : words;
+                yield option < indexOf("FIELDS", words, 2)
+                        ? postponeAt(words, option + 1, this::postponeField)
+                        : words;
             }
             case "RESTORE", "RESTORE-ASKING" ->
                 indexOf("ABSTTL", words, 4) < words.size()
@@ -138,7 +142,8 @@ final class PostponedExpiry {
             KeyPage page = Window.await(database.scan(next.get()));
             for (ListedKey key : page.keys()) {
                 if (isUsedForFields && key.type() == ValueType.HASH) {
-                    new CollectionReader(server, key.key(), ValueType.HASH).read(Row.NEVER, part -> restoreFields(part, commands));
+                    new CollectionReader(server, key.key(), ValueType.HASH)
+                            .read(Row.NEVER, part -> restoreFields(part, commands));
                 }
                 long deadlineMs = key.expiryMs() - offsetMs;
                 if (deadlineMs > 0 && deadlineMs < horizonMs) {
@@ -154,7 +159,8 @@ final class PostponedExpiry {
             ExpiringField field = ExpiringField.ofCommand(command);
             long deadlineMs = field == null ? 0 : field.deadlineMs() - fieldOffsetMs;
             if (field != null && deadlineMs > 0 && deadlineMs < horizonMs) {
-                commands.accept(KeyCalls.words("HPEXPIREAT", part.key(), deadlineMs, "FIELDS", 1, field.name()));
+                commands.accept(KeyCalls.words(
+                        "HPEXPIREAT", part.key(), deadlineMs, "FIELDS", 1, field.name()));
             }
         }
     }

@@ -92,7 +92,8 @@ final class BackupWriter implements AutoCloseable {
             keys += file.write(strings, parts);
             strings.forEach(digest::add);
             parts.forEach(digest::add);
-            parts.forEach(part -> requireFormat(part.needsFormat4(), Manifest.FORMAT_OF_COLLECTIONS));
+            parts.forEach(
+                    part -> requireFormat(part.needsFormat4(), Manifest.FORMAT_OF_COLLECTIONS));
             file.throwIfFailed();
             if (file.bytes() > FILE_BYTES_MAX) {
                 files.add(file.finish());
@@ -137,7 +138,9 @@ final class BackupWriter implements AutoCloseable {
                 Users saved = Users.decode(users);
                 requireFormat(
                         saved.settings().format() >= Formats.SETTINGS,
-                        saved.hasLibrariesOrSettings() ? Manifest.FORMAT_OF_COLLECTIONS : Manifest.FORMAT_OF_STRINGS);
+                        saved.hasLibrariesOrSettings()
+                                ? Manifest.FORMAT_OF_COLLECTIONS
+                                : Manifest.FORMAT_OF_STRINGS);
                 OwnerOnly.write(folder.resolve(USERS), users);
                 files.add(new Manifest.DataFile(
                         USERS, Manifest.DataFile.USERS, 0, users.length, Sha256.of(users)));
@@ -146,7 +149,7 @@ final class BackupWriter implements AutoCloseable {
             digests.forEach((number, digest) ->
                     databases.add(new Manifest.Database(number, digest.keys(), "" + digest)));
             Manifest manifest = new Manifest(
-format,
+                    format,
                     Version.number(),
                     cluster,
                     beginReply.longField("epoch", 0),

@@ -67,7 +67,8 @@ final class PageExporter implements AutoCloseable {
             client = Cluster.connect(options, "kv-export");
         }
         RingKvClient connected = client;
-        return servers.computeIfAbsent(database, any -> CommandServer.of(connected.database(database), timeout));
+        return servers.computeIfAbsent(
+                database, any -> CommandServer.of(connected.database(database), timeout));
     }
 
     @Override

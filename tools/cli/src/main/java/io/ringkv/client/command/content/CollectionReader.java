@@ -43,7 +43,9 @@ public final class CollectionReader {
             case BLOOM -> calls.send("BF.SCANDUMP", key, FIRST_CURSOR);
             default -> requestPage(FIRST_CURSOR, KeyCalls.FIRST_COUNT);
         };
-        encoding = type == ValueType.HASH && server.hasFieldExpiry(key) ? calls.send("OBJECT", "ENCODING", key) : null;
+        encoding = type == ValueType.HASH && server.hasFieldExpiry(key)
+                ? calls.send("OBJECT", "ENCODING", key)
+                : null;
     }
 
     /** @param cursor the cursor of a scan, or an index in a list */
@@ -53,7 +55,8 @@ public final class CollectionReader {
             case HASH -> calls.send("HSCAN", key, cursor, "COUNT", count);
             case SET -> calls.send("SSCAN", key, cursor, "COUNT", count);
             case ZSET -> calls.send("ZSCAN", key, cursor, "COUNT", count);
-            case STRING, STREAM, JSON, BLOOM -> throw new IllegalArgumentException(type + " has no such pages");
+            case STRING, STREAM, JSON, BLOOM ->
+                throw new IllegalArgumentException(type + " has no such pages");
         };
     }
 
@@ -93,7 +96,10 @@ public final class CollectionReader {
         List<RespValue> chunk = calls.await(first);
         while (chunk.size() == 2 && !chunk.get(0).text().equals(FIRST_CURSOR)) {
             byte[] cursor = chunk.get(0).bytes();
-            commands.accept(KeyCalls.words(CollectionPart.commandNames(type).get(0), cursor, chunk.get(1).bytes()));
+            commands.accept(KeyCalls.words(
+                    CollectionPart.commandNames(type).get(0),
+                    cursor,
+                    chunk.get(1).bytes()));
             chunk = calls.await(calls.send("BF.SCANDUMP", key, cursor));
         }
     }
@@ -131,7 +137,9 @@ public final class CollectionReader {
                 addCommands(page, commands);
                 cursor = Long.toString(Long.parseLong(cursor) + page.size());
             } else {
-                addCommands(withoutExpiring(calls.elements(page.get(page.size() - 1), 0), commands), commands);
+                addCommands(
+                        withoutExpiring(calls.elements(page.get(page.size() - 1), 0), commands),
+                        commands);
                 cursor = page.get(0).text();
             }
             // A page of one element may be the retry of a larger one.
@@ -147,10 +155,13 @@ public final class CollectionReader {
     /** Passes on the fields that have a deadline, and returns the other words of the page. */
     private List<RespValue> withoutExpiring(List<RespValue> page, Consumer<List<byte[]>> commands) {
         // Most hashes are small, and their encoding saves the round trip.
-        if (encoding == null || page.size() < 2 || calls.awaitAny(encoding).text().equals("listpack")) {
+        if (encoding == null
+                || page.size() < 2
+                || calls.awaitAny(encoding).text().equals("listpack")) {
             return page;
         }
-        List<Object> command = new ArrayList<>(List.of("HPEXPIRETIME", key, "FIELDS", page.size() / 2));
+        List<Object> command =
+                new ArrayList<>(List.of("HPEXPIRETIME", key, "FIELDS", page.size() / 2));
         for (int i = 0; i + 1 < page.size(); i += 2) {
             command.add(page.get(i).bytes());
         }
@@ -161,7 +172,8 @@ public final class CollectionReader {
             if (deadlineMs == NO_DEADLINE) {
                 others.addAll(page.subList(2 * i, 2 * i + 2));
             } else if (deadlineMs > 0) {
-                commands.accept(ExpiringField.toCommand(page.get(2 * i).bytes(), page.get(2 * i + 1).bytes(), deadlineMs));
+                commands.accept(ExpiringField.toCommand(
+                        page.get(2 * i).bytes(), page.get(2 * i + 1).bytes(), deadlineMs));
             }
         }
         return others;

@@ -37,7 +37,9 @@ public interface CommandServer {
             public boolean hasFieldExpiry(byte[] anyKey) {
                 Boolean known = hasFieldExpiry;
                 if (known == null) {
-                    known = !Window.await(send(KeyCalls.words("INFO", "server"))).text().contains("redis_version:7.2.");
+                    known = !Window.await(send(KeyCalls.words("INFO", "server")))
+                            .text()
+                            .contains("redis_version:7.2.");
                     hasFieldExpiry = known;
                 }
                 return known;

@@ -63,7 +63,10 @@ public final class ContentDigest {
             if (field != null && field.deadlineMs() <= atMs) {
                 continue;
             }
-            if (field != null || part.type() == ValueType.STREAM || part.type() == ValueType.JSON || part.type() == ValueType.BLOOM) {
+            if (field != null
+                    || part.type() == ValueType.STREAM
+                    || part.type() == ValueType.JSON
+                    || part.type() == ValueType.BLOOM) {
                 addElement(part, 0, command);
                 index++;
                 continue;

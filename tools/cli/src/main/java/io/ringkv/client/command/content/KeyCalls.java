@@ -20,7 +20,8 @@ public final class KeyCalls {
     private static final long PAGE_BYTES = 256 << 10;
 
     /** The errors that mean that the key, or a group of the stream, was deleted or replaced meanwhile. */
-    private static final List<String> GONE = List.of("WRONGTYPE", "ERR no such key", "ERR not found", "NOGROUP");
+    private static final List<String> GONE =
+            List.of("WRONGTYPE", "ERR no such key", "ERR not found", "NOGROUP");
 
     /** A command that was sent, and its reply. */
     record Call(String name, CompletableFuture<RespValue> reply) {}

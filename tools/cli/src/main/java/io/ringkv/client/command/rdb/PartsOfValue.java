@@ -42,7 +42,11 @@ final class PartsOfValue implements ValueSink {
     private byte[] group = {};
 
     /** @param deadlines returns the deadline that a field gets for its stored one */
-    PartsOfValue(byte[] key, long expiryMs, LongUnaryOperator deadlines, Consumer<CollectionPart> consumer) {
+    PartsOfValue(
+            byte[] key,
+            long expiryMs,
+            LongUnaryOperator deadlines,
+            Consumer<CollectionPart> consumer) {
         this.key = key;
         this.expiryMs = expiryMs;
         this.deadlines = deadlines;

@@ -76,7 +76,8 @@ public final class RdbExport implements KeyWriter {
         if (part.type() == ValueType.BLOOM) {
             throw new CommandException(
                     ExitCode.REJECTED,
-                    "the key " + LeftOut.name(database, part.key()) + " is a Bloom filter, which Redis could not read;"
+                    "the key " + LeftOut.name(database, part.key())
+                            + " is a Bloom filter, which Redis could not read;"
                             + " the file is incomplete. Select other keys with --prefix or --type, or use another format");
         }
         value.begin(part.type());
@@ -167,7 +168,12 @@ public final class RdbExport implements KeyWriter {
 
     private void endKey(byte[] key, long expiryMs) {
         try {
-            file.key(database, key, expiryMs, hasDeadlines ? withDeadlines : value, hasDeadlines ? spoolWithDeadlines : spool);
+            file.key(
+                    database,
+                    key,
+                    expiryMs,
+                    hasDeadlines ? withDeadlines : value,
+                    hasDeadlines ? spoolWithDeadlines : spool);
             (hasDeadlines ? spool : spoolWithDeadlines).writeTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -138,7 +138,8 @@ final class RedisSource implements CommandServer, KeySource, AutoCloseable {
     public boolean hasFieldExpiry(byte[] anyKey) {
         Boolean known = hasFieldExpiry;
         if (known == null) {
-            known = !Window.await(shards.of(anyKey).send(KeyCalls.words("HPEXPIRETIME", anyKey, "FIELDS", 1, "")))
+            known = !Window.await(shards.of(anyKey)
+                            .send(KeyCalls.words("HPEXPIRETIME", anyKey, "FIELDS", 1, "")))
                     .isError("ERR unknown command");
             hasFieldExpiry = known;
         }
