@@ -103,6 +103,8 @@ class DashboardTest {
                 until /bob\\s2.5/.test(text('elements'))
                 run click('log')
                 until /1-1\\slevel: info/.test(text('elements'))
+                run click('order')
+                until text('elements').includes('  9007199254740993,')
                 run click('jobs')
                 until text('elements').includes('<img/src=x') && document.images.length === 0
                 screenshot TARGET/console-keys.png
