@@ -44,6 +44,11 @@ row() {
     run 0 "$2" -P 16 "${@:3}" >/dev/null
     for _ in $(seq "$runs"); do
         for server in "${!names[@]}"; do
+            if [[ "${names[$server]} $1" = Valkey*.* ]]; then
+                # Its package has neither JSON nor Bloom filters.
+                echo 0 0 >"$work/result$server"
+                continue
+            fi
             count=$2 options=(-P 16)
             # Kvrocks counts the members before the one whose rank it returns.
             [[ "${names[$server]} $1" != Kvrocks*ZRANK*0000* ]] || count=20 options=(-c 2)
@@ -63,6 +68,17 @@ echo "|---|$(printf -- '---|%.0s' "${names[@]}")"
 for port in "${ports[@]}"; do valkey-benchmark -p "$port" -t lpush -n $((requests * (runs + 2))) -P 16 >/dev/null 2>&1; done
 row '`RPOP`' "$requests" -t rpop
 row '`LRANGE` of 100' $((requests / 4)) -t lrange_100
+document='{"id":7,"name":"Ada Lovelace","email":"ada@example.com","tags":["math","engines"],"address":{"city":"London","zip":"SW1Y"}}'
+for port in "${ports[@]}"; do
+    valkey-benchmark -p "$port" -n 500000 -P 16 -r 100000 hset expiring f__rand_int__ value >/dev/null 2>&1
+    valkey-cli -p "$port" bf.reserve filter 0.01 100000000 >/dev/null
+done
+row '`HEXPIRE`, 100000 fields' "$requests" -r 100000 hexpire expiring 3600 fields 1 f__rand_int__
+row '`JSON.SET` of a document' "$requests" -r 10000 json.set d__rand_int__ '$' "$document"
+row '`JSON.SET` of a member' "$requests" -r 10000 json.set d__rand_int__ '$.address.city' '"Paris"'
+row '`JSON.GET` of a document' "$requests" -r 10000 json.get d__rand_int__
+row '`JSON.GET` of a member' "$requests" -r 10000 json.get d__rand_int__ '$.address.city'
+row '`BF.ADD`' $((requests / 10)) -r 1000000000 bf.add filter __rand_int__
 for size in $sizes; do
     for port in "${ports[@]}"; do
         seq 0 $((size - 1)) | awk -v key="z$size" '

@@ -43,8 +43,7 @@ import java.util.function.Function;
  */
 class RespCodecTest {
     private static final String HELLO_3 =
-            "%7\r\n$6\r\nserver\r\n$5\r\nredis\r\n$7\r\nversion\r\n$5\r\n"
-                    + "7.4.0"
+            "%7\r\n$6\r\nserver\r\n$5\r\nredis\r\n$7\r\nversion\r\n$5\r\n8.4.0"
                     + "\r\n$5\r\nproto\r\n:3\r\n$2\r\nid\r\n:7\r\n$4\r\nmode\r\n$10\r\nstandalone\r\n"
                     + "$4\r\nrole\r\n$6\r\nmaster\r\n$7\r\nmodules\r\n*0\r\n";
 
@@ -239,12 +238,13 @@ class RespCodecTest {
     }
 
     @Test
-    void maxmemoryReportsTheStoreLimitOfTheNode() {
-        Reply stats = Reply.ok()
-                .withItem(Item.of("store-bytes-max", "5000000"))
-                .withItem(Item.of("eviction", "allkeys-lru"));
-        send("CONFIG GET maxmemory*", "CONFIG SET maxmemory 5000000", "CONFIG SET maxmemory 0");
-        assertThat(replies(request -> stats))
+    void configListsTheSettingsOfTheNodeAndValidatesChanges() {
+        Reply settings = Reply.ok()
+                .withItem(Item.of("maxmemory", "5000000"))
+                .withItem(Item.of("maxmemory-policy", "allkeys-lru"))
+                .withItem(Item.of("timeout", "0"));
+        send("CONFIG GET maxmemory*", "CONFIG SET maxmemory 5mb", "CONFIG SET maxmemory much");
+        assertThat(replies(request -> settings))
                 .startsWith(
                         "*4\r\n$9\r\nmaxmemory\r\n$7\r\n5000000\r\n"
                                 + "$16\r\nmaxmemory-policy\r\n$11\r\nallkeys-lru\r\n+OK\r\n-ERR CONFIG SET");

@@ -79,6 +79,6 @@ class LogLevelsTest {
         assertThat(refused).isNotNull();
         assertThat(refused.isError(ErrorCode.BAD_ARGUMENT)).isTrue();
         assertThat(handler.replyTo(Request.of(Verb.SLOWLOG), false))
-                .hasToString("OK slow-after-ms=0");
+                .hasToString("OK slow-after-ms=0 length-max=128");
     }
 }

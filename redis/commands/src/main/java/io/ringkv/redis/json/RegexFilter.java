@@ -57,7 +57,7 @@ final class RegexFilter implements Filter {
             throw new RespException("ERR a regular expression may have at most " + GROUPS_MAX
                     + " groups and " + SIZE_MAX + " characters, with its repetitions written out");
         }
-        cost.addSteps((long) size * COMPILE_STEPS_PER_CHARACTER);
+        cost.addSteps(Math.round(size * COMPILE_STEPS_PER_CHARACTER));
         try {
             return Pattern.compile(source);
         } catch (PatternSyntaxException e) {

@@ -24,7 +24,7 @@ class VocabularyTest {
     @Test
     void redisCommandsAreCompletedFromTheirDeclarations() {
         vocabulary.remember("user:1");
-        assertThat(complete("MSE")).containsExactly("MSET", "MSETNX");
+        assertThat(complete("MSE")).containsExactly("MSET", "MSETNX", "MSETEX");
         assertThat(complete("CALL EXPIREA")).containsExactly("EXPIREAT");
         assertThat(complete("config g")).containsExactly("get");
         assertThat(complete("MSET a 1 u")).containsExactly("user:1");
@@ -41,7 +41,7 @@ class VocabularyTest {
         assertThat(complete("GET_V")).containsExactly("GET_VIEW");
         assertThat(complete("@7 PU")).startsWith("PUT").contains("PUBLISH");
         assertThat(complete("no")).containsExactly("nodes");
-        assertThat(complete("REPL")).as("internal verbs are not offered").isEmpty();
+        assertThat(complete("REPL")).as("internal verbs are not offered").containsExactly("REPLICAOF");
         assertThat(complete("MDEL")).as("unsupported verbs are not offered").isEmpty();
     }
 

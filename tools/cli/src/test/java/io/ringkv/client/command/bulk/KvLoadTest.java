@@ -149,7 +149,7 @@ class KvLoadTest extends InProcessKv {
                         1),
                 arguments(
                         "a.resp",
-                        "JSON.SET k" + ESCAPE_SEQUENCE + " f 1\nSET a 1\n",
+                        "TS.ADD k" + ESCAPE_SEQUENCE + " f 1\nSET a 1\n",
                         "k\\x1b]0;title\\x07",
                         0),
                 arguments("a.jsonl", part(2, false), "part 2 where part 1 belongs", 0),

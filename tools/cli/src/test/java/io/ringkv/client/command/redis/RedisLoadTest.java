@@ -179,12 +179,12 @@ class RedisLoadTest {
         redis.strings.put("long", "x".repeat((1 << 20) + 1));
         redis.strings.put("k".repeat(8_193), "1");
         for (int i = 0; i < 5; i++) {
-            redis.otherTypes.put("queue" + i, "ReJSON-RL");
+            redis.otherTypes.put("queue" + i, "MBbloom--");
         }
         assertThat(load()).isEqualTo(4);
         assertThat(cluster.rows).isEmpty();
         assertThat(err)
-                .contains("type ReJSON-RL: 5 keys, such as queue0, queue1, queue2\n")
+                .contains("type MBbloom--: 5 keys, such as queue0, queue1, queue2\n")
                 .contains("value longer than 1048576 bytes: 1 keys, such as long\n")
                 .contains("key longer than 8192 bytes: 1 keys, such as kkk")
                 .contains("add --partial to copy the others; nothing is written");
@@ -198,9 +198,9 @@ class RedisLoadTest {
 
     @Test
     void anUnsupportedKeyThatAppearsAfterThePreflightFailsTheLoad() {
-        beforeScan(2, () -> redis.otherTypes.put("late", "ReJSON-RL"));
+        beforeScan(2, () -> redis.otherTypes.put("late", "MBbloom--"));
         assertThat(load("--final")).isEqualTo(4);
-        assertThat(err).contains("cannot take late: type ReJSON-RL");
+        assertThat(err).contains("cannot take late: type MBbloom--");
     }
 
     @Test
