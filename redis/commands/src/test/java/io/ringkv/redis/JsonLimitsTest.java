@@ -42,6 +42,13 @@ class JsonLimitsTest {
                 .contains("would visit more than");
     }
 
+    /** RE2/J folds case with the JDK's tables, so a newer JDK could add characters for which it never ends. */
+    @Test
+    void all_other_characters_can_be_matched_without_case() {
+        server.run("JSON.SET k $ [\"A\"]");
+        assertThat(server.run("JSON.GET k", "$[?(@ =~ '(?i)[\\x{0}-\\x{1c7f}\\x{1c89}-\\x{10ffff}]\\pL?\\P{Ll}?\\W?')]")).isEqualTo("[\"A\"]");
+    }
+
     @Test
     void selected_values_and_indentation_count_as_memory() {
         server.run("JSON.SET k $", nested(100));

@@ -42,6 +42,9 @@ final class ClientPause {
             return false;
         }
         Verb verb = request.verb();
+        if (verb == Verb.AUTH) {
+            return false;
+        }
         boolean accessesData = verb.isData()
                 || verb == Verb.SCAN
                 || verb == Verb.COUNT

@@ -207,6 +207,8 @@ public final class BloomCommands {
     private static void load(Args args, Keyspace keys, RespWriter out) throws RespException {
         boolean isHeader = args.integer(2) == BloomFilter.HEADER_CURSOR;
         byte[] chunk = args.bytes(3);
+        // Fails for a key of another type.
+        keys.openBloomFilter(args.bytes(1));
         boolean fits = isHeader
                 ? new BloomFilter(keys.replace(args.bytes(1), ValueType.BLOOM)).loadHeader(chunk)
                 : existing(args, keys).loadBlocks(chunk);

@@ -135,7 +135,7 @@ final class PathParser {
         return peek() == '"' || peek() == '\'';
     }
 
-    /** An unknown escape keeps its backslash, so that a regular expression needs only one. */
+    /** Other escapes, and {@code \b}, keep their backslash, so that a regular expression needs only one. */
     private String quoted() throws RespException {
         char quote = text.charAt(at++);
         StringBuilder string = new StringBuilder();
@@ -144,9 +144,9 @@ final class PathParser {
                 throw expected("the closing " + quote);
             }
             char character = text.charAt(at++);
-            int escape = character == '\\' ? "\"'\\/bfnrt".indexOf(peek()) : -1;
+            int escape = character == '\\' ? "\"'\\/fnrt".indexOf(peek()) : -1;
             if (escape >= 0) {
-                character = "\"'\\/\b\f\n\r\t".charAt(escape);
+                character = "\"'\\/\f\n\r\t".charAt(escape);
                 at++;
             } else if (character == '\\'
                     && text.substring(at, Math.min(text.length(), at + 5))

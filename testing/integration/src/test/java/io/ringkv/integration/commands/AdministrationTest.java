@@ -173,6 +173,9 @@ class AdministrationTest {
             }
             assertThat(call("CLIENT UNPAUSE")).isEqualTo(OK);
             assertThat(writer.readReply()).isEqualTo(OK);
+            call("CLIENT PAUSE 600000");
+            assertThat(writer.call("AUTH", "nobody", "wrong")).startsWith("-WRONGPASS");
+            call("CLIENT UNPAUSE");
             call("CLIENT PAUSE 50");
             assertThat(writer.call("EXISTS", "k")).isEqualTo(":1\r\n");
         }

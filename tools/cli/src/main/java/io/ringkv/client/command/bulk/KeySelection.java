@@ -47,7 +47,7 @@ final class KeySelection {
     @CommandLine.Option(
             names = "--type",
             paramLabel = "TYPE",
-            description = "Only string, hash, list, set, zset or stream keys.")
+            description = "Only string, hash, list, set, zset, stream, json or bloom keys.")
     private @Nullable String type;
 
     /** Returns the cursor for {@code --after}; empty to start at the first key. */

@@ -78,7 +78,7 @@ public final class RdbExport implements KeyWriter {
                     ExitCode.REJECTED,
                     "the key " + LeftOut.name(database, part.key())
                             + " is a Bloom filter, which Redis could not read;"
-                            + " the file is incomplete. Select other keys with --prefix or --type, or use another format");
+                            + " the file is incomplete. Select other keys by a prefix or --type, or use another format");
         }
         value.begin(part.type());
         List<List<byte[]>> commands = part.commands();
