@@ -62,7 +62,7 @@ public final class AclNames {
             """));
 
     private static final Set<String> FORMAT_4 = new TreeSet<>(words("""
-            @bloom @json bf.add bf.card bf.exists bf.info bf.insert bf.loadchunk bf.madd bf.mexists bf.reserve
+            @bloom @json bf.add bf.card bf.debug bf.exists bf.info bf.insert bf.loadchunk bf.madd bf.mexists bf.reserve
             bf.scandump delex delifeq digest json.arrappend json.arrindex json.arrinsert json.arrlen json.arrpop
             json.arrtrim json.clear json.debug json.debug|help json.debug|memory json.del json.forget json.get
             json.merge json.mget json.mset json.numincrby json.nummultby json.objkeys json.objlen json.resp json.set

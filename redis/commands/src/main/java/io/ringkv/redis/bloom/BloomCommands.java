@@ -75,6 +75,9 @@ public final class BloomCommands {
                     .key(1, READ)
                     .flags(FAST)
                     .summary("Describes a filter."),
+            read("BF.DEBUG key", 2, BloomCommands::debug)
+                    .key(1, READ)
+                    .summary("Describes each layer of a filter."),
             read("BF.SCANDUMP key iterator", 3, BloomCommands::dump)
                     .key(1, READ)
                     .summary("Returns a chunk of a filter, and the next iterator."),
@@ -194,6 +197,15 @@ public final class BloomCommands {
             }
             boolean isNonscaling = i == values.length - 1 && values[i] == BloomFilter.NONSCALING;
             out.integerOrNil(isNonscaling ? null : values[i]);
+        }
+    }
+
+    private static void debug(Args args, Keyspace keys, RespWriter out) throws RespException {
+        BloomFilter filter = existing(args, keys);
+        out.array(1 + filter.layers().size());
+        out.bulk("size:" + sum(filter, BloomLayer::items));
+        for (BloomLayer layer : filter.layers()) {
+            out.bulk("bytes:" + layer.bytes() + " hashes:" + layer.hashes() + " capacity:" + layer.capacity() + " size:" + layer.items());
         }
     }
 

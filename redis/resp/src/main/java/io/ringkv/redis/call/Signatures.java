@@ -43,6 +43,7 @@ public final class Signatures {
             auth -2 stateful
             bf.add 3 writes key=1
             bf.card 2 key=1
+            bf.debug 2 key=1
             bf.exists 3 key=1
             bf.info -2 key=1
             bf.insert -4 writes key=1

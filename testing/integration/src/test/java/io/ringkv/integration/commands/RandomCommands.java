@@ -20,7 +20,6 @@ public final class RandomCommands {
             ".b",
             "['c']",
             ".*",
-            "..a",
             "[0]",
             "[-1]",
             "[0:2]",
@@ -141,7 +140,7 @@ public final class RandomCommands {
             case "object" ->
                 "{\"a\":" + json(2) + ",\"b\":[" + json(1) + ",1,\"x\"],\"c\":{\"a\":" + json(1)
                         + "}}";
-            case "path" -> "$" + one(STEPS) + (random.nextBoolean() ? one(STEPS) : "");
+            case "path" -> "$" + (random.nextInt(8) == 0 ? "..a" : one(STEPS)) + (random.nextBoolean() ? one(STEPS) : "");
             case "element" -> "$.b[" + random.nextInt(3) + "]";
             case "definite" -> one(List.of("$.a", "$.b", "$.c", "$.c.a", "$.b[0]", "$.b[1]"));
             case "unit" -> one(List.of("m", "km", "km", "ft", "mi"));

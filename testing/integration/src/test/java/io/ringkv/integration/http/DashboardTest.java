@@ -113,7 +113,7 @@ class DashboardTest {
                 run click('Delete')
                 until text('keys').includes('tags') && !text('keys').includes('jobs')
                 run click('Find big keys')
-                until /string\\sbig/.test($('keys').tBodies[0].rows[0].innerText) && /^The biggest of 7 keys$/.test(text('search-status'))
+                until /string\\sbig/.test($('keys').tBodies[0].rows[0].innerText) && /^The biggest of 8 keys$/.test(text('search-status'))
                 run click('big')
                 until !$('more-elements').hidden
                 run $('more-elements').click()

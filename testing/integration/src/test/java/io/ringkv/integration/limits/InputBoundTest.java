@@ -110,10 +110,8 @@ class InputBoundTest {
                         RespWire ended = new RespWire(port)) {
                     assertThat(refused.readToEnd())
                             .isEqualTo("-ERR max number of clients reached\r\n");
-                    // The codec replies to PING without a request, so the error comes only when the
-                    // connection is closed.
-                    assertThat(ended.call("PING")).isEqualTo("+PONG\r\n");
-                    assertThat(ended.readToEnd()).startsWith("-TRYAGAIN this process has ");
+                    assertThat(ended.call("PING")).isEqualTo("-ERR max number of clients reached\r\n");
+                    assertThat(ended.readToEnd()).isEmpty();
                 }
                 assertThat(idle.get(0).call("STATS").isOk()).isTrue();
                 assertThat(small.isRunning()).as(small.logText()).isTrue();
