@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # valkey-benchmark on the collection commands that table.sh leaves out, and on sorted sets of several sizes: a standalone
 # kv server beside Valkey and Kvrocks, with 50 connections at pipeline depth 16. Prints medians of interleaved runs.
-# Usage: tools/benchmarks/collections.sh [runs] [requests a run] [sizes]
+# Usage: tools/benchmarks/collections.sh [runs] [requests a run] [sizes] [pattern of the rows]
 # Needs valkey-server, valkey-benchmark and kvrocks (conda-forge has them), and a built checkout.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-runs=${1:-3} requests=${2:-100000} sizes=${3:-10 10000 1000000}
+runs=${1:-3} requests=${2:-100000} sizes=${3:-10 10000 1000000} rows=${4:-.}
 work=$(mktemp -d)
 . tools/benchmarks/measure.sh
 names=() ports=() pids=()
@@ -32,7 +32,7 @@ add Kvrocks 6395 $!
 run() {
     local before rate
     before=$(ticks "${pids[$1]}")
-    rate=$(valkey-benchmark -p "${ports[$1]}" -n "$2" --csv "${@:3}" 2>/dev/null | awk -F'","' 'END {print $2}')
+    rate=$(valkey-benchmark -p "${ports[$1]}" -n "$2" --csv "${@:3}" 2>/dev/null | awk -F'","' 'END {print $(NF - 6)}')
     echo "$rate $(($(ticks "${pids[$1]}") - before))" |
         awk -v n="$2" -v hz="$(getconf CLK_TCK)" '{printf "%d %.1f\n", $1, $2 * 1000000 / hz / n}'
 }
@@ -40,12 +40,13 @@ run() {
 # Prints one row. Arguments: its title, requests, options of the benchmark.
 row() {
     local server line="| $1 |" count options
+    [[ $1 =~ $rows ]] || return 0
     rm -f "$work"/result*
     run 0 "$2" -P 16 "${@:3}" >/dev/null
     for _ in $(seq "$runs"); do
         for server in "${!names[@]}"; do
-            if [[ "${names[$server]} $1" = Valkey*.* ]]; then
-                # Its package has neither JSON nor Bloom filters.
+            if [[ "${names[$server]} $1" =~ ^(Valkey.*(JSON|BF)|Kvrocks.*(HEXPIRE|100000000)) ]]; then
+                # The server lacks the command, or takes seconds for each.
                 echo 0 0 >"$work/result$server"
                 continue
             fi
@@ -71,14 +72,16 @@ row '`LRANGE` of 100' $((requests / 4)) -t lrange_100
 document='{"id":7,"name":"Ada Lovelace","email":"ada@example.com","tags":["math","engines"],"address":{"city":"London","zip":"SW1Y"}}'
 for port in "${ports[@]}"; do
     valkey-benchmark -p "$port" -n 500000 -P 16 -r 100000 hset expiring f__rand_int__ value >/dev/null 2>&1
-    valkey-cli -p "$port" bf.reserve filter 0.01 100000000 >/dev/null
+    printf 'bf.reserve filter%s 0.01 %s\n' 100000{,} 100000000{,} | valkey-cli -p "$port" >/dev/null
 done
 row '`HEXPIRE`, 100000 fields' "$requests" -r 100000 hexpire expiring 3600 fields 1 f__rand_int__
 row '`JSON.SET` of a document' "$requests" -r 10000 json.set d__rand_int__ '$' "$document"
 row '`JSON.SET` of a member' "$requests" -r 10000 json.set d__rand_int__ '$.address.city' '"Paris"'
 row '`JSON.GET` of a document' "$requests" -r 10000 json.get d__rand_int__
 row '`JSON.GET` of a member' "$requests" -r 10000 json.get d__rand_int__ '$.address.city'
-row '`BF.ADD`' $((requests / 10)) -r 1000000000 bf.add filter __rand_int__
+for capacity in 100000 100000000; do
+    row "\`BF.ADD\`, capacity $capacity" $((requests / 5)) -r 1000000000 bf.add "filter$capacity" __rand_int__
+done
 for size in $sizes; do
     for port in "${ports[@]}"; do
         seq 0 $((size - 1)) | awk -v key="z$size" '

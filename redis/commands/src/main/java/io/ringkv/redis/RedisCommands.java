@@ -4,6 +4,7 @@ import io.ringkv.redis.bits.BitCommands;
 import io.ringkv.redis.bits.BitFields;
 import io.ringkv.redis.bits.HyperLogLogCommands;
 import io.ringkv.redis.bloom.BloomCommands;
+import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandTable;
 import io.ringkv.redis.geo.GeoCommands;
 import io.ringkv.redis.json.ArrayCommands;
@@ -44,7 +45,10 @@ import io.ringkv.redis.zset.CombineCommands;
 import io.ringkv.redis.zset.RangeCommands;
 import io.ringkv.redis.zset.SortedSetCommands;
 
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The table of all Redis commands in this build. Building it takes a moment, so the text protocol loads it only on demand. */
@@ -96,6 +100,16 @@ public final class RedisCommands {
             .toList());
 
     private RedisCommands() {}
+
+    /** Returns a command that removes some expired fields of a hash, and changes nothing else: its condition never holds. */
+    public static Args removalOfExpiredFields(byte[] key) {
+        List<byte[]> words = new ArrayList<>();
+        for (String word : "HPEXPIREAT 0 GT FIELDS 1 any".split(" ", -1)) {
+            words.add(word.getBytes(StandardCharsets.US_ASCII));
+        }
+        words.add(1, key);
+        return new Args(Objects.requireNonNull(TABLE.find(words)), words);
+    }
 
     /** Whether a command has this name, in any case. */
     public static boolean has(String name) {

@@ -46,7 +46,11 @@ class JsonLimitsTest {
     @Test
     void all_other_characters_can_be_matched_without_case() {
         server.run("JSON.SET k $ [\"A\"]");
-        assertThat(server.run("JSON.GET k", "$[?(@ =~ '(?i)[\\x{0}-\\x{1c7f}\\x{1c89}-\\x{10ffff}]\\pL?\\P{Ll}?\\W?')]")).isEqualTo("[\"A\"]");
+        assertThat(
+                        server.run(
+                                "JSON.GET k",
+                                "$[?(@ =~ '(?i)[\\x{0}-\\x{1c7f}\\x{1c89}-\\x{10ffff}]\\pL?\\P{Ll}?\\W?')]"))
+                .isEqualTo("[\"A\"]");
     }
 
     @Test

@@ -28,7 +28,8 @@ class ShardRepliesTest {
     }
 
     private static Reply slowLog(long... times) {
-        return Reply.ok().with("length-max", 128)
+        return Reply.ok()
+                .with("length-max", 128)
                 .withItems(LongStream.of(times)
                         .mapToObj(at -> Item.of("GET").with("at-ms", at))
                         .toList());

@@ -205,7 +205,8 @@ public final class BloomCommands {
         out.array(1 + filter.layers().size());
         out.bulk("size:" + sum(filter, BloomLayer::items));
         for (BloomLayer layer : filter.layers()) {
-            out.bulk("bytes:" + layer.bytes() + " hashes:" + layer.hashes() + " capacity:" + layer.capacity() + " size:" + layer.items());
+            out.bulk("bytes:" + layer.bytes() + " hashes:" + layer.hashes() + " capacity:"
+                    + layer.capacity() + " size:" + layer.items());
         }
     }
 

@@ -27,8 +27,10 @@ final class RegexCheck {
     private static final Pattern REPETITION = Pattern.compile("\\{(?:[0-9]+,)?([0-9]+),?}");
     private static final Pattern FLAGS = Pattern.compile("\\(\\?[imsU-]*\\)");
     private static final Pattern IGNORES_CASE = Pattern.compile("\\(\\?[msU]*i");
-    private static final Pattern HEXADECIMAL = Pattern.compile("\\\\x(?:\\{0*(\\p{XDigit}{1,6})}|(\\p{XDigit}{2}))");
-    private static final Pattern ESCAPED_CLASS = Pattern.compile("\\\\(?:[dDsSwW]|[pP](?:\\{[^}]*}|.))");
+    private static final Pattern HEXADECIMAL =
+            Pattern.compile("\\\\x(?:\\{0*(\\p{XDigit}{1,6})}|(\\p{XDigit}{2}))");
+    private static final Pattern ESCAPED_CLASS =
+            Pattern.compile("\\\\(?:[dDsSwW]|[pP](?:\\{[^}]*}|.))");
     private static final Pattern NAMED_CLASS = Pattern.compile("\\[:\\^?[a-z]+:]");
 
     private final String source;
@@ -45,26 +47,31 @@ final class RegexCheck {
     static long steps(String source) throws RespException {
         requireSize(source.length());
         RegexCheck check = new RegexCheck(source);
-        return STEPS_PER_UNIT * (source.length() + (long) check.sequence(0)) + check.foldedCharacters;
+        return STEPS_PER_UNIT * (source.length() + (long) check.sequence(0))
+                + check.foldedCharacters;
     }
 
     private static void requireSize(double size) throws RespException {
         if (size > SIZE_MAX) {
-            throw new RespException("ERR a regular expression may have at most " + SIZE_MAX + " characters, with its repetitions written out");
+            throw new RespException("ERR a regular expression may have at most " + SIZE_MAX
+                    + " characters, with its repetitions written out");
         }
     }
 
     /** Returns the size of what precedes the end of the current group. */
     private double sequence(int depth) throws RespException {
         if (depth > DEPTH_MAX) {
-            throw new RespException("ERR a regular expression may have at most " + DEPTH_MAX + " nested groups");
+            throw new RespException(
+                    "ERR a regular expression may have at most " + DEPTH_MAX + " nested groups");
         }
         double size = 0;
         double last = 0;
         while (at < source.length() && !(depth > 0 && take(")"))) {
             MatchResult repetition = take(REPETITION);
             if (repetition != null || take("*") || take("+") || take("?")) {
-                double repeated = repetition == null ? last + 1 : last * Math.max(1, Double.parseDouble(repetition.group(1)));
+                double repeated = repetition == null
+                        ? last + 1
+                        : last * Math.max(1, Double.parseDouble(repetition.group(1)));
                 size += repeated - last;
                 last = repeated;
             } else if (take(FLAGS) == null) {
@@ -85,7 +92,9 @@ final class RegexCheck {
         take("^");
         do {
             int low = take(NAMED_CLASS) == null ? character() : CLASS;
-            fold(low, low != CLASS && !source.startsWith("-]", at) && take("-") ? character() : low);
+            fold(
+                    low,
+                    low != CLASS && !source.startsWith("-]", at) && take("-") ? character() : low);
         } while (at < source.length() && !take("]"));
         return 1;
     }
@@ -110,7 +119,8 @@ final class RegexCheck {
 
     private void fold(int low, int high) throws RespException {
         if (ignoresCase && low <= UNFOLDABLE_LAST && high >= UNFOLDABLE_FIRST) {
-            throw new RespException("ERR a regular expression that ignores case cannot include U+1C80 to U+1C88");
+            throw new RespException(
+                    "ERR a regular expression that ignores case cannot include U+1C80 to U+1C88");
         }
         foldedCharacters += ignoresCase ? Math.max(0, high - low) : 0;
     }

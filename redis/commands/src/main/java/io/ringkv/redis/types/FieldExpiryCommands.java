@@ -23,8 +23,6 @@ import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -105,20 +103,6 @@ public final class FieldExpiryCommands {
             // Redis checks the type before the arguments.
             keys.openHash(key);
         }
-    }
-
-    /** Returns a command that removes some expired fields of a hash, and changes nothing else: its condition never holds. */
-    public static Args removalOfExpired(byte[] key) {
-        List<byte[]> words = new ArrayList<>();
-        for (String word : "HPEXPIREAT 0 GT FIELDS 1 any".split(" ", -1)) {
-            words.add(word.getBytes(StandardCharsets.US_ASCII));
-        }
-        words.add(1, key);
-        Command command = ALL.stream()
-                .filter(each -> each.name().equals("hpexpireat"))
-                .findAny()
-                .orElseThrow();
-        return new Args(command, words);
     }
 
     private static Declaration setter(String syntax, ExpiryUnit unit) {

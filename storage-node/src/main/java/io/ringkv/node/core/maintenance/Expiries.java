@@ -19,7 +19,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
-import io.ringkv.redis.types.FieldExpiryCommands;
+import io.ringkv.redis.RedisCommands;
 
 import org.jspecify.annotations.Nullable;
 
@@ -245,7 +245,7 @@ public final class Expiries implements StatsSource {
         }
         // If fields remain, this write queues the key again. If it fails, the next scan does.
         Request removal =
-                Request.call(FieldExpiryCommands.removalOfExpired(next.key().bytes()));
+                Request.call(RedisCommands.removalOfExpiredFields(next.key().bytes()));
         ownRequests.submit(
                 now,
                 removal.toBuilder()

@@ -16,15 +16,7 @@ public final class RandomCommands {
     private static final List<String> TYPED_KEYS =
             List.of("hash", "list", "set", "zset", "stream", "string");
     private static final List<String> STEPS = List.of(
-            ".a",
-            ".b",
-            "['c']",
-            ".*",
-            "[0]",
-            "[-1]",
-            "[0:2]",
-            "[?(@.a==1)]",
-            "[?(@.a>1&&@.a<3)]");
+            ".a", ".b", "['c']", ".*", "[0]", "[-1]", "[0:2]", "[?(@.a==1)]", "[?(@.a>1&&@.a<3)]");
     private static final List<String> JUNK =
             List.of("x", "-1", "0", "1.5", "9223372036854775807", "COUNT");
 
@@ -140,7 +132,9 @@ public final class RandomCommands {
             case "object" ->
                 "{\"a\":" + json(2) + ",\"b\":[" + json(1) + ",1,\"x\"],\"c\":{\"a\":" + json(1)
                         + "}}";
-            case "path" -> "$" + (random.nextInt(8) == 0 ? "..a" : one(STEPS)) + (random.nextBoolean() ? one(STEPS) : "");
+            case "path" ->
+                "$" + (random.nextInt(8) == 0 ? "..a" : one(STEPS))
+                        + (random.nextBoolean() ? one(STEPS) : "");
             case "element" -> "$.b[" + random.nextInt(3) + "]";
             case "definite" -> one(List.of("$.a", "$.b", "$.c", "$.c.a", "$.b[0]", "$.b[1]"));
             case "unit" -> one(List.of("m", "km", "km", "ft", "mi"));

@@ -110,7 +110,8 @@ class InputBoundTest {
                         RespWire ended = new RespWire(port)) {
                     assertThat(refused.readToEnd())
                             .isEqualTo("-ERR max number of clients reached\r\n");
-                    assertThat(ended.call("PING")).isEqualTo("-ERR max number of clients reached\r\n");
+                    assertThat(ended.call("PING"))
+                            .isEqualTo("-ERR max number of clients reached\r\n");
                     assertThat(ended.readToEnd()).isEmpty();
                 }
                 assertThat(idle.get(0).call("STATS").isOk()).isTrue();

@@ -41,7 +41,9 @@ class VocabularyTest {
         assertThat(complete("GET_V")).containsExactly("GET_VIEW");
         assertThat(complete("@7 PU")).startsWith("PUT").contains("PUBLISH");
         assertThat(complete("no")).containsExactly("nodes");
-        assertThat(complete("REPL")).as("internal verbs are not offered").containsExactly("REPLICAOF");
+        assertThat(complete("REPL"))
+                .as("internal verbs are not offered")
+                .containsExactly("REPLICAOF");
         assertThat(complete("MDEL")).as("unsupported verbs are not offered").isEmpty();
     }
 
