@@ -83,6 +83,12 @@ public final class Users {
         return next.equals(settings) ? this : new Users(version + 1, byName, libraries, next);
     }
 
+    /** Leaves out the settings that suit only this cluster's machines. A released {@code kv} could not read them. */
+    public Users forBackup() {
+        Setting kept = Setting.NOTIFY_KEYSPACE_EVENTS;
+        return new Users(version, byName, libraries, Settings.NONE.with(kept, settings.find(kept)));
+    }
+
     public boolean areKnown() {
         return version >= 0;
     }

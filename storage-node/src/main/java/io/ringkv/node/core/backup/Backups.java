@@ -148,7 +148,7 @@ public final class Backups implements StatsSource {
     }
 
     private Reply withUsers(Reply result) {
-        Users current = users.get();
+        Users current = users.get().forBackup();
         return result.isError() || current.version() == 0
                 ? result
                 : result.withBlock(current.encode());

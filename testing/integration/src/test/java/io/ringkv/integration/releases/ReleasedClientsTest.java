@@ -84,6 +84,8 @@ class ReleasedClientsTest extends SharedClusterTestBase {
         assertThat(released("get kv:a")).isEqualTo("42");
         assertThat(released("export kv:")).contains("\"key\":\"kv:a\"").hasLineCount(1);
 
+        // A setting that no release knows.
+        Tool.kv(home, coordinator(), "", "config", "set", "maxmemory", "0").assertSucceeded();
         String backup = released("backup create backups").strip();
         Tool.Result verified = Tool.kv(
                 home,

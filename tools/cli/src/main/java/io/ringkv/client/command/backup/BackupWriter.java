@@ -4,7 +4,6 @@ import io.ringkv.client.command.content.ContentDigest;
 import io.ringkv.client.command.content.Sha256;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.keys.CollectionPart;
@@ -92,8 +91,7 @@ final class BackupWriter implements AutoCloseable {
             keys += file.write(strings, parts);
             strings.forEach(digest::add);
             parts.forEach(digest::add);
-            parts.forEach(
-                    part -> requireFormat(part.needsFormat4(), Manifest.FORMAT_OF_COLLECTIONS));
+            parts.forEach(this::requireFormatOf);
             file.throwIfFailed();
             if (file.bytes() > FILE_BYTES_MAX) {
                 files.add(file.finish());
@@ -104,8 +102,12 @@ final class BackupWriter implements AutoCloseable {
         }
     }
 
-    private void requireFormat(boolean needsNewest, long otherwise) {
-        format = Math.max(format, needsNewest ? Manifest.FORMAT_OF_REDIS_8_VALUES : otherwise);
+    private void requireFormatOf(CollectionPart part) {
+        format = Math.max(
+                format,
+                part.needsFormat4()
+                        ? Manifest.FORMAT_OF_REDIS_8_VALUES
+                        : Manifest.FORMAT_OF_COLLECTIONS);
     }
 
     private Path nextFile(int database) {
@@ -135,12 +137,9 @@ final class BackupWriter implements AutoCloseable {
             openFiles.clear();
             byte[] users = beginReply.block();
             if (users != null) {
-                Users saved = Users.decode(users);
-                requireFormat(
-                        saved.settings().format() >= Formats.SETTINGS,
-                        saved.hasLibrariesOrSettings()
-                                ? Manifest.FORMAT_OF_COLLECTIONS
-                                : Manifest.FORMAT_OF_STRINGS);
+                if (Users.decode(users).hasLibrariesOrSettings()) {
+                    format = Math.max(format, Manifest.FORMAT_OF_COLLECTIONS);
+                }
                 OwnerOnly.write(folder.resolve(USERS), users);
                 files.add(new Manifest.DataFile(
                         USERS, Manifest.DataFile.USERS, 0, users.length, Sha256.of(users)));

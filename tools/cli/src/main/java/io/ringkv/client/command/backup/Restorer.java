@@ -177,7 +177,6 @@ final class Restorer {
         } catch (IOException e) {
             throw unreadable(e);
         }
-        // The other settings suit the machines of the old cluster.
         KeyEvents keyEvents = saved.settings().keyEvents();
         if (!keyEvents.isEmpty()) {
             Reply unused = cluster.sendChecked(Request.builder(Verb.SET_CONFIG)
