@@ -175,7 +175,7 @@ class DashboardTest {
             browse(cluster.coordinator(), """
                     size 1280 1200
                     open URL/
-                    until /keys\\s8\\s/.test(text('totals')) && /requests.s\\s[1-9]/.test(text('totals'))
+                    until /keys\\s9\\s/.test(text('totals')) && /requests.s\\s[1-9]/.test(text('totals'))
                     until /n1\\s● up.*B of .*B of /.test(text('servers')) && /c1 coordinator\\s● leader.*MiB of/.test(text('servers'))
                     until /4 of 4 nodes up\\s0 under-replicated/.test(text('summary'))
                     until text('events').includes('%s is UP') && text('moves').includes('moves are paused')
