@@ -63,7 +63,7 @@ public final class AccessTimes {
         return (int) Long.highestOneBit(Math.min(buckets, BUCKETS_MAX));
     }
 
-    /** Adapts the table to a new limit or policy. The times are kept, and the counters start anew. */
+    /** Adapts the table to a new limit or policy. The times are kept, and the counters are reset. */
     public void use(StoreLimit limit) {
         int before = entries.length;
         if (bucketsFor(limit) > before) {
