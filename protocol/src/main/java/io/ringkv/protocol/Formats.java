@@ -83,7 +83,7 @@ public final class Formats {
     /** The first format with settings besides the keyspace notifications. */
     public static final int SETTINGS = 4;
 
-    /** The first format whose members can pause clients, wait for syncs, and leave access times unchanged. */
+    /** The first format whose members can pause clients, wait for syncs, leave access times unchanged, and tell which client or script did what. */
     public static final int CLIENT_CONTROL = 4;
 
     /** The first format whose members can store deadlines of hash fields, JSON documents and Bloom filters. */
@@ -104,7 +104,7 @@ public final class Formats {
             return LARGE_OPERATIONS;
         }
         if (request.verb() == Verb.WAIT_SYNC
-                || request.optionCount() > 0 && request.has(Option.NO_TOUCH)) {
+                || request.optionCount() > 0 && (request.has(Option.NO_TOUCH) || request.has(Option.REPORT))) {
             return CLIENT_CONTROL;
         }
         Invocation command = request.invocation();

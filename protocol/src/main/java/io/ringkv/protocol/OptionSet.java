@@ -79,7 +79,7 @@ final class OptionSet {
     static final OptionSet READ =
             of(DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, Option.ATTEMPT, Option.NO_TOUCH);
     static final OptionSet GET = READ.and(Option.LAST_COMMIT);
-    static final OptionSet WRITE = READ.and(IF, REQUEST_ID, SETTLED);
+    static final OptionSet WRITE = READ.and(IF, REQUEST_ID, SETTLED, Option.WRITER);
     static final OptionSet PUT = WRITE.and(TTL, UNTIL, KEEP_TTL, Option.GET);
     static final OptionSet DELETE = WRITE.and(Option.GET);
     static final OptionSet COPY =
@@ -96,6 +96,7 @@ final class OptionSet {
             Option.EACH,
             Option.FLUSH,
             Option.ALL_DATABASES,
+            Option.WRITER,
             REQUEST_ID,
             SETTLED);
     static final OptionSet EVAL = READ.and(
@@ -108,6 +109,8 @@ final class OptionSet {
             Option.RIGHTS,
             Option.PINNED,
             Option.READ_KEYS,
+            Option.REPORT,
+            Option.WRITER,
             REQUEST_ID,
             SETTLED);
     static final OptionSet CALL = READ.and(
@@ -122,6 +125,8 @@ final class OptionSet {
             Option.SINCE,
             Option.RESP,
             Option.CURSOR,
+            Option.READ_KEYS,
+            Option.WRITER,
             REQUEST_ID,
             SETTLED);
 

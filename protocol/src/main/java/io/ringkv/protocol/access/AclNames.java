@@ -66,7 +66,7 @@ public final class AclNames {
             bf.scandump delex delifeq digest json.arrappend json.arrindex json.arrinsert json.arrlen json.arrpop
             json.arrtrim json.clear json.debug json.debug|help json.debug|memory json.del json.forget json.get
             json.merge json.mget json.mset json.numincrby json.nummultby json.objkeys json.objlen json.resp json.set
-            json.strappend json.strlen json.toggle json.type msetex xackdel xdelex
+            json.strappend json.strlen json.toggle json.type msetex script|show xackdel xdelex
             """));
 
     /** The commands that rules could name in format 3, but that its members cannot run. */

@@ -24,10 +24,10 @@ public enum Setting {
     SLOWLOG_LOG_SLOWER_THAN(null, integer(-1, Long.MAX_VALUE)),
     SLOWLOG_MAX_LEN("128", integer(0, 10_000)),
     LATENCY_MONITOR_THRESHOLD("0", integer(0, Long.MAX_VALUE)),
+    BUSY_REPLY_THRESHOLD("0", integer(0, Long.MAX_VALUE), "lua-time-limit"),
 
     // The remaining settings have no effect. They are kept because programs set them and read them
     // back.
-    BUSY_REPLY_THRESHOLD("5000", integer(0, Long.MAX_VALUE), "lua-time-limit"),
     HASH_MAX_LISTPACK_ENTRIES("512", integer(0, Long.MAX_VALUE), "hash-max-ziplist-entries"),
     HASH_MAX_LISTPACK_VALUE("64", Setting::bytes, "hash-max-ziplist-value"),
     HLL_SPARSE_MAX_BYTES("3000", Setting::bytes),
@@ -81,7 +81,7 @@ public enum Setting {
     }
 
     public boolean hasEffect() {
-        return compareTo(BUSY_REPLY_THRESHOLD) < 0;
+        return compareTo(HASH_MAX_LISTPACK_ENTRIES) < 0;
     }
 
     /** Returns the first format whose members know the setting. */

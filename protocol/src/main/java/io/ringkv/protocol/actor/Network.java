@@ -125,6 +125,11 @@ public interface Network extends ClientNetwork {
         // A process that accepts no connections has nothing to hold.
     }
 
+    /** From now on, the Redis clients in a database are refused because of this script; null ends that. */
+    default void setBusy(int database, @Nullable BusyScript script) {
+        // A process that accepts no connections refuses nobody.
+    }
+
     /** Returns the CPU time that this event loop has used; a constant if that cannot be measured. */
     default long cpuNanos() {
         return 0;

@@ -1,5 +1,6 @@
 package io.ringkv.protocol.message;
 
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Something that a node sends to subscribers, without their request. Immutable; its arrays are shared. */
@@ -15,7 +16,7 @@ public final class Message {
         SHARD_PUBLISHED,
         /** A keyspace notification. Clients receive it like a published message. */
         KEY_EVENT,
-        /** The channel is a key that has changed. With a payload, all keys may have changed. */
+        /** The channel is a key that has changed. The payload is empty, its writer's id, or * if all keys may have changed. */
         INVALIDATION,
         /** The payload describes a command. */
         MONITORED
@@ -37,8 +38,17 @@ public final class Message {
         this.pattern = pattern;
     }
 
-    public static Message invalidation(byte[] key) {
-        return new Message(Kind.INVALIDATION, key, EMPTY);
+    /** @param writer the id of the client that must not be told; 0 for none */
+    public static Message invalidation(byte[] key, long writer) {
+        return new Message(
+                Kind.INVALIDATION,
+                key,
+                writer == 0 ? EMPTY : ByteBuffer.allocate(Long.BYTES).putLong(writer).array());
+    }
+
+    /** Returns the id of the client that must not get this invalidation; 0 for none. */
+    public long writer() {
+        return payload.length == Long.BYTES ? ByteBuffer.wrap(payload).getLong() : 0;
     }
 
     public static Message invalidationOfAllKeys() {
@@ -46,7 +56,7 @@ public final class Message {
     }
 
     public boolean invalidatesAllKeys() {
-        return kind == Kind.INVALIDATION && payload.length > 0;
+        return kind == Kind.INVALIDATION && payload.length == 1;
     }
 
     public static Message monitored(byte[] line) {

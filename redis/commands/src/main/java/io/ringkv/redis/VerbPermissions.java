@@ -239,7 +239,7 @@ public final class VerbPermissions {
                 request.verb().name().toLowerCase(Locale.ROOT);
             case INCR -> request.has(Option.BY) ? "incrby" : "incr";
             case EVAL -> scriptCommand(request) + (request.has(Option.READ_ONLY) ? "_ro" : "");
-            case SCRIPT -> "script|" + subcommand(request, "load", "exists", "flush", "kill");
+            case SCRIPT -> "script|" + subcommand(request, "load", "exists", "show", "flush", "kill");
             case LIBRARIES ->
                 "function|" + subcommand(request, "restore", "dump", "delete", "load");
             case COUNT -> request.has(Option.SAMPLE) ? "randomkey" : "dbsize";

@@ -79,6 +79,23 @@ class JsonLimitsTest {
         assertThat(server.run("JSON.GET copy")).isEqualTo("[1]");
     }
 
+    /** A layout makes the command parse the document, which it otherwise avoids. */
+    @Test
+    void members_are_found_without_parsing_whatever_precedes_them() {
+        server.run("JSON.SET k $", "{\"\":{},\"s\":\"\\\"b\\\":},\\\\\",\"l\":[{\"b\":[]}],\"\\u0062\":{\"\u00e9\\n\":-1e30,\"b\":{\"b\":null}}}");
+        List<String> names = List.of("", "s", "l", "b", "\u00e9\\n", "none");
+        for (String first : names) {
+            for (String second : names) {
+                for (String path : List.of("$['" + first + "']", "$['" + first + "']['" + second + "']")) {
+                    assertThat(server.run("JSON.GET k", path))
+                            .as(path)
+                            .isEqualTo(server.run("JSON.GET k SPACE ~", path).replace("~", ""));
+                }
+            }
+        }
+        assertThat(server.run("JSON.GET k .b.b")).isEqualTo("{\"b\":null}");
+    }
+
     /** An exception other than an error reply fails the test. */
     @Test
     void random_paths_get_an_error_or_valid_json() {

@@ -22,7 +22,6 @@ import java.util.Set;
  * redis.register_function}; afterwards the functions see the globals of scripts.
  */
 final class LibraryScope {
-    private static final String REGISTER = "redis.register_function";
     private static final List<String> CONSTANTS = List.of(
             "LOG_DEBUG",
             "LOG_VERBOSE",
@@ -41,31 +40,36 @@ final class LibraryScope {
     private final List<RegisteredFunction> functions = new ArrayList<>();
     private boolean registering = true;
 
+    /** The name by which the library has last called the registration, for errors. */
+    private String calledAs = "";
+
     LibraryScope(Memory memory, Table scriptGlobals) {
         this.memory = memory;
         this.scriptGlobals = scriptGlobals;
-        Library redis = new Library(memory)
-                .add("register_function", this::register)
-                .add("log", call -> Call.nothing());
-        CONSTANTS.forEach(name -> redis.set(name, ((Table) scriptGlobals.get("redis")).get(name)));
-        Table visible = new Library(memory)
-                .set("redis", redis.table())
-                .set("server", redis.table())
-                .table();
-        for (Table table : List.of(redis.table(), visible)) {
-            table.setMetatable(scriptGlobals.metatable());
-            table.setReadOnly(true);
+        Library visible = new Library(memory);
+        for (String alias : List.of("redis", "server")) {
+            Library api = new Library(memory)
+                    .add("register_function", call -> register(call, alias))
+                    .add("log", call -> Call.nothing());
+            CONSTANTS.forEach(name -> api.set(name, ((Table) scriptGlobals.get("redis")).get(name)));
+            visible.set(alias, sealed(api.table()));
         }
         callbacks = new Table(memory);
         // The callbacks are reachable from the globals, so that they count towards the memory
         // limit.
         metatable = new Library(memory)
-                .set("__index", visible)
+                .set("__index", sealed(visible.table()))
                 .set("callbacks", callbacks)
                 .table();
         globals = new Table(memory);
         globals.setMetatable(metatable);
         globals.setReadOnly(true);
+    }
+
+    private Table sealed(Table table) {
+        table.setMetatable(scriptGlobals.metatable());
+        table.setReadOnly(true);
+        return table;
     }
 
     Table globals() {
@@ -87,21 +91,22 @@ final class LibraryScope {
         return callback;
     }
 
-    private Object[] register(Call call) {
+    private Object[] register(Call call, String alias) {
+        calledAs = alias + ".register_function";
         if (!registering) {
-            throw error(REGISTER + " can only be called on FUNCTION LOAD command");
+            throw error(calledAs + " can only be called on FUNCTION LOAD command");
         }
         if (call.count() == 2) {
-            String name = text(call.get(1), "first argument to " + REGISTER + " must be a string");
+            String name = text(call.get(1), "first argument to " + calledAs + " must be a string");
             add(
                     new RegisteredFunction(name, null, List.of()),
                     callback(call.get(2), "second argument to "));
         } else if (call.count() != 1) {
-            throw error("wrong number of arguments to " + REGISTER);
+            throw error("wrong number of arguments to " + calledAs);
         } else if (call.get(1) instanceof Table named) {
             registerNamed(call, named);
         } else {
-            throw error("calling " + REGISTER
+            throw error("calling " + calledAs
                     + " with a single argument is only applicable to Lua table"
                     + " (representing named arguments).");
         }
@@ -116,21 +121,21 @@ final class LibraryScope {
         for (int i = named.next(0); i > 0; i = named.next(i)) {
             String key = text(
                             named.keyAt(i),
-                            "named argument key given to " + REGISTER + " is not a string")
+                            "named argument key given to " + calledAs + " is not a string")
                     .toLowerCase(Locale.ROOT);
-            String notText = key + " argument given to " + REGISTER + " must be a string";
+            String notText = key + " argument given to " + calledAs + " must be a string";
             Object value = named.valueAt(i);
             switch (key) {
                 case "function_name" -> name = text(value, notText);
                 case "description" -> description = text(value, notText);
                 case "callback" -> callback = callback(value, "callback argument given to ");
                 case "flags" -> flags = flags(call, value);
-                default -> throw error("unknown argument given to " + REGISTER);
+                default -> throw error("unknown argument given to " + calledAs);
             }
             call.machine().work(value instanceof Text text ? text.length() / 16 : 1);
         }
         if (name == null || callback == null) {
-            throw error(REGISTER + " must get a " + (name == null ? "function name" : "callback")
+            throw error(calledAs + " must get a " + (name == null ? "function name" : "callback")
                     + " argument");
         }
         add(new RegisteredFunction(name, description, flags), callback);
@@ -138,7 +143,7 @@ final class LibraryScope {
 
     private List<String> flags(Call call, Object value) {
         if (!(value instanceof Table table)) {
-            throw error("flags argument to " + REGISTER
+            throw error("flags argument to " + calledAs
                     + " must be a table representing function flags");
         }
         Set<String> given = new HashSet<>();
@@ -170,7 +175,7 @@ final class LibraryScope {
         if (value instanceof Function function) {
             return function;
         }
-        throw error(which + REGISTER + " must be a function");
+        throw error(which + calledAs + " must be a function");
     }
 
     private String text(Object value, String otherwise) {

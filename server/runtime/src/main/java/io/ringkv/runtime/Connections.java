@@ -2,6 +2,7 @@ package io.ringkv.runtime;
 
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
@@ -11,6 +12,7 @@ import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
+import io.ringkv.protocol.actor.BusyScript;
 import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.memory.MemoryAccount;
@@ -78,6 +80,7 @@ final class Connections implements Network {
     private final PasswordWorker passwordWorker;
     private final PasswordRequests passwordRequests;
     private final ClientPause pause = new ClientPause();
+    private final @Nullable BusyScript[] busyScripts = new BusyScript[Slots.DATABASES];
     private long idleNanosMax;
     private long idleCheckedAt = System.nanoTime();
     private boolean isDraining;
@@ -183,6 +186,7 @@ final class Connections implements Network {
                 lastCommits,
                 System::currentTimeMillis);
         client.join(shards.activity().server(), inFlightLimit::isFarExceeded);
+        client.useBusyScripts(database -> busyScripts[database]);
         return client;
     }
 
@@ -228,6 +232,11 @@ final class Connections implements Network {
     @Override
     public void useFormat(int format) {
         shards.activity().server().useFormat(format);
+    }
+
+    @Override
+    public void setBusy(int database, @Nullable BusyScript script) {
+        busyScripts[database] = script;
     }
 
     ClientPause pause() {

@@ -272,6 +272,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.logTail.shrink();
         parts.primaryRoles.expire(now);
         parts.requests.tick(now);
+        parts.busyScripts.tick(now);
         parts.transactions.tick(now);
         boolean mustWait = parts.transactions.hasOpenGroup();
         if (isMaintenanceDelayed || !mustWait) {

@@ -66,6 +66,7 @@ import io.ringkv.node.core.transfer.MoveThrottle;
 import io.ringkv.node.core.transfer.StagedTransfers;
 import io.ringkv.node.core.transfer.TransferInstaller;
 import io.ringkv.node.core.transfer.TransferWriter;
+import io.ringkv.node.core.write.BusyScripts;
 import io.ringkv.node.core.write.ScriptKill;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.access.Users;
@@ -107,6 +108,7 @@ final class NodeParts {
     final DataRequests data;
     final ReplyCacheSync replyCacheSync;
     final ScriptKill scriptKill;
+    final BusyScripts busyScripts;
     final SessionFloors sessionFloors;
     final Purges purges;
     final Expiries expiries;
@@ -307,6 +309,7 @@ final class NodeParts {
                 clock);
         scriptKill = new ScriptKill(
                 network, peers, requests.writes.longOperations, transactions::killScript);
+        busyScripts = new BusyScripts(network, peers, requests.writes.longOperations);
 
         pageCollector = new PageCollector(primaryRoles, rows, requests.writes, config);
         flushedKeys = new FlushedKeyCollector(primaryRoles, rows, requests.writes, purges, config);
@@ -412,6 +415,7 @@ final class NodeParts {
 
     private void usersChanged(Users changed) {
         settings.apply(changed.settings());
+        busyScripts.use(changed.settings());
         clients.usersChanged(changed);
     }
 

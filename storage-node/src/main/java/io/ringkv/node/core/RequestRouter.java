@@ -4,6 +4,7 @@ import io.ringkv.node.core.clients.ClientServices;
 import io.ringkv.node.core.cluster.PeerScripts;
 import io.ringkv.node.core.forward.Forwarded;
 import io.ringkv.node.core.scan.Flushes;
+import io.ringkv.node.core.write.BusyScripts;
 import io.ringkv.node.core.write.ScriptKill;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -27,7 +28,8 @@ final class RequestRouter {
             Option.ID_OF_NODE,
             Option.STORE_ID,
             Option.QUEUE_TIMEOUT,
-            Option.FLUSH);
+            Option.FLUSH,
+            Option.WRITER);
 
     private final NodeParts parts;
 
@@ -51,6 +53,10 @@ final class RequestRouter {
             case SCRIPT -> {
                 if (ScriptKill.isKillRequest(request)) {
                     parts.scriptKill.request(now, connection, sequence, request);
+                } else if (BusyScripts.isAnnouncement(request)
+                        && parts.handshakes.inboundPeer(connection) != null) {
+                    parts.busyScripts.receive(now, request);
+                    parts.network.sendReply(connection, sequence, Reply.ok());
                 } else if (PeerScripts.isPinRequest(request)
                         && parts.handshakes.inboundPeer(connection) != null) {
                     parts.network.sendReply(
@@ -158,7 +164,7 @@ final class RequestRouter {
                     now,
                     connection,
                     sequence,
-                    request,
+                    parts.clients.withWriter(connection, request),
                     Forwarded.of(request, parts.config.timing().requestTimeoutNanos()));
         }
     }

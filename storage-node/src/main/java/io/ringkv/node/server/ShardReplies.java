@@ -38,6 +38,7 @@ final class ShardReplies {
             "cpu-system-ms",
             "clients-max",
             "connections-rejected",
+            "cached-scripts",
             "channels",
             "patterns",
             "shard-channels");

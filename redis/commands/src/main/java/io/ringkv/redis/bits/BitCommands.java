@@ -79,9 +79,13 @@ public final class BitCommands {
             throw RespException.syntax();
         }
         long start = args.count() > first ? args.integer(first) : 0;
-        long end = args.count() > first + 1 ? args.integer(first + 1) : -1;
         boolean inBits = args.is(first + 2, "bit", 0);
-        if (args.count() > first + 2 && !inBits && !args.is(first + 2, "byte", 0)) {
+        boolean hasBadUnit = args.count() > first + 2 && !inBits && !args.is(first + 2, "byte", 0);
+        if (hasBadUnit && args.name().equals("bitpos")) {
+            throw RespException.syntax();
+        }
+        long end = args.count() > first + 1 ? args.integer(first + 1) : -1;
+        if (hasBadUnit) {
             throw RespException.syntax();
         }
         int unit = inBits ? 1 : Byte.SIZE;
@@ -92,6 +96,8 @@ public final class BitCommands {
     }
 
     private static void bitcount(Args args, Keyspace keys, RespWriter out) throws RespException {
+        // Malformed arguments take precedence over a key of the wrong type.
+        range(args, 2, 0);
         Bitmap bitmap = new Bitmap(keys, args.bytes(1));
         IndexRange range = range(args, 2, bitmap.length());
         boolean isReversed =
@@ -102,6 +108,7 @@ public final class BitCommands {
     private static void bitpos(Args args, Keyspace keys, RespWriter out) throws RespException {
         args.integer(2);
         long wanted = args.integer(2, 0, 1, "The bit argument must be 1 or 0.");
+        range(args, 3, 0);
         Bitmap bitmap = new Bitmap(keys, args.bytes(1));
         IndexRange range = range(args, 3, bitmap.length());
         if (!keys.exists(args.bytes(1))) {

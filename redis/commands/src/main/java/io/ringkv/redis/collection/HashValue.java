@@ -129,6 +129,11 @@ public final class HashValue {
         return deadlines.count() > 0;
     }
 
+    /** Whether a field with this deadline has expired. */
+    public boolean isPast(long deadlineMs) {
+        return deadlines.isPast(deadlineMs);
+    }
+
     /** Returns when an existing field expires, or {@link Row#NEVER}. */
     public long deadline(byte[] field) {
         return deadlines.of(field);

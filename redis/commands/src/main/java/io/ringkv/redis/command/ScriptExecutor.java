@@ -18,8 +18,10 @@ public final class ScriptExecutor {
     /** What a script needs of its node besides the keys. */
     public interface Node {
 
-        /** Takes the keys of a read-only command. */
-        void onRead(int database, List<byte[]> keys);
+        /** Takes a command that is about to be executed. */
+        void onCall(int database, Args args);
+
+        void onDenial(Denial denial);
 
         /** Returns the reply to {@code INFO} or {@code PUBSUB} in RESP. */
         byte[] query(Args args, boolean resp3);
@@ -61,9 +63,7 @@ public final class ScriptExecutor {
             if (args.name().equals("select")) {
                 keys = new Keyspace(keys).inDatabase(args.database(1)).store();
             }
-            if (args.command().has(Flag.READONLY)) {
-                node.onRead(Slots.databaseOf(keys.slot()), args.keys());
-            }
+            node.onCall(Slots.databaseOf(keys.slot()), args);
             return isQuery(args.command())
                     ? node.query(args, resp3)
                     : executor.execute(args, true, keys, resp3);
@@ -157,6 +157,7 @@ public final class ScriptExecutor {
     private void authorize(Args args) throws RespException {
         Denial denial = denialOf(args);
         if (denial != null) {
+            node.onDenial(denial);
             throw new RespException("ERR The user executing the script can't "
                     + switch (denial.kind()) {
                         case COMMAND -> "run this command or subcommand";

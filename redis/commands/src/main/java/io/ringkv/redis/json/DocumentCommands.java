@@ -222,18 +222,13 @@ public final class DocumentCommands {
     private static byte[] text(Document document, List<JsonPath> paths, JsonWriter.Layout layout)
             throws RespException {
         boolean isLegacy = paths.stream().allMatch(JsonPath::isLegacy);
-        if (paths.size() == 1
-                && paths.get(0).isRoot()
-                && layout.equals(JsonWriter.Layout.COMPACT)) {
-            byte[] whole = document.storedText();
-            document.cost().addVisit(whole.length);
+        byte[] found = paths.size() == 1 && layout.equals(JsonWriter.Layout.COMPACT)
+                ? StoredText.select(document.storedText(), paths.get(0), document.cost())
+                : null;
+        if (found != null) {
             return isLegacy
-                    ? whole
-                    : ByteBuffer.allocate(whole.length + 2)
-                            .put((byte) '[')
-                            .put(whole)
-                            .put((byte) ']')
-                            .array();
+                    ? found
+                    : ByteBuffer.allocate(found.length + 2).put((byte) '[').put(found).put((byte) ']').array();
         }
         Map<String, JsonNode> results = new LinkedHashMap<>();
         for (JsonPath path : paths) {

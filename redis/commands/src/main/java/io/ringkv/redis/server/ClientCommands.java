@@ -1,5 +1,7 @@
 package io.ringkv.redis.server;
 
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Option;
 import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Flag.ADMIN;
 import static io.ringkv.redis.command.Flag.LOADING;
@@ -63,7 +65,7 @@ public final class ClientCommands {
                                     "TRACKING (ON|OFF) [REDIRECT id] [PREFIX prefix]... [BCAST] [OPTIN] [OPTOUT] [NOLOOP]",
                                     -3,
                                     ClientCommands::tracking)
-                            .flags(STATEFUL, NO_MULTI)
+                            .flags(STATEFUL)
                             .summary("Sends invalidations for the keys that the client caches."),
                     session("CACHING (YES|NO)", 3, ClientCommands::caching)
                             .flags(STATEFUL)
@@ -212,7 +214,11 @@ public final class ClientCommands {
             throw new RespException(
                     "NOPERM this user has no permissions to read all keys with one of the prefixes");
         }
-        call.sendAndPause(List.of(call.toNode()), ReplyHandlers.single((reply, out) -> {
+        // The command runs after its transaction's reads, which therefore are not tracked.
+        Request request = call.isInTransactionWithReads()
+                ? call.toNode().toBuilder().option(Option.READ_KEYS).build()
+                : call.toNode();
+        call.sendAndPause(List.of(request), ReplyHandlers.single((reply, out) -> {
             client.tracking(options);
             out.ok();
         }));

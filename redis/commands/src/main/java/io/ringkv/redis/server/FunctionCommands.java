@@ -13,6 +13,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Libraries;
 import io.ringkv.protocol.access.Library;
 import io.ringkv.protocol.access.LibraryChange;
+import io.ringkv.protocol.actor.BusyScript;
 import io.ringkv.protocol.keys.Glob;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.command.Command;
@@ -22,6 +23,8 @@ import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
+
+import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -73,7 +76,7 @@ public final class FunctionCommands {
                                             FunctionCommands::restore)
                                     .flags(Flag.WRITE)
                                     .summary("Stores the libraries of a payload."),
-                            session("STATS", 2, call -> read(call, FunctionCommands::writeStats))
+                            session("STATS", 2, FunctionCommands::stats)
                                     .summary("Counts the libraries and functions."),
                             session("KILL", 2, ScriptCommands::kill)
                                     .summary("Stops the long-running functions and scripts."))
@@ -177,10 +180,29 @@ public final class FunctionCommands {
         }
     }
 
-    private static void writeStats(Libraries libraries, RespWriter out) {
+    private static void stats(Call call) {
+        BusyScript busy = call.client().busyScript();
+        read(call, (libraries, out) -> writeStats(libraries, busy, out));
+    }
+
+    /** Leaves out the keys and arguments, which the user may not be allowed to see. */
+    private static void writeRunning(BusyScript script, RespWriter out) {
+        out.map(3);
+        List.of("name", script.function(), "command").forEach(out::bulk);
+        out.array(3);
+        List.of("fcall", script.function(), Integer.toString(script.keys())).forEach(out::bulk);
+        out.bulk("duration_ms");
+        out.integer(script.runMs());
+    }
+
+    private static void writeStats(Libraries libraries, @Nullable BusyScript busy, RespWriter out) {
         out.map(2);
         out.bulk("running_script");
-        out.nil();
+        if (busy != null && busy.isFunction()) {
+            writeRunning(busy, out);
+        } else {
+            out.nil();
+        }
         out.bulk("engines");
         out.map(1);
         out.bulk(ENGINE);

@@ -1,5 +1,7 @@
 package io.ringkv.redis.server;
 
+import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Flag.ADMIN;
 import static io.ringkv.redis.command.Flag.LOADING;
@@ -57,6 +59,9 @@ public final class LatencyCommands {
                                     .flags(ADMIN)
                                     .summary(
                                             "Returns the recent latency spikes of the event command."),
+                            session("DOCTOR", 2, LatencyCommands::doctor)
+                                    .flags(ADMIN)
+                                    .summary("Describes the recent latency spikes."),
                             session("RESET [event...]", -2, LatencyCommands::reset)
                                     .flags(ADMIN)
                                     .summary("Forgets the latency spikes."),
@@ -104,6 +109,20 @@ public final class LatencyCommands {
                 out.integer(sample.second());
                 out.integer(sample.millis());
             }
+        });
+    }
+
+    private static void doctor(Call call) {
+        LatencyMonitor monitor = call.client().server().latency();
+        call.reply(out -> {
+            LongSummaryStatistics spikes =
+                    monitor.samples().stream().mapToLong(LatencyMonitor.Sample::millis).summaryStatistics();
+            out.verbatim(spikes.getCount() == 0
+                    ? "No latency spike has been recorded. Check that latency-monitor-threshold is above 0.\n"
+                    : String.format(
+                            Locale.ROOT,
+                            "%s: %d latency spikes (average %.0f ms). Worst all time event %d ms. SLOWLOG GET lists the slow commands.\n",
+                            EVENT, spikes.getCount(), spikes.getAverage(), monitor.longestMs()));
         });
     }
 

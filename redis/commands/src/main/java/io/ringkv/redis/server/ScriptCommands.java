@@ -1,6 +1,7 @@
 package io.ringkv.redis.server;
 
 import static io.ringkv.redis.command.Declaration.container;
+import static io.ringkv.redis.command.Flag.ADMIN;
 import static io.ringkv.redis.command.Flag.MAY_REPLICATE;
 import static io.ringkv.redis.command.Flag.NOSCRIPT;
 import static io.ringkv.redis.command.Flag.READONLY;
@@ -12,6 +13,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.actor.BusyScript;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.ScriptCall;
@@ -52,6 +54,9 @@ public final class ScriptCommands {
                                     .summary("Caches a script and returns its SHA-1."),
                             session("EXISTS sha1...", -3, ScriptCommands::exists)
                                     .summary("Checks whether scripts are cached."),
+                            session("SHOW sha1", 3, call -> call.send(request("SHOW").argument(call.option(2)), ReplyHandlers.VALUE))
+                                    .flags(ADMIN)
+                                    .summary("Returns the source of a cached script."),
                             session("FLUSH [ASYNC|SYNC]", -2, ScriptCommands::flush)
                                     .summary("Empties the script cache."),
                             session("KILL", 2, ScriptCommands::kill)
@@ -128,7 +133,11 @@ public final class ScriptCommands {
         call.send(request("FLUSH"), ReplyHandlers.OK);
     }
 
-    static void kill(Call call) {
+    static void kill(Call call) throws RespException {
+        BusyScript busy = call.client().busyScript();
+        if (busy != null && busy.isFunction() != call.args().name().equals("function|kill")) {
+            throw new RespException(busy.error());
+        }
         call.send(request("KILL"), ReplyHandlers.single((reply, out) -> {
             if (reply.longField("ended", 0) > 0) {
                 out.ok();

@@ -20,6 +20,13 @@ public final class AclLog {
     /** Equal denials within this time share an entry. */
     private static final long GROUPING_MS = 60_000;
 
+    /** Where a command was called. */
+    public enum Context {
+        TOPLEVEL,
+        MULTI,
+        LUA
+    }
+
     /** Why a request was denied, in Redis' words, and what it has tried to access. */
     private record Event(String reason, String context, String object, String user) {}
 
@@ -34,12 +41,12 @@ public final class AclLog {
 
     /** @param client the connection's line of {@code CLIENT LIST} */
     public void denied(
-            Denial denial, boolean inTransaction, String user, String client, long nowMs) {
+            Denial denial, Context context, String user, String client, long nowMs) {
         String reason = denial.kind().name().toLowerCase(Locale.ROOT);
         add(
                 new Event(
                         reason,
-                        inTransaction ? "multi" : "toplevel",
+                        context.name().toLowerCase(Locale.ROOT),
                         shortened(denial.name()),
                         user),
                 client,
@@ -50,7 +57,7 @@ public final class AclLog {
         add(new Event("auth", "toplevel", "AUTH", shortened(user)), client, nowMs);
     }
 
-    private static String shortened(String name) {
+    static String shortened(String name) {
         return name.substring(0, Math.min(name.length(), NAME_CHARS_MAX));
     }
 

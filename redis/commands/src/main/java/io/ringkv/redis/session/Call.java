@@ -73,6 +73,10 @@ public final class Call {
         return session;
     }
 
+    public boolean isInTransactionWithReads() {
+        return session.isPreparingExec() && transaction().executesReads();
+    }
+
     /** Sends a request to this node. The handler writes the command's reply. */
     public void send(Request.Builder request, ReplyHandler handler) {
         session.send(request.build(), handler);
@@ -96,11 +100,8 @@ public final class Call {
     public void sendScript(Request eval, byte[] name) throws RespException {
         Tracking tracking = client().tracking();
         boolean isTracked = tracking != null && tracking.coversCommand() && client().isInServer();
-        session.scriptRoutes()
-                .send(
-                        this,
-                        isTracked ? eval.toBuilder().option(Option.READ_KEYS).build() : eval,
-                        name);
+        Request tracked = isTracked ? eval.toBuilder().option(Option.READ_KEYS).build() : eval;
+        session.scriptRoutes().send(this, ScriptReport.requestedBy(session, tracked), name);
     }
 
     /** Returns the request with which this node, and not a primary, executes the command. */

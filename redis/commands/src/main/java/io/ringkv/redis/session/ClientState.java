@@ -4,6 +4,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.actor.BusyScript;
 import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.WallClock;
 import io.ringkv.redis.command.Args;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 
 /** The settings of one client connection, such as its name, its protocol version and its selected database. */
 public final class ClientState {
@@ -57,6 +59,7 @@ public final class ClientState {
     private final WallClock clock;
     private final long connectedMs;
     private BooleanSupplier isServerBusy = () -> false;
+    private IntFunction<@Nullable BusyScript> busyScripts = any -> null;
     private ServerState server = new ServerState();
     private long bytesReceived;
     private long bytesSent;
@@ -127,6 +130,20 @@ public final class ClientState {
         return server;
     }
 
+    CommandMonitor monitor() {
+        return monitor;
+    }
+
+    /** Returns the script because of which the commands of this client are refused; null if there is none. */
+    public @Nullable BusyScript busyScript() {
+        return database == 0 ? null : busyScripts.apply(database);
+    }
+
+    /** @param byDatabase returns the script that has blocked a database for too long, or null */
+    public void useBusyScripts(IntFunction<@Nullable BusyScript> byDatabase) {
+        busyScripts = byDatabase;
+    }
+
     String localAddress() {
         return localAddress;
     }
@@ -138,10 +155,14 @@ public final class ClientState {
 
     /** Adds a request that the user's rules deny to {@code ACL LOG}. */
     public void logDenial(Denial denial, Login login, boolean inTransaction) {
+        logDenial(denial, login, inTransaction ? AclLog.Context.MULTI : AclLog.Context.TOPLEVEL);
+    }
+
+    void logDenial(Denial denial, Login login, AclLog.Context context) {
         server.aclLog()
                 .denied(
                         denial,
-                        inTransaction,
+                        context,
                         login.user().name(),
                         info(0, login, 0).line(),
                         clock.millis());

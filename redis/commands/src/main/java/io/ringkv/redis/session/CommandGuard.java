@@ -2,6 +2,7 @@ package io.ringkv.redis.session;
 
 import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.actor.BusyScript;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandPermissions;
@@ -15,7 +16,16 @@ import java.util.List;
 final class CommandGuard {
     private static final List<String> WHILE_SUBSCRIBED = List.of("ping", "quit", "reset");
 
+    private static final List<String> WHILE_BUSY = List.of(
+            "auth", "hello", "quit", "reset", "multi", "discard", "unwatch", "script|kill", "function|kill", "function|stats");
+
     private CommandGuard() {}
+
+    /** Returns the error for a command in a database that a script has blocked for too long; otherwise null. */
+    static @Nullable String refusalWhileBusy(Args args, ClientState client) {
+        BusyScript script = client.busyScript();
+        return script == null || WHILE_BUSY.contains(args.name()) ? null : script.error();
+    }
 
     /** Returns the error, or null if the command is allowed. */
     static @Nullable String refusal(Args args, Session session) {

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.function.Consumer;
 
 /** Describes the commands of a server's clients for {@code MONITOR}. */
@@ -61,14 +60,24 @@ public final class CommandMonitor {
     }
 
     private void report(List<byte[]> words, int database, String address) {
+        send(describe(words, database, address));
+    }
+
+    boolean isActive() {
+        return receiver != null;
+    }
+
+    /** Sends a description with the current time, if somebody monitors. */
+    void send(String description) {
         long millis = clock.millis();
-        StringBuilder line = new StringBuilder(String.format(
-                Locale.ROOT,
-                "%d.%03d000 [%d %s]",
-                millis / 1000,
-                millis % 1000,
-                database,
-                address));
+        if (receiver != null) {
+            receiver.accept(String.format(Locale.ROOT, "%d.%03d000 %s", millis / 1000, millis % 1000, description)
+                    .getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    static String describe(List<byte[]> words, int database, String address) {
+        StringBuilder line = new StringBuilder("[" + database + " " + address + "]");
         int next = 0;
         while (next < words.size() && line.length() < LINE_CHARS_MAX) {
             appendQuoted(words.get(next++), line);
@@ -76,7 +85,7 @@ public final class CommandMonitor {
         if (next < words.size()) {
             line.append(" \"... (").append(words.size() - next).append(" more arguments)\"");
         }
-        Objects.requireNonNull(receiver).accept(line.toString().getBytes(StandardCharsets.UTF_8));
+        return line.toString();
     }
 
     private static void appendQuoted(byte[] word, StringBuilder line) {

@@ -1,5 +1,6 @@
 package io.ringkv.redis.session;
 
+import java.util.concurrent.atomic.LongAdder;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -29,6 +30,7 @@ public final class InfoCommand {
             "CPU",
             "Modules",
             "Commandstats",
+            "Errorstats",
             "Cluster",
             "Keyspace");
 
@@ -126,6 +128,7 @@ public final class InfoCommand {
                 seconds("used_cpu_user", "cpu-user-ms");
             }
             case "commandstats" -> node.commands().forEach(this::commandStats);
+            case "errorstats" -> client.server().errors().forEach((code, count) -> field("errorstat_" + code, "count=" + count.sum()));
             case "cluster" -> field("cluster_enabled", client.clusterMode() ? 1 : 0);
             case "keyspace" -> keyspace();
             default -> {
@@ -158,6 +161,7 @@ public final class InfoCommand {
         gauge("maxclients", "clients-max");
         field("blocked_clients", node.number("blocked-clients"));
         field("total_blocking_keys", node.number("blocking-keys"));
+        field("total_blocking_keys_on_nokey", node.number("blocking-group-keys"));
         field("pubsub_clients", node.number("subscribers"));
         field("tracking_clients", node.number("tracking-clients"));
     }
@@ -172,6 +176,7 @@ public final class InfoCommand {
         if (node.has("memory-total")) {
             bytes("total_system_memory", node.number("memory-total"));
         }
+        field("number_of_cached_scripts", node.number("cached-scripts"));
         bytes("maxmemory", node.number("store-bytes-max"));
         field("maxmemory_policy", node.has("eviction") ? node.text("eviction") : "noeviction");
     }
@@ -203,6 +208,7 @@ public final class InfoCommand {
         field("pubsub_patterns", node.number("patterns"));
         field("pubsubshard_channels", node.number("shard-channels"));
         field("tracking_total_keys", node.number("tracked-keys"));
+        field("total_error_replies", client.server().errors().values().stream().mapToLong(LongAdder::sum).sum());
         AclLog denied = client.server().aclLog();
         field("acl_access_denied_auth", denied.count("auth"));
         field("acl_access_denied_cmd", denied.count("command"));

@@ -1,5 +1,6 @@
 package io.ringkv.redis.session;
 
+import java.nio.charset.StandardCharsets;
 import io.netty.buffer.ByteBuf;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.wire.RespWriter;
@@ -9,6 +10,8 @@ import java.util.Deque;
 
 /** The commands of a connection that have no reply yet, in order, and the memory that the large ones hold. */
 final class PendingReplies {
+    private static final int ERROR_CODE_BYTES_MAX = 32;
+
     private static final class Pending {
         final ReplyHandler handler;
 
@@ -19,6 +22,7 @@ final class PendingReplies {
         final boolean silent;
 
         long bytes;
+        boolean hasWritten;
 
         Pending(ReplyHandler handler, boolean resp3, boolean silent) {
             this.silent = silent;
@@ -75,6 +79,10 @@ final class PendingReplies {
         }
         int start = out.writerIndex();
         boolean isComplete = oldest.handler.accept(reply, writer.to(out, oldest.resp3));
+        if (isComplete && !oldest.hasWritten && out.writerIndex() > start && out.getByte(start) == '-') {
+            client.server().countError(errorCode(out, start + 1));
+        }
+        oldest.hasWritten |= out.writerIndex() > start;
         if (oldest.silent) {
             out.writerIndex(start);
         }
@@ -84,5 +92,12 @@ final class PendingReplies {
         queue.remove();
         bytes -= oldest.bytes;
         return true;
+    }
+
+    /** Returns the first word of an error if that is a code, and otherwise ERR. */
+    private static String errorCode(ByteBuf out, int from) {
+        int length = Math.min(ERROR_CODE_BYTES_MAX, out.writerIndex() - from);
+        int end = out.forEachByte(from, length, each -> each >= 'A' && each <= 'Z');
+        return end > from && out.getByte(end) <= ' ' ? out.toString(from, end - from, StandardCharsets.US_ASCII) : "ERR";
     }
 }

@@ -27,26 +27,27 @@ final class ScriptRoutes {
 
     /** @param name identifies the script */
     void send(Call call, Request eval, byte[] name) throws RespException {
+        ReplyHandler handler = eval.has(Option.REPORT) ? ScriptReport.handler(call.session()) : ReplyHandlers.RAW;
         if (!appliesTo(call.client())) {
-            call.session().send(eval, ReplyHandlers.RAW);
+            call.session().send(eval, handler);
             return;
         }
         int script = Arrays.hashCode(name);
         Boolean leaves = leavesSlot.get(script);
         if (Boolean.TRUE.equals(leaves) || !call.args().isInOneSlot(0)) {
-            call.session().send(KeyRouting.acrossSlots(eval, call.client()), ReplyHandlers.RAW);
+            call.session().send(KeyRouting.acrossSlots(eval, call.client()), handler);
             return;
         }
         if (call.session().isPreparingExec()) {
             // Only the whole transaction reports whether it has crossed slots.
-            call.session().send(eval, ReplyHandlers.RAW);
+            call.session().send(eval, handler);
             return;
         }
         ReplyHandler observer = (reply, out) -> {
             if (!reply.isError()) {
                 remember(script, reply.field(Option.CROSS_SLOT.wireName()) != null);
             }
-            return ReplyHandlers.RAW.accept(reply, out);
+            return handler.accept(reply, out);
         };
         if (leaves == null) {
             call.sendAndPause(List.of(eval), observer);

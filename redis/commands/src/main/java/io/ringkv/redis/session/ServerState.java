@@ -1,9 +1,15 @@
 package io.ringkv.redis.session;
 
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.Map;
 import io.ringkv.protocol.Formats;
 
 /** What the connections of one server process share besides the data. Thread-safe. */
 public final class ServerState {
+    private static final int ERROR_CODES_MAX = 128;
+
+    private final Map<String, LongAdder> errors = new ConcurrentSkipListMap<>();
     private final AclLog aclLog = new AclLog();
     private final LatencyMonitor latency = new LatencyMonitor();
     private volatile NodeReport atReset = NodeReport.EMPTY;
@@ -11,6 +17,20 @@ public final class ServerState {
 
     public void useFormat(int enabled) {
         format = enabled;
+    }
+
+    int format() {
+        return format;
+    }
+
+    /** Counts an error reply by its first word. Scripts can make up any number of those. */
+    void countError(String code) {
+        errors.computeIfAbsent(errors.size() < ERROR_CODES_MAX || errors.containsKey(code) ? code : "ERR", any -> new LongAdder())
+                .increment();
+    }
+
+    Map<String, LongAdder> errors() {
+        return errors;
     }
 
     /** Returns the newest Redis version whose data commands are all available. Clients choose their commands by it. */
@@ -34,5 +54,6 @@ public final class ServerState {
     public void resetStatistics(NodeReport current) {
         atReset = current;
         aclLog.resetCounts();
+        errors.clear();
     }
 }

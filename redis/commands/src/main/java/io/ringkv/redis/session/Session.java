@@ -68,6 +68,9 @@ public final class Session {
     private boolean canFetchChunks = true;
     private boolean hasInputEnded;
 
+    /** Whether the last command was refused because of a script. */
+    private boolean wasBusy;
+
     /** Collects what the queued commands would send while {@code EXEC} prepares them; null otherwise. */
     private @Nullable List<Exec.Part> execParts;
 
@@ -126,7 +129,7 @@ public final class Session {
         try {
             args = table.parse(words);
         } catch (RespException e) {
-            rejectMalformed(words, e.error());
+            reject(table.find(words), e.error());
             return;
         }
         client.received(args);
@@ -144,12 +147,11 @@ public final class Session {
         return transaction.isOpen() && args.name().equals("exec");
     }
 
-    private void rejectMalformed(List<byte[]> words, String error) {
-        Command command = table.find(words);
+    private void reject(@Nullable Command command, String error) {
         if (transaction.isOpen() && command != null && command.name().equals("exec")) {
             transaction.discard();
             reject("EXECABORT Transaction discarded because of: "
-                    + error.substring("ERR ".length()));
+                    + error.replaceFirst("^ERR ", ""));
         } else {
             reject(error);
         }
@@ -187,6 +189,15 @@ public final class Session {
         String denied = CommandGuard.refusal(args, this);
         if (denied != null) {
             reject(denied);
+            return;
+        }
+        // Like Redis, let the commands that follow a client's own script wait for it.
+        String busy = (pending.size() == 0 || wasBusy) && !isPreparingExec()
+                ? CommandGuard.refusalWhileBusy(args, client)
+                : null;
+        wasBusy = busy != null;
+        if (busy != null) {
+            reject(args.command(), busy);
             return;
         }
         try {

@@ -128,6 +128,11 @@ public final class Tracking {
         return redirect;
     }
 
+    /** Whether the client gets no invalidations for its own writes. */
+    public boolean noLoop() {
+        return noLoop;
+    }
+
     /** Returns the flags of {@code CLIENT TRACKINGINFO}. */
     public List<String> flags() {
         return Stream.of(
@@ -160,13 +165,15 @@ public final class Tracking {
         return optIn ? hasCachingChoice : !broadcast && !hasCachingChoice;
     }
 
+    static boolean reads(Args args) {
+        return args.command().has(Flag.READONLY) || args.command().group() == CommandGroup.SCRIPTING;
+    }
+
     /** Returns the request that tracks the keys of a read or a script; null if there are none to track. */
     @Nullable
     Request requestFor(Args args) {
-        boolean reads = args.command().has(Flag.READONLY)
-                || args.command().group() == CommandGroup.SCRIPTING;
         // The invalidation for the awaited entry would overtake the reply.
-        return reads && coversCommand() && !args.blocks() && !args.keys().isEmpty()
+        return reads(args) && coversCommand() && !args.blocks() && !args.keys().isEmpty()
                 ? Request.builder(Verb.TRACK)
                         .value(RespArray.encode(args.keys()))
                         .build()

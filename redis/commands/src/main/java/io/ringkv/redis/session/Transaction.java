@@ -36,6 +36,7 @@ public final class Transaction {
 
     private boolean open;
     private boolean failed;
+    private boolean executesReads;
     private long queuedBytes;
     private long watchedBytes;
 
@@ -55,6 +56,11 @@ public final class Transaction {
     /** Returns the database in which the next command will run. */
     public int databaseOfNext(int current) {
         return selected < 0 ? current : selected;
+    }
+
+    /** Whether the last {@code EXEC} has commands whose results a client may cache. */
+    boolean executesReads() {
+        return executesReads;
     }
 
     long heldBytes() {
@@ -149,6 +155,7 @@ public final class Transaction {
         }
         Session session = call.session();
         requireSelectsAllowed(commands, session);
+        executesReads = commands.stream().anyMatch(Tracking::reads);
         Exec exec = new Exec(session, commands, watched, watchedDatabase);
         List<Request> requests = exec.firstRequests();
         if (requests.isEmpty()) {

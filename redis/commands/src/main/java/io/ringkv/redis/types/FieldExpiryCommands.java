@@ -193,9 +193,11 @@ public final class FieldExpiryCommands {
         String event = "";
         out.array(fields.size());
         for (byte[] field : fields) {
-            if (!hash.contains(field)) {
+            long earlierMs = hash.deadline(field);
+            // A deadline in the future saves reading the field's page.
+            if (earlierMs == Row.NEVER ? !hash.contains(field) : hash.isPast(earlierMs)) {
                 out.integer(NO_FIELD);
-            } else if (condition != null && !condition.holds(hash.deadline(field), deadlineMs)) {
+            } else if (condition != null && !condition.holds(earlierMs, deadlineMs)) {
                 out.integer(0);
             } else {
                 event = applyDeadline(hash, field);

@@ -219,6 +219,7 @@ public final class Signatures {
             json.type -2 key=1
             keys 2
             latency -2
+            latency|doctor 2
             latency|help 2
             latency|histogram -2
             latency|history 3
@@ -303,6 +304,7 @@ public final class Signatures {
             script|help 2
             script|kill 2
             script|load 3
+            script|show 3
             sdiff -2 keys=1,end,1
             sdiffstore -3 writes key=1 keys=2,end,1
             select 2 stateful

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.blocking;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
@@ -9,6 +10,7 @@ import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.request.OwnRequestIds;
+import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.serving.DataRequests;
 import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.ErrorCode;
@@ -71,6 +73,10 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     private final Set<Waiter> sleeping = new LinkedHashSet<>();
     private final Deque<Waiter> ready = new ArrayDeque<>();
     private final List<Waiter> retrying = new ArrayList<>();
+
+    /** The number of clients that wait in {@code XREADGROUP}, by stream. */
+    private final Map<Key, Integer> groupReaders = new LinkedHashMap<>();
+
     private long nextId = 1;
 
     private long now;
@@ -124,6 +130,19 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
         byConnection.put(connection, waiter);
         byDeadline.add(waiter);
         ready.add(waiter);
+        countGroupReader(request, 1);
+    }
+
+    private void countGroupReader(Request request, int change) {
+        Args args = Args.of(request);
+        if (args.name().equals("xreadgroup")) {
+            for (byte[] name : args.keys()) {
+                groupReaders.merge(
+                        new Key(Slots.of(request.database(), name), name),
+                        change,
+                        (count, more) -> count + more == 0 ? null : count + more);
+            }
+        }
     }
 
     /** Ends the wait of a client that is gone, or is about to be disconnected. */
@@ -228,6 +247,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     }
 
     private void finish(Waiter waiter) {
+        countGroupReader(waiter.request, -1);
         byId.remove(waiter.id);
         byConnection.remove(waiter.connection);
         byDeadline.remove(waiter);
@@ -261,6 +281,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     @Override
     public Reply addStats(Reply stats) {
         return stats.withItem(StatsSource.count("blocked-clients", byId.size()))
-                .withItem(StatsSource.count("blocking-keys", localQueues.keyCount()));
+                .withItem(StatsSource.count("blocking-keys", localQueues.keyCount()))
+                .withItem(StatsSource.count("blocking-group-keys", groupReaders.size()));
     }
 }

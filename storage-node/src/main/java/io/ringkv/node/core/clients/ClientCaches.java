@@ -19,6 +19,7 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.protocol.memory.Purpose;
@@ -60,6 +61,9 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
     /** The tables whose keys are all being invalidated. */
     private final Deque<Map<Key, Set<Long>>> stale = new ArrayDeque<>();
 
+    /** The client ids of the connections with {@code NOLOOP}. */
+    private final Map<Long, Long> writers = new LinkedHashMap<>();
+
     private Map<Key, Set<Long>> readers = new LinkedHashMap<>();
 
     public ClientCaches(
@@ -76,12 +80,29 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
         this.localKeys = localKeys;
     }
 
-    void enable(long connection, long receiver) {
-        receivers.put(connection, receiver);
+    void enable(ClientInfo client, long receiver, boolean noLoop) {
+        receivers.put(client.connection(), receiver);
+        writers.compute(client.connection(), (connection, earlier) -> noLoop ? client.id() : null);
     }
 
     void disable(long connection) {
         receivers.remove(connection);
+        writers.remove(connection);
+    }
+
+    /** Names the client in its write, if it has chosen {@code NOLOOP}. */
+    Request withWriter(long connection, Request request) {
+        Long writer = writers.isEmpty() ? null : writers.get(connection);
+        return writer != null
+                        && request.writes()
+                        && request.verb().supports(Option.WRITER)
+                        && views.view().format() >= Formats.CLIENT_CONTROL
+                ? request.toBuilder().option(Option.WRITER, writer).build()
+                : request;
+    }
+
+    private boolean isWriter(long connection, long writer) {
+        return writer != 0 && writers.getOrDefault(connection, 0L) == writer;
     }
 
     boolean isTracking(long connection) {
@@ -224,7 +245,7 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
 
     private void shrink(int keysMax) {
         for (int i = 0; i < keysMax && !readers.isEmpty() && memory.mustShrink(); i++) {
-            invalidate(readers, readers.keySet().iterator().next());
+            invalidate(readers, readers.keySet().iterator().next(), 0);
         }
     }
 
@@ -234,24 +255,31 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
         if (name == null) {
             invalidateAll();
         } else {
-            invalidate(readers, keyOf((int) push.longField("db", 0), name));
+            invalidate(readers, keyOf((int) push.longField("db", 0), name), push.longField(TrackedKeys.WRITER_FIELD, 0));
         }
     }
 
-    private void invalidate(Map<Key, Set<Long>> table, Key key) {
+    private void invalidate(Map<Key, Set<Long>> table, Key key, long writer) {
         Set<Long> connections = table.remove(key);
         if (connections != null) {
             memory.release(
                     ENTRY_BYTES + key.bytes().length + (long) READER_BYTES * connections.size());
-            Message message = Message.invalidation(key.bytes());
-            connections.forEach(connection -> send(connection, message));
+            Message message = Message.invalidation(key.bytes(), 0);
+            for (long connection : connections) {
+                if (isWriter(connection, writer)) {
+                    // A read that follows the write in its pipeline relies on the earlier TRACK.
+                    addReader(connection, key);
+                } else {
+                    send(connection, message);
+                }
+            }
         }
     }
 
     /** Sends an invalidation to a tracking connection, or to the one that it redirects to. */
     public void send(long connection, Message invalidation) {
         Long receiver = receivers.get(connection);
-        if (receiver != null) {
+        if (receiver != null && !isWriter(connection, invalidation.writer())) {
             network.deliver(receiver, invalidation);
         }
     }
@@ -276,7 +304,7 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
 
     /** A client whose receiver is gone would never learn of changes, so it is disconnected too. */
     void disconnected(long connection) {
-        receivers.remove(connection);
+        disable(connection);
         for (Map.Entry<Long, Long> entry : receivers.entrySet().stream()
                 .filter(each -> each.getValue() == connection)
                 .toList()) {
@@ -292,7 +320,7 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
     public void endTurn() {
         for (int i = 0; i < INVALIDATIONS_PER_TURN && !stale.isEmpty(); i++) {
             Map<Key, Set<Long>> table = stale.element();
-            invalidate(table, table.keySet().iterator().next());
+            invalidate(table, table.keySet().iterator().next(), 0);
             if (table.isEmpty()) {
                 stale.remove();
             }

@@ -27,6 +27,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.NodesOnly;
 import io.ringkv.protocol.message.KeyEvents;
@@ -128,15 +129,15 @@ public final class ClientServices implements StatsSource {
                 || broker.table().count(Topic.Kind.KEY_PREFIX) > 0;
     }
 
-    private void keyChanged(PrimaryRole role, Key key, Row row) {
+    private void keyChanged(PrimaryRole role, Key key, Row row, long writer) {
         waitQueues.keyChanged(key, row);
-        trackedKeys.keyChanged(key);
+        trackedKeys.keyChanged(key, writer);
         expiries.keyChanged(role, key, row);
         if (!keyEvents.isEmpty()) {
             broker.mayHavePublished();
         }
         if (broker.table().count(Topic.Kind.KEY_PREFIX) > 0) {
-            broker.publishOrReportGap(Message.invalidation(key.bytes()), () -> {});
+            broker.publishOrReportGap(Message.invalidation(key.bytes(), writer), () -> {});
         }
     }
 
@@ -152,6 +153,11 @@ public final class ClientServices implements StatsSource {
     public static boolean serves(Request request) {
         return request.invocation() instanceof Args args
                 && (!args.command().isData() || args.blocks() && !request.has(Option.WAITER));
+    }
+
+    /** See {@link ClientCaches#withWriter}. */
+    public Request withWriter(long connection, Request request) {
+        return caches.withWriter(connection, request);
     }
 
     public void call(long now, long connection, long sequence, Request call) {
@@ -209,8 +215,12 @@ public final class ClientServices implements StatsSource {
                 .map(prefix -> new Topic(Topic.Kind.KEY_PREFIX, prefix))
                 .toList();
         pubSub.subscribe(connection, call, prefixes, (prefix, out) -> {}, reply -> {
-            if (reply.isOk() && network.client(connection) != null) {
-                caches.enable(connection, receiver);
+            ClientInfo client = network.client(connection);
+            if (reply.isOk() && client != null) {
+                caches.enable(client, receiver, options.noLoop());
+                if (call.has(Option.READ_KEYS)) {
+                    caches.send(connection, Message.invalidationOfAllKeys());
+                }
             }
             respond.accept(reply);
         });

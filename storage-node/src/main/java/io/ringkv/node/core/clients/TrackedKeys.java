@@ -32,6 +32,8 @@ public final class TrackedKeys {
     /** Enough short keys to make space for a long one. */
     static final int DROPS_PER_KEY = 8;
 
+    static final String WRITER_FIELD = "writer";
+
     private static final int ENTRY_BYTES = 256;
 
     /** Beyond this, keys are invalidated unseen, because reading them would stall the event loop. */
@@ -117,7 +119,7 @@ public final class TrackedKeys {
     /** Invalidates up to this many of the oldest keys, while the memory budget needs their memory. */
     void shrink(int keysMax) {
         for (int i = 0; i < keysMax && memory.mustShrink(); i++) {
-            keyChanged(byKey.keySet().iterator().next());
+            keyChanged(byKey.keySet().iterator().next(), 0);
         }
     }
 
@@ -125,13 +127,19 @@ public final class TrackedKeys {
         return byKey.containsKey(key);
     }
 
-    public void keyChanged(Key key) {
-        Readers readers = byKey.isEmpty() ? null : byKey.remove(key);
-        if (readers != null) {
-            memory.release(ENTRY_BYTES + key.bytes().length);
-            readers.connections.forEach(
-                    connection -> send(connection, invalidation(readers.database, key.bytes())));
+    /** @param writer the id of a client that is not told, and so keeps the key tracked; 0 for none */
+    public void keyChanged(Key key, long writer) {
+        Readers readers = byKey.isEmpty() ? null : byKey.get(key);
+        if (readers == null) {
+            return;
         }
+        if (writer == 0) {
+            byKey.remove(key);
+            memory.release(ENTRY_BYTES + key.bytes().length);
+        }
+        Push push = invalidation(readers.database, key.bytes());
+        readers.connections.forEach(
+                connection -> send(connection, writer == 0 ? push : push.with(WRITER_FIELD, writer)));
     }
 
     private static Push invalidation(int database, byte[] key) {

@@ -5,29 +5,57 @@ import io.ringkv.node.core.multikey.OperationStore;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.Denial;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.command.ScriptExecutor;
 import io.ringkv.redis.session.InfoCommand;
 import io.ringkv.redis.session.ReplyHandlers;
+import io.ringkv.redis.session.ScriptReport;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.List;
 import java.util.Objects;
 
 /**
  * The node, as one run of a script sees it.
  *
  * @param read null unless the client tracks the keys that it reads
+ * @param report null unless the request asks for one
  */
-record ScriptNode(OperationStore store, @Nullable ReadKeys read) implements ScriptExecutor.Node {
+record ScriptNode(OperationStore store, @Nullable ReadKeys read, @Nullable ScriptReport report) implements ScriptExecutor.Node {
+
+    static ScriptNode of(Request eval, OperationStore store) {
+        return new ScriptNode(store, eval.has(Option.READ_KEYS) ? new ReadKeys(store) : null, ScriptReport.of(eval));
+    }
+
+    /** Appends what the request has asked for. The client's node removes the keys, and then its session the report. */
+    Reply addTo(Reply reply) {
+        Reply reported = report == null
+                ? reply
+                : report.addTo(reply, Slots.databaseOf(store.slot()), store.limits().protocol().operationBytesMax());
+        return read == null ? reported : read.addTo(reported);
+    }
 
     @Override
-    public void onRead(int database, List<byte[]> keys) {
-        if (read != null && database == Slots.databaseOf(store.slot())) {
-            keys.forEach(read::add);
-        } else if (read != null) {
+    public void onCall(int database, Args args) {
+        if (report != null) {
+            report.addCall(database, args);
+        }
+        if (read == null || !args.command().has(Flag.READONLY)) {
+            return;
+        }
+        if (database == Slots.databaseOf(store.slot())) {
+            args.keys().forEach(read::add);
+        } else {
             read.addUnknownKeys();
+        }
+    }
+
+    @Override
+    public void onDenial(Denial denial) {
+        if (report != null) {
+            report.addDenial(denial);
         }
     }
 

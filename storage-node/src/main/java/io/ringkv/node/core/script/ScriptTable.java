@@ -73,6 +73,10 @@ public final class ScriptTable implements Peers.Listener {
         this.pinned = new PinnedScripts(ports.memory().reservation(Purpose.SCRIPTS), bytesMax);
     }
 
+    public int count() {
+        return sources.size();
+    }
+
     public PinnedScripts pinned() {
         return pinned;
     }
@@ -166,6 +170,10 @@ public final class ScriptTable implements Peers.Listener {
         if (subcommand.equals("EXISTS")) {
             return exists(request);
         }
+        if (subcommand.equals("SHOW") && request.argumentCount() == 2) {
+            ScriptSource known = sources.get(request.argument(1).toLowerCase(Locale.ROOT));
+            return known == null ? Scripts.NO_SCRIPT : Reply.ok().withBlock(known.bytes());
+        }
         if (subcommand.equals("FLUSH")) {
             return flush(request);
         }
@@ -177,7 +185,7 @@ public final class ScriptTable implements Peers.Listener {
         }
         return Reply.error(
                 ErrorCode.SYNTAX,
-                "expected SCRIPT LOAD --length=n, SCRIPT EXISTS sha1, SCRIPT FLUSH or SCRIPT KILL");
+                "expected SCRIPT LOAD --length=n, SCRIPT EXISTS sha1, SCRIPT SHOW sha1, SCRIPT FLUSH or SCRIPT KILL");
     }
 
     private void load(byte[] source, Consumer<Reply> respond) {

@@ -46,7 +46,7 @@ public final class Scripts {
     private static final int ENTRY_BYTES = 1_000;
     private static final long CACHE_BYTES_MAX = 10 << 20;
 
-    private static final Reply NO_SCRIPT =
+    static final Reply NO_SCRIPT =
             Reply.error(ErrorCode.NO_SCRIPT, "no script has this digest; send the script itself");
 
     private final CommandExecutor executor;
@@ -186,15 +186,11 @@ public final class Scripts {
      * if the budget ran out before the script finished; {@code store} may then hold some of the script's writes.
      */
     public Reply run(Request request, OperationStore store, ScriptBudget budget) {
-        if (!request.has(Option.READ_KEYS)) {
-            return run(request, store, budget, null);
-        }
-        ReadKeys read = new ReadKeys(store);
-        return read.addTo(run(request, store, budget, read));
+        ScriptNode node = ScriptNode.of(request, store);
+        return node.addTo(run(request, node, budget));
     }
 
-    private Reply run(
-            Request request, OperationStore store, ScriptBudget budget, @Nullable ReadKeys read) {
+    private Reply run(Request request, ScriptNode node, ScriptBudget budget) {
         ScriptCall call = ScriptCall.of(request);
         if (call.digest()) {
             return NO_SCRIPT;
@@ -209,10 +205,10 @@ public final class Scripts {
                     new ScriptExecutor(
                             RedisCommands.TABLE,
                             executor,
-                            store,
+                            node.store(),
                             readOnly,
                             user,
-                            new ScriptNode(store, read)),
+                            node),
                     budget);
             byte[] reply = engine().withMemory(
                             budget::mayHold,

@@ -160,6 +160,7 @@ public final class RequestPath implements StatsSource {
                 .withItem(StatsSource.count("reads", localReads.count()))
                 .withItem(StatsSource.count("hits", localReads.hits()))
                 .withItem(StatsSource.count("misses", localReads.misses()))
+                .withItem(StatsSource.count("cached-scripts", scripts.count()))
                 .withItem(StatsSource.count("forwarded", forwarder.remoteCount())));
     }
 

@@ -7,6 +7,7 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.write.BackgroundAudience;
 import io.ringkv.node.core.write.MultiKeyEvaluator;
+import io.ringkv.node.core.write.ScriptKill;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
@@ -35,8 +36,6 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
     private static final Reply FLUSH_TIMED_OUT = Reply.error(
             ErrorCode.OVERLOADED,
             "the slots could not be locked in time; nothing was deleted. Repeat the request with a longer --timeout");
-    private static final Reply KILLED = Reply.error(
-            ErrorCode.TOO_LARGE, "Script killed by user with SCRIPT KILL; nothing was written");
 
     private static final int FIRST_SUSPENSIONS = 64;
     private static final int FIRST_GUESSES = 16_384;
@@ -148,7 +147,7 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
             return;
         }
         if (isKilled) {
-            transaction.reply = KILLED;
+            transaction.reply = ScriptKill.replyTo(transaction.request);
         } else if (outcome == Evaluator.Outcome.BLOCKED) {
             transaction.waitFor(usedSlots, services.participants()::isLate);
             transaction.retryLater(now);

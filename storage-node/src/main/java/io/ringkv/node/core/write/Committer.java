@@ -1,5 +1,6 @@
 package io.ringkv.node.core.write;
 
+import io.ringkv.protocol.Option;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.multikey.Change;
@@ -158,7 +159,7 @@ public final class Committer {
         };
         entry.addReplacing(write.key(), previous, row);
         replyOnCommit(entry, write, version, change.replyWithVersion(version));
-        log.append(entry);
+        log.append(entry, writerOf(write));
         messages.addEvents(write, role, change, Condition.currentVersion(previous) == null, nowMs);
     }
 
@@ -197,7 +198,7 @@ public final class Committer {
             internal.addRows(entry, staging.lastPages());
         }
         replyOnCommit(entry, write, version, decision.reply().with("v", version));
-        log.append(entry);
+        log.append(entry, writerOf(write));
         messages.addAll(write, role, rows, rows.written());
     }
 
@@ -335,7 +336,8 @@ public final class Committer {
             entry.addNote(write.key(), null);
         }
         replyOnCommit(entry, write, role.newest(), reply);
-        log.append(entry);
+        // The writer does not know of the expiries that it has come across.
+        log.append(entry, rows.expired().isEmpty() ? writerOf(write) : 0);
         if (!decision.isRefused()) {
             messages.addAll(write, role, rows, written);
         }
@@ -426,6 +428,10 @@ public final class Committer {
             replies.complete(write, OperationReplies.UNSUPPORTED_FORMAT);
         }
         return isTooOld;
+    }
+
+    private static long writerOf(Operation write) {
+        return write.request().optionCount() == 0 ? 0 : write.request().longOption(Option.WRITER, 0);
     }
 
     /** Has the reply sent once enough replicas have the entry, which must have all its records. */

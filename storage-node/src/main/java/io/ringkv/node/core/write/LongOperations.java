@@ -1,5 +1,7 @@
 package io.ringkv.node.core.write;
 
+import java.util.function.ObjLongConsumer;
+import java.util.function.IntConsumer;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodePorts;
@@ -67,8 +69,6 @@ public final class LongOperations {
                     ErrorCode.OVERLOADED,
                     "other long scripts or commands have delayed this one; nothing was applied. Try again")
             .with("retry-after", "1s");
-    private static final Reply KILLED = Reply.error(
-            ErrorCode.TOO_LARGE, "Script killed by user with SCRIPT KILL; nothing was written");
 
     private final Background background;
     private final MemoryAccount account;
@@ -88,6 +88,7 @@ public final class LongOperations {
     /** The number of attempts that have not finished, including cancelled ones. */
     private int running;
 
+    private IntConsumer onUnlock = slot -> {};
     private boolean stopping;
     private @Nullable MultiKeyWrites writes;
     private @Nullable Listener listener;
@@ -298,6 +299,19 @@ public final class LongOperations {
         writes = multiKeyWrites;
     }
 
+    void onUnlock(IntConsumer action) {
+        onUnlock = action;
+    }
+
+    /** Passes on each operation that is being evaluated, with the time since which it runs. */
+    void forEachRunning(ObjLongConsumer<Operation> action) {
+        for (SlotLock lock : locks.values()) {
+            if (lock.attempt != null && lock.staged == null) {
+                action.accept(lock.operation, lock.waitedUntil);
+            }
+        }
+    }
+
     /** Whether an operation has locked the slot. */
     public boolean isLocked(int slot) {
         return !locks.isEmpty() && locks.containsKey(slot);
@@ -342,6 +356,7 @@ public final class LongOperations {
         locks.remove(lock.operation.slot());
         lock.cancelAttempt();
         garbageLimit.check(lock.role);
+        onUnlock.accept(lock.operation.slot());
     }
 
     private void finish(long now, SlotLock lock, MultiKeyEvaluator.@Nullable Decision decision) {
@@ -432,7 +447,7 @@ public final class LongOperations {
         List<SlotLock> killed = releaseIf(each -> each.attempt != null
                 && each.staged == null
                 && each.operation.request().hasScript());
-        killed.forEach(lock -> replies.complete(lock.operation, KILLED));
+        killed.forEach(lock -> replies.complete(lock.operation, ScriptKill.replyTo(lock.operation.request())));
         Objects.requireNonNull(listener).slotUnlocked(now);
         return killed.size();
     }

@@ -2,10 +2,12 @@ package io.ringkv.node.core.write;
 
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.redis.command.ScriptCall;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -37,6 +39,14 @@ public final class ScriptKill {
         this.network = network;
         this.peers = peers;
         this.longOperations = longOperations;
+    }
+
+    /** Returns the error for a request whose script was killed. */
+    public static Reply replyTo(Request killed) {
+        boolean isFunction = killed.verb() == Verb.EVAL && ScriptCall.of(killed).function() != null;
+        return Reply.error(
+                ErrorCode.TOO_LARGE,
+                "Script killed by user with " + (isFunction ? "FUNCTION" : "SCRIPT") + " KILL; nothing was written");
     }
 
     public static boolean isKillRequest(Request request) {

@@ -12,8 +12,10 @@ import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.AppliedRecord;
 import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.ReplicatedRecord;
+import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;
 
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,13 @@ public final class SlotLog {
     private static final Peer.StreamEntry NON_FINAL_RECORD = streamPosition -> {};
 
     private static final int PREFETCHED_WRITES = 32;
+
+    /** Notified of each key that is written or deleted. It must not write. */
+    @FunctionalInterface
+    public interface KeyListener {
+        /** @param writer the value of {@link Option#WRITER}; 0 for none */
+        void changed(PrimaryRole role, Key key, Row row, long writer);
+    }
 
     private record LocalWrite(PrimaryRole role, long sequence) {}
 
@@ -58,7 +67,7 @@ public final class SlotLog {
     private @Nullable AppendListener listener;
     private BiConsumer<PrimaryRole, byte[]> onNewGarbageList = (role, key) -> {};
     private Consumer<PrimaryRole> onDeferredRows = role -> {};
-    private AppendListener onKeyChanged = (role, key, row) -> {};
+    private KeyListener onKeyChanged = (role, key, row, writer) -> {};
     private Predicate<Key> isWatched = key -> false;
     private long pagesWritten;
 
@@ -108,6 +117,11 @@ public final class SlotLog {
      * it (rule G1).
      */
     void append(LogEntry entry) {
+        append(entry, 0);
+    }
+
+    /** @param writer the id of a client that needs no invalidations for the entry's keys; 0 for none */
+    void append(LogEntry entry, long writer) {
         PrimaryRole role = entry.role();
         List<ReplicatedRecord> records = entry.records();
         int last = records.size() - 1;
@@ -120,7 +134,7 @@ public final class SlotLog {
             if (record.replacesLive() && views.view().format() >= Formats.DELTAS) {
                 record = record.withDelta(rows.deltaTo(key, record.row()));
             }
-            apply(role, key, record);
+            apply(role, key, record, writer);
             records.set(i, record);
         }
         long sequence = records.get(last).row().sequence();
@@ -159,12 +173,8 @@ public final class SlotLog {
         onDeferredRows = action;
     }
 
-    /**
-     * Sets the action for each key that is written or deleted. It must not write.
-     *
-     * @param notifiesClient whether the action may wake a blocked client, or invalidate its cache
-     */
-    public void onKeyChanged(AppendListener action, Predicate<Key> notifiesClient) {
+    /** @param notifiesClient whether the action may wake a blocked client, or invalidate its cache */
+    public void onKeyChanged(KeyListener action, Predicate<Key> notifiesClient) {
         onKeyChanged = action;
         isWatched = notifiesClient;
     }
@@ -191,7 +201,7 @@ public final class SlotLog {
                         .allMatch(each -> Formats.allowsKey(format, each.key().bytes()));
     }
 
-    private void apply(PrimaryRole role, Key key, ReplicatedRecord record) {
+    private void apply(PrimaryRole role, Key key, ReplicatedRecord record, long writer) {
         AppliedRecord.apply(rows, role.slot(), key, record, true);
         if (PageKeys.isReserved(key.bytes())) {
             pagesWritten += record.row().isPage() ? 1 : 0;
@@ -207,7 +217,7 @@ public final class SlotLog {
         }
         if (record.row().holdsKey()
                 || record.row().isTombstone() && !replacesFlushedKey(role, record)) {
-            onKeyChanged.appended(role, key, record.row());
+            onKeyChanged.changed(role, key, record.row(), writer);
         }
     }
 

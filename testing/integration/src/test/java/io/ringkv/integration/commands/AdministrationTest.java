@@ -214,11 +214,49 @@ class AdministrationTest {
                 assertThat(limited.call(denied.split(" "))).as(denied).startsWith("-NOPERM");
             }
             assertThat(limited.call("MSETEX", "1", "out", "in", "EX", "9")).isEqualTo(":1\r\n");
+            assertThat(limited.call("EVAL", "redis.pcall('set', 'undeclared', 1) return 7", "0")).isEqualTo(":7\r\n");
         }
+        assertThat(call("ACL LOG 1")).contains("lua", "undeclared");
+        assertThat(call("INFO errorstats")).contains("errorstat_NOPERM:count=9");
         assertThat(call("ACL LOG")).contains("bf.exists", "limited", "toplevel");
         call("ACL LOG RESET");
         assertThat(call("ACL LOG")).isEqualTo("*0\r\n");
         call("ACL DELUSER limited");
+    }
+
+    @Test
+    void a_script_above_the_threshold_makes_only_its_database_busy() throws IOException {
+        call("CONFIG SET busy-reply-threshold 1");
+        wire.call("FUNCTION", "LOAD", "#!lua name=l\nredis.register_function('f', function() while true do redis.call('ping') end end)");
+        try (RespWire caller = new RespWire(server.port(), Tool.TIMEOUT);
+                RespWire other = new RespWire(server.port(), Tool.TIMEOUT)) {
+            caller.call("SELECT", "3");
+            other.call("SELECT", "3");
+            caller.send(RespWire.command(List.of("FCALL", "f", "0")));
+            Await.until("the database is busy", Tool.TIMEOUT, () -> other.call("PING").startsWith("-BUSY"));
+            caller.send(RespWire.command(List.of("PING")));
+            assertThat(call("SET k v")).isEqualTo(OK);
+            assertThat(other.call("MULTI")).isEqualTo(OK);
+            assertThat(other.call("SET", "k", "v")).startsWith("-BUSY");
+            assertThat(other.call("EXEC")).startsWith("-EXECABORT");
+            assertThat(other.call("FUNCTION", "STATS")).contains("duration_ms");
+            assertThat(other.call("FUNCTION", "KILL")).isEqualTo(OK);
+            assertThat(caller.readReply()).startsWith("-ERR Script killed by user with FUNCTION KILL");
+            assertThat(caller.readReply()).isEqualTo("+PONG\r\n");
+            Await.until("the database serves", Tool.TIMEOUT, () -> other.call("EXISTS", "k").equals(":0\r\n"));
+        }
+        call("CONFIG SET busy-reply-threshold 0");
+    }
+
+    @Test
+    void the_latency_monitor_records_commands_above_its_threshold() throws IOException {
+        call("CONFIG SET latency-monitor-threshold 1");
+        wire.call("EVAL", "local start = os.clock() repeat until os.clock() > start + 0.01", "0");
+        Await.until("the spike is recorded", Tool.TIMEOUT, () -> call("LATENCY LATEST").contains("command"));
+        assertThat(call("LATENCY DOCTOR")).contains("latency spikes");
+        call("CONFIG SET latency-monitor-threshold 0");
+        assertThat(call("LATENCY RESET")).isEqualTo(":1\r\n");
+        assertThat(call("LATENCY LATEST")).isEqualTo("*0\r\n");
     }
 
     @Test
@@ -232,6 +270,10 @@ class AdministrationTest {
         assertThat(wire.call(
                         "EVAL", "local start = os.clock() repeat until os.clock() > start", "0"))
                 .isEqualTo("$-1\r\n");
+        call("SCRIPT FLUSH");
+        String digest = call("SCRIPT LOAD return").split("\r\n", -1)[1];
+        assertThat(info("number_of_cached_scripts")).isEqualTo(1);
+        assertThat(call("SCRIPT SHOW " + digest)).isEqualTo("$6\r\nreturn\r\n");
         assertThat(call("WAITAOF 1 0 0")).isEqualTo("*2\r\n:1\r\n:0\r\n");
         assertThat(call("COMMAND LIST FILTERBY PATTERN hgete*"))
                 .isEqualTo("*1\r\n$6\r\nhgetex\r\n");

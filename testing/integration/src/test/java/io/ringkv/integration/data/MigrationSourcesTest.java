@@ -122,6 +122,21 @@ class MigrationSourcesTest extends MigrationTestBase {
                 .assertSucceeded();
     }
 
+    @Test
+    void documentsAreCopiedAndFiltersAreNamed() throws IOException {
+        try (RealRedis source = RealRedis.kvrocks()) {
+            call(source.port(), "JSON.SET doc $ {\"a\":[1,2.5,\"x\"]}", "EXPIRE doc 9999");
+            load("--final", "--from-redis=" + source.address()).assertSucceeded();
+            assertThat(call(node.port(), "JSON.GET doc")).isEqualTo("{\"a\":[1,2.5,\"x\"]}");
+            assertThat(call(node.port(), "TTL doc")).hasSize(4);
+
+            call(source.port(), "BF.ADD filter item");
+            Tool.Result refused = load("--final", "--from-redis=" + source.address());
+            assertThat(refused.exitCode()).isNotZero();
+            assertThat(refused.err()).contains("filter", "MBbloom--");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {REDIS_8, VALKEY})
     void expiringFieldsMoveWithoutInfoAndInALiveMove(String program) throws IOException {

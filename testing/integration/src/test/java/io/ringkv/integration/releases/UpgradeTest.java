@@ -89,6 +89,7 @@ class UpgradeTest {
             upgradeUnderLoad(cluster, machines, List.of(cluster.coordinator(), first));
             assertThat(ask(first, "SET_USER app db=1").text())
                     .contains("once every member runs this version");
+            assertRefusesNewValues(first);
             // Old and new nodes forward commands to each other. The table deletes all keys.
             for (RealServer node : cluster.nodes().subList(0, 2)) {
                 RespTable.check(node.port(), "commands|collections", 2);
@@ -140,6 +141,24 @@ class UpgradeTest {
                     TIMEOUT,
                     () -> ask(first, "SADD s m").isOk());
             assertCannotGoBack(cluster, first);
+        }
+    }
+
+    /** The keys have old and new primaries. */
+    private static void assertRefusesNewValues(RealServer node) throws IOException {
+        try (RespWire wire = new RespWire(node.port())) {
+            assertThat(wire.call("INFO", "server")).contains("redis_version:7.2");
+            for (int i = 0; i < 6; i++) {
+                String key = "new" + i;
+                for (String command : List.of("JSON.SET # $ 1", "BF.ADD # a", "HSETEX # EX 9 FIELDS 1 f v")) {
+                    String[] words = command.replace("#", key).split(" ");
+                    assertThat(wire.call(words)).as(command).startsWith("-");
+                    assertThat(wire.call("EVAL", "return redis.call('" + String.join("','", words) + "')", "1", key))
+                            .as(command)
+                            .startsWith("-ERR");
+                }
+                assertThat(wire.call("EXISTS", key)).isEqualTo(":0\r\n");
+            }
         }
     }
 

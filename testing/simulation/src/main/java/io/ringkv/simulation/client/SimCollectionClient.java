@@ -19,15 +19,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Keeps a window of consecutive numbers in a hash, a list, a set, a sorted set, a stream with a consumer group, and a sparse
- * bitmap. A script moves the window in all six, and checks before that they agree. Large moves run in the background and stage
+ * Keeps a window of consecutive numbers in a hash, a list, a set, a sorted set, a stream with a consumer group, a sparse
+ * bitmap and a JSON document. The odd fields have deadlines, and a Bloom filter has all numbers so far. A script moves the window, and checks before that they agree. Large moves run in the background and stage
  * their pages. Between moves, copies of the collections are made, renamed, overwritten, deleted and left to expire.
  */
 public final class SimCollectionClient implements RequestSender.Outcome {
     private static final int DATABASE = 2;
     private static final long PAUSE_NANOS_MAX = 1_500_000_000L;
     private static final List<String> KEYS =
-            List.of("hash", "list", "set", "zset", "stream", "bits");
+            List.of("hash", "list", "set", "zset", "stream", "bits", "json", "bloom");
 
     /** Adds ARGV[1] numbers and keeps the last ARGV[2]. Returns the last number before the move, or -1. */
     private static final String MOVE = """
@@ -43,14 +43,23 @@ public final class SimCollectionClient implements RequestSender.Outcome {
               or size > 0 and redis.call('BITPOS', 'bits', 1) ~= 301 * (last - size + 1) then return -1 end
             local fields = size > 0 and redis.call('HMGET', 'hash', unpack(list))
             local members = size > 0 and redis.call('SMISMEMBER', 'set', unpack(list))
+            if size == 0 then redis.call('JSON.SET', 'json', '$', '[]') end
+            local json = cjson.decode(redis.call('JSON.GET', 'json'))
+            local seen = size > 0 and redis.call('BF.MEXISTS', 'bloom', unpack(list))
+            local ttls = size > 0 and redis.call('HTTL', 'hash', 'FIELDS', size, unpack(list))
+            if #json ~= size then return -1 end
             for i = 1, size do
                 local n = tostring(last - size + i)
                 if list[i] ~= n or zset[i] ~= n or stream[i][1] ~= n .. '-0' or fields[i] ~= n
-                        or members[i] ~= 1 then return -1 end
+                        or members[i] ~= 1 or json[i] ~= n + 0 or seen[i] ~= 1
+                        or (ttls[i] > 0) ~= (n % 2 == 1) then return -1 end
             end
             local added, kept = tonumber(ARGV[1]), tonumber(ARGV[2])
             for n = last + 1, last + added do
                 redis.call('HSET', 'hash', n, n)
+                if n % 2 == 1 then redis.call('HEXPIRE', 'hash', 1000000, 'FIELDS', 1, n) end
+                redis.call('JSON.ARRAPPEND', 'json', '$', n)
+                redis.call('BF.ADD', 'bloom', n)
                 redis.call('RPUSH', 'list', n)
                 redis.call('SADD', 'set', n)
                 redis.call('ZADD', 'zset', n, n)
@@ -65,6 +74,7 @@ public final class SimCollectionClient implements RequestSender.Outcome {
                 redis.call('SETBIT', 'bits', 301 * n, 0)
             end
             redis.call('LTRIM', 'list', -kept, -1)
+            redis.call('JSON.ARRTRIM', 'json', '$', -kept, -1)
             redis.call('ZREMRANGEBYRANK', 'zset', 0, -kept - 1)
             redis.call('XTRIM', 'stream', 'MAXLEN', kept)
             redis.call('SET', 'last', last + added)
@@ -137,7 +147,7 @@ public final class SimCollectionClient implements RequestSender.Outcome {
         String copy = "copy" + random.nextInt(2);
         Request.Builder call = Request.builder(Verb.CALL);
         send(
-                switch (random.nextInt(11)) {
+                switch (random.nextInt(13)) {
                     case 0 -> Request.builder(Verb.PUT).argument(copy).value(bytes("text"));
                     case 1 -> Request.builder(Verb.DELETE).argument(copy);
                     case 2 -> call.value(RespArray.encode(words("PEXPIRE " + copy + " 500")));
@@ -153,6 +163,9 @@ public final class SimCollectionClient implements RequestSender.Outcome {
                                 .argument("text")
                                 .value(bytes("paged".repeat(200)));
                     case 7 -> call.value(RespArray.encode(words("BITOP NOT " + copy + " bits")));
+                    case 8 ->
+                        call.value(RespArray.encode(words("HSETEX " + copy + " PX 700 FIELDS 40"
+                                + IntStream.range(0, 40).mapToObj(i -> " short" + i + " lived").collect(Collectors.joining()))));
                     default ->
                         call.value(RespArray.encode(
                                 words("COPY " + source + " " + copy + " REPLACE")));

@@ -90,13 +90,13 @@ final class ConnectionEnd {
     }
 
     /** Makes this the server's end of a Redis client's connection. */
-    void useResp() {
+    void useResp(CommandMonitor monitor) {
         client = new ClientState(
                 id,
                 other.owner.name(),
                 "",
                 false,
-                new CommandMonitor(() -> 0),
+                monitor,
                 new LastCommits(),
                 () -> 0);
         resp = new RespCodec(

@@ -15,12 +15,14 @@ import io.ringkv.protocol.codec.PushEncoder;
 import io.ringkv.protocol.codec.RequestEncoder;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.view.SlotTerms;
+import io.ringkv.redis.session.CommandMonitor;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.settings.NetworkSettings;
 import io.ringkv.simulation.settings.SimSettings;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,6 +53,7 @@ public final class SimNetwork {
     /** The last run of each host that has stopped taking Redis clients. */
     private final Map<String, Long> drainingGenerations = new TreeMap<>();
 
+    private final Map<String, CommandMonitor> monitors = new LinkedHashMap<>();
     private long nextEndpointId = 1;
     private boolean isHealed;
 
@@ -195,6 +198,10 @@ public final class SimNetwork {
                 this, world, invariants, nextEndpointId++, owner, initiator, accessControl);
     }
 
+    private CommandMonitor monitorOf(SimHost host) {
+        return monitors.computeIfAbsent(host.name(), any -> new CommandMonitor(() -> 0));
+    }
+
     private final class HostNetwork implements Network {
         private final SimHost host;
 
@@ -250,7 +257,7 @@ public final class SimNetwork {
             ConnectionEnd remote = newEnd(to, false);
             remote.other = local;
             if (local.redisClient != null) {
-                remote.useResp();
+                remote.useResp(monitorOf(remote.owner));
             }
             local.other = remote;
             endpoints.put(remote.id, remote);
@@ -359,6 +366,11 @@ public final class SimNetwork {
                 }
             }
             return redisClients(true).isEmpty();
+        }
+
+        @Override
+        public void monitor(@Nullable Consumer<byte[]> receiver) {
+            monitorOf(host).sendTo(receiver);
         }
 
         @Override

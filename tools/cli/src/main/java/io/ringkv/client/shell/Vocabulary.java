@@ -36,6 +36,8 @@ public final class Vocabulary {
             Option.FLUSH,
             Option.PINNED,
             Option.READ_KEYS,
+            Option.REPORT,
+            Option.WRITER,
             Option.PER_PRIMARY,
             Option.LAST_COMMIT);
 

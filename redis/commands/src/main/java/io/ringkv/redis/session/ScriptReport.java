@@ -1,0 +1,123 @@
+package io.ringkv.redis.session;
+
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.Denial;
+import io.ringkv.protocol.codec.RespArray;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.wire.RespValue;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * What one run of a script has called and was denied, for {@code MONITOR} and {@code ACL LOG}. A script may be evaluated
+ * several times, and on any node, so the report travels at the end of the reply that reaches the client's session.
+ */
+public final class ScriptReport {
+    /** The field that says where the report starts in the block. */
+    private static final String OFFSET = Option.REPORT.wireName();
+
+    private static final String ALL = "all";
+    private static final String CALL = "call";
+    private static final int CHARS_MAX = 64 << 10;
+    private static final int DENIALS_MAX = 16;
+
+    private final boolean hasCalls;
+
+    /** Each is a kind, a space, and a text. */
+    private final List<byte[]> entries = new ArrayList<>();
+
+    private long chars;
+    private int denials;
+    private long omittedCalls;
+
+    private ScriptReport(boolean hasCalls) {
+        this.hasCalls = hasCalls;
+    }
+
+    /** Asks for a report if somebody monitors, or if the user's rules may deny a command. */
+    static Request requestedBy(Session session, Request eval) {
+        ClientState client = session.client();
+        boolean isMonitored = client.monitor().isActive();
+        return (isMonitored || !session.login().isUnrestricted())
+                        && client.isInServer()
+                        && client.server().format() >= Formats.CLIENT_CONTROL
+                ? eval.toBuilder().option(Option.REPORT, isMonitored ? ALL : "denials").build()
+                : eval;
+    }
+
+    /** Returns an empty report; null if the request asks for none. */
+    public static @Nullable ScriptReport of(Request eval) {
+        String scope = eval.option(Option.REPORT);
+        return scope == null ? null : new ScriptReport(scope.equals(ALL));
+    }
+
+    public void addCall(int database, Args args) {
+        if (hasCalls && chars > CHARS_MAX) {
+            omittedCalls++;
+        } else if (hasCalls) {
+            add(CALL, CommandMonitor.describe(args.words(), database, "lua"));
+        }
+    }
+
+    public void addDenial(Denial denial) {
+        if (denials++ < DENIALS_MAX) {
+            add(denial.kind().name(), AclLog.shortened(denial.name()));
+        }
+    }
+
+    private void add(String kind, String text) {
+        entries.add((kind + ' ' + text).getBytes(StandardCharsets.UTF_8));
+        chars += text.length();
+    }
+
+    /** Returns the reply with the report, unless its block would then be longer than the limit. */
+    public Reply addTo(Reply reply, int database, long bytesMax) {
+        if (omittedCalls > 0) {
+            add(CALL, "[" + database + " lua] \"... (" + omittedCalls + " more commands)\"");
+        }
+        byte[] block = reply.block();
+        if (block == null || entries.isEmpty()) {
+            return reply;
+        }
+        byte[] report = RespArray.encode(entries);
+        return (long) block.length + report.length > bytesMax
+                ? reply
+                : reply.with(OFFSET, block.length)
+                        .withBlock(ByteBuffer.allocate(block.length + report.length).put(block).put(report).array());
+    }
+
+    /** Returns a handler that logs the report, and passes on the rest of the reply. */
+    static ReplyHandler handler(Session session) {
+        return (reply, out) -> {
+            int offset = (int) reply.longField(OFFSET, -1);
+            byte[] block = reply.block();
+            if (offset < 0 || block == null) {
+                return ReplyHandlers.RAW.accept(reply, out);
+            }
+            for (RespValue entry : RespValue.parse(Arrays.copyOfRange(block, offset, block.length)).elements()) {
+                log(new String(entry.bytes(), StandardCharsets.UTF_8), session);
+            }
+            out.raw(block, 0, offset);
+            return true;
+        };
+    }
+
+    private static void log(String entry, Session session) {
+        String kind = entry.substring(0, entry.indexOf(' '));
+        String text = entry.substring(kind.length() + 1);
+        if (kind.equals(CALL)) {
+            session.client().monitor().send(text);
+        } else {
+            session.client().logDenial(new Denial(Denial.Kind.valueOf(kind), text), session.login(), AclLog.Context.LUA);
+        }
+    }
+}
