@@ -49,6 +49,10 @@ class ClientReportsScenarioTest extends Scenario {
         script.redis(replicas.get(2), "DEL " + KEY);
         script.seconds(0.2);
         assertThat(cache.received()).hasSize(4).startsWith("[OK, v]").endsWith(INVALIDATION);
+
+        cache.send("MULTI").send("CLIENT TRACKING OFF").send("CLIENT TRACKING ON BCAST").send("EXEC");
+        script.seconds(0.2);
+        assertThat(cache.received()).last().asString().startsWith("EXECABORT");
     }
 
     @ParameterizedTest

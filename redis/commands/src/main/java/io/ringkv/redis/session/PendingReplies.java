@@ -97,7 +97,7 @@ final class PendingReplies {
     /** Returns the first word of an error if that is a code, and otherwise ERR. */
     private static String errorCode(ByteBuf out, int from) {
         int length = Math.min(ERROR_CODE_BYTES_MAX, out.writerIndex() - from);
-        int end = out.forEachByte(from, length, each -> each >= 'A' && each <= 'Z');
+        int end = out.forEachByte(from, length, each -> each >= 'A' && each <= 'Z' || each >= '0' && each <= '9' || each == '_');
         return end > from && out.getByte(end) <= ' ' ? out.toString(from, end - from, StandardCharsets.US_ASCII) : "ERR";
     }
 }

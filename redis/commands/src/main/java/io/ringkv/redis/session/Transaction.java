@@ -93,6 +93,10 @@ public final class Transaction {
                             ? Limits.RAISE_HEAP
                             : "give kv a larger heap with -Xmx in KV_JAVA_OPTS"));
         }
+        // Each would be checked against the options from before the transaction.
+        if (args.name().equals("client|tracking") && queued.stream().anyMatch(earlier -> earlier.name().equals(args.name()))) {
+            throw fail("ERR a transaction may have only one CLIENT TRACKING");
+        }
         selected = args.selectedDatabase() < 0 ? selected : args.selectedDatabase();
         queued.add(args);
     }

@@ -67,11 +67,11 @@ public final class BusyScripts {
         if (database == 0 || runMs < thresholdMs || !request.hasScript()) {
             return;
         }
-        ScriptCall call = request.verb() == Verb.EVAL ? ScriptCall.of(request) : null;
+        ScriptCall call = ScriptKill.firstScript(request);
         Request announcement = announcement(database)
                 .argument(Long.toString(runMs))
-                .argument(Integer.toString(call == null ? 0 : call.keys().size()))
-                .argument(Objects.requireNonNullElse(call == null ? null : call.function(), ""))
+                .argument(Integer.toString(call.keys().size()))
+                .argument(Objects.requireNonNullElse(call.function(), ""))
                 .build();
         receive(now, announcement);
         broadcast(announcement);

@@ -43,10 +43,15 @@ public final class ScriptKill {
 
     /** Returns the error for a request whose script was killed. */
     public static Reply replyTo(Request killed) {
-        boolean isFunction = killed.verb() == Verb.EVAL && ScriptCall.of(killed).function() != null;
+        boolean isFunction = killed.hasScript() && firstScript(killed).function() != null;
         return Reply.error(
                 ErrorCode.TOO_LARGE,
                 "Script killed by user with " + (isFunction ? "FUNCTION" : "SCRIPT") + " KILL; nothing was written");
+    }
+
+    /** Returns the script of a request that has one. The first one stands for all of a batch. */
+    static ScriptCall firstScript(Request request) {
+        return ScriptCall.of(request.parts().stream().filter(Request::hasScript).findFirst().orElse(request));
     }
 
     public static boolean isKillRequest(Request request) {
