@@ -1,7 +1,7 @@
 package io.ringkv.protocol.actor;
 
 /**
- * A script that has blocked its database for longer than {@code busy-reply-threshold}.
+ * A script that has run for longer than {@code busy-reply-threshold}.
  *
  * @param function the function of {@code FCALL}; empty for {@code EVAL}
  * @param keys the number of keys that it has declared

@@ -136,10 +136,10 @@ public final class ClientState {
 
     /** Returns the script because of which the commands of this client are refused; null if there is none. */
     public @Nullable BusyScript busyScript() {
-        return database == 0 ? null : busyScripts.apply(database);
+        return busyScripts.apply(database);
     }
 
-    /** @param byDatabase returns the script that has blocked a database for too long, or null */
+    /** @param byDatabase returns the script that has run in a database for too long, or null */
     public void useBusyScripts(IntFunction<@Nullable BusyScript> byDatabase) {
         busyScripts = byDatabase;
     }

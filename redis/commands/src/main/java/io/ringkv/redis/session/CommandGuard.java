@@ -21,7 +21,7 @@ final class CommandGuard {
 
     private CommandGuard() {}
 
-    /** Returns the error for a command in a database that a script has blocked for too long; otherwise null. */
+    /** Returns the error for a command in a database in which a script has run for too long; otherwise null. */
     static @Nullable String refusalWhileBusy(Args args, ClientState client) {
         BusyScript script = client.busyScript();
         return script == null || WHILE_BUSY.contains(args.name()) ? null : script.error();

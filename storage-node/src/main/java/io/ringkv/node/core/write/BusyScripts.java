@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells all nodes which of the databases 1-15 a script has blocked for longer than {@code busy-reply-threshold}. The primary
+ * Tells all nodes in which databases a script has run for longer than {@code busy-reply-threshold}. The primary
  * repeats that on every tick, and the others forget it soon, so a failover needs no cleanup.
  */
 public final class BusyScripts {
@@ -64,7 +64,7 @@ public final class BusyScripts {
     private void announceIfBusy(long now, Operation operation, long runMs) {
         Request request = operation.request();
         int database = Slots.databaseOf(operation.slot());
-        if (database == 0 || runMs < thresholdMs || !request.hasScript()) {
+        if (runMs < thresholdMs || !request.hasScript()) {
             return;
         }
         ScriptCall call = ScriptKill.firstScript(request);
