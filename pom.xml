@@ -60,6 +60,7 @@
     <jackson.version>2.22.1</jackson.version>
     <japicmp.version>0.27.0</japicmp.version>
     <jazzer.version>0.30.0</jazzer.version>
+    <aws.version>2.59.7</aws.version>
     <fastcsv.version>4.1.0</fastcsv.version>
     <jedis.version>8.0.2</jedis.version>
     <jline.version>4.5.0</jline.version>
@@ -154,6 +155,31 @@
         <version>${grpc.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
+        <version>${aws.version}</version>
+        <!-- The JDK's HTTP client is enough. -->
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>url-connection-client</artifactId>
+        <version>${aws.version}</version>
       </dependency>
       <!-- What the parts of gRPC name in different versions. -->
       <dependency>

@@ -35,7 +35,7 @@ set "OWN=%OWN:"=%"
 if "%OWN:GC =%"=="%OWN%" set "FACTS=%FACTS%,default-gc"
 if "%OWN:MaxRAM=%"=="%OWN%" set "FACTS=%FACTS%,default-heap"
 for %%F in (%FACTS%,%KIND%) do set "HOLDS_%%F=yes"
-for %%C in (bench load) do if "%~1"=="%%C" set "HOLDS_bulk=yes"
+for %%C in (backup bench load) do if "%~1"=="%%C" set "HOLDS_bulk=yes"
 set "JVM="
 for /f "usebackq eol=# tokens=1*" %%A in ("%~dp0jvm.options") do call :options "%%A" "%%B"
 if "%KIND%"=="client" goto client

@@ -127,7 +127,8 @@ final class CoordinatorParts {
                 formatUpgrade,
                 waitingCoordinators,
                 accessWarnings,
-                colocator);
+                colocator,
+                clock);
         this.maintenance = new LeaderMaintenance(
                 config, metadata, nodeStates, membership, proposals::propose, journal);
         this.ringMembership = new RingMembership(config, metadata, nodeStates, moves);

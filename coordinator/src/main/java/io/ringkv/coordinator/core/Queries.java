@@ -12,6 +12,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.actor.WallClock;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewReplies;
@@ -26,6 +27,7 @@ final class Queries {
     private final WaitingCoordinators waitingCoordinators;
     private final AccessWarnings accessWarnings;
     private final Colocator colocator;
+    private final WallClock clock;
 
     Queries(
             Metadata metadata,
@@ -35,7 +37,9 @@ final class Queries {
             FormatUpgrade formatUpgrade,
             WaitingCoordinators waitingCoordinators,
             AccessWarnings accessWarnings,
-            Colocator colocator) {
+            Colocator colocator,
+            WallClock clock) {
+        this.clock = clock;
         this.colocator = colocator;
         this.waitingCoordinators = waitingCoordinators;
         this.accessWarnings = accessWarnings;
@@ -59,7 +63,8 @@ final class Queries {
             case LIST_NODES -> ViewReplies.nodes(view);
             case STATUS ->
                 accessWarnings.addedTo(formatUpgrade.addedTo(
-                        waitingCoordinators.addedTo(colocator.addedTo(status.status()))));
+                        waitingCoordinators.addedTo(colocator.addedTo(
+ metadata.users().settings().backups().addedTo(status.status(), clock.millis())))));
             case EXPLAIN -> status.explain(request);
             case SAFE_TO_STOP -> safeToStop.check(request.argument(0));
             case INFO -> handshakes.info();

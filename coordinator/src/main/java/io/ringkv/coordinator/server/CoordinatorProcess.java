@@ -12,7 +12,7 @@ import io.ringkv.http.HttpPort;
 import io.ringkv.http.MembersEndpoint;
 import io.ringkv.http.NoKeysEndpoint;
 import io.ringkv.http.console.CommandRelay;
-import io.ringkv.http.console.MemberClient;
+import io.ringkv.runtime.MemberClient;
 import io.ringkv.http.metrics.CertificateMetrics;
 import io.ringkv.http.metrics.LoopMetrics;
 import io.ringkv.protocol.Limits;

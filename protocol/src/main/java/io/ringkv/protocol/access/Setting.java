@@ -6,6 +6,7 @@ import io.ringkv.protocol.message.KeyEvents;
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
@@ -14,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A parameter of the cluster that {@code CONFIG SET} changes. Names, values and errors are those of Redis. */
+/** A parameter of the cluster that {@code CONFIG SET} changes. Where Redis has it too, names, values and errors are the same. */
 public enum Setting {
     NOTIFY_KEYSPACE_EVENTS("", text -> KeyEvents.parse(text).toString()),
     MAXMEMORY(null, Setting::bytes),
@@ -25,6 +26,17 @@ public enum Setting {
     SLOWLOG_MAX_LEN("128", integer(0, 10_000)),
     LATENCY_MONITOR_THRESHOLD("0", integer(0, Long.MAX_VALUE)),
     BUSY_REPLY_THRESHOLD("0", integer(0, Long.MAX_VALUE), "lua-time-limit"),
+    BACKUP_DESTINATION("", text -> text.isEmpty() ? "" : new BackupDestination(text).text()),
+    BACKUP_INTERVAL("0", text -> text.equals("0") ? text : period().apply(text)),
+    BACKUP_FULL_INTERVAL("86400", period()),
+    BACKUP_RETENTION("604800", period()),
+
+    // These record the progress of the BackupSchedule, and are not listed.
+    BACKUP_SAVED_AT("0", integer(0, Long.MAX_VALUE / 2)),
+    BACKUP_STARTED_AT("0", integer(0, Long.MAX_VALUE / 2)),
+    BACKUP_REQUESTED("0", integer(0, Long.MAX_VALUE / 2)),
+    BACKUP_ANSWERED("0", integer(0, Long.MAX_VALUE / 2)),
+    BACKUP_ERROR("", text -> Base64.getEncoder().encodeToString(Base64.getDecoder().decode(text))),
 
     // The remaining settings have no effect. They are kept because programs set them and read them
     // back.
@@ -84,6 +96,20 @@ public enum Setting {
         return compareTo(HASH_MAX_LISTPACK_ENTRIES) < 0;
     }
 
+    /** Whether a change also needs the permission {@code +backup}. */
+    public boolean concernsBackups() {
+        return name().startsWith("BACKUP_");
+    }
+
+    /** Whether a lower value is ignored, because reports can be late. */
+    boolean neverDecreases() {
+        return this == BACKUP_SAVED_AT || this == BACKUP_REQUESTED || this == BACKUP_ANSWERED;
+    }
+
+    public boolean isListed() {
+        return !concernsBackups() || compareTo(BACKUP_SAVED_AT) < 0;
+    }
+
     /** Returns the first format whose members know the setting. */
     public int format() {
         return this == NOTIFY_KEYSPACE_EVENTS ? Formats.MESSAGES : Formats.SETTINGS;
@@ -96,6 +122,10 @@ public enum Setting {
      */
     public String parse(String text) {
         return parser.apply(text);
+    }
+
+    private static UnaryOperator<String> period() {
+        return integer(BackupSchedule.INTERVAL_SECONDS_MIN, Integer.MAX_VALUE);
     }
 
     private static UnaryOperator<String> integer(long min, long max) {

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /** The values of the settings that have been set, each as {@link Setting#parse} returns it. Immutable. */
 public record Settings(Map<Setting, String> values) {
@@ -30,6 +31,17 @@ public record Settings(Map<Setting, String> values) {
     /** The setting must have a value or a default. */
     public long number(Setting setting) {
         return Long.parseLong(Objects.requireNonNull(find(setting)));
+    }
+
+    public BackupSchedule backups() {
+        return new BackupSchedule(this);
+    }
+
+    /** Whether a {@code SET_CONFIG} request names a setting of the backups. */
+    public static boolean concernsBackups(Request change) {
+        return IntStream.iterate(0, i -> i < change.argumentCount(), i -> i + 2)
+                .mapToObj(i -> Setting.named(change.argument(i)))
+                .anyMatch(setting -> setting != null && setting.concernsBackups());
     }
 
     public KeyEvents keyEvents() {
@@ -76,6 +88,9 @@ public record Settings(Map<Setting, String> values) {
             }
             try {
                 next = next.with(setting, count == 1 ? null : change.argument(i + 1));
+                if (count > 1 && setting.neverDecreases() && next.number(setting) < number(setting)) {
+                    next = next.with(setting, find(setting));
+                }
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException(setting + ": " + e.getMessage(), e);
             }

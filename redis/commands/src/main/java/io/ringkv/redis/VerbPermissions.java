@@ -121,6 +121,9 @@ public final class VerbPermissions {
         if (name == null) {
             return null;
         }
+        if (request.verb() == Verb.SET_CONFIG && Settings.concernsBackups(request) && !user.may(acl("backup"))) {
+            return Denial.ofCommand("backup");
+        }
         if (!user.may(acl(name))) {
             return Denial.ofCommand(name);
         }

@@ -222,10 +222,7 @@ final class Connections implements Network {
         slowLog.use(settings);
         localReplies.use(settings);
         shards.connectionLimit().use(settings);
-        shards.activity()
-                .server()
-                .latency()
-                .threshold(settings.number(Setting.LATENCY_MONITOR_THRESHOLD));
+        shards.activity().server().use(settings);
         idleNanosMax = TimeUnit.SECONDS.toNanos(settings.number(Setting.TIMEOUT));
     }
 

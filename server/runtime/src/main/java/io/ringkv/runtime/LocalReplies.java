@@ -98,7 +98,7 @@ final class LocalReplies {
         List<Item> items = new ArrayList<>();
         for (Setting setting : Setting.values()) {
             String value = values.find(setting);
-            if (value != null) {
+            if (value != null && setting.isListed()) {
                 items.add(Item.of(setting.toString(), value));
             }
         }

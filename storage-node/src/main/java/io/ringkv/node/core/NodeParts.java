@@ -1,6 +1,7 @@
 package io.ringkv.node.core;
 
 import io.ringkv.node.core.backup.Backups;
+import io.ringkv.node.core.backup.ScheduleRequests;
 import io.ringkv.node.core.clients.ClientServices;
 import io.ringkv.node.core.clients.Isolation;
 import io.ringkv.node.core.cluster.ClusterClock;
@@ -134,6 +135,7 @@ final class NodeParts {
     final Scans scans;
     final SettingChanges settings;
     final Backups backups;
+    final ScheduleRequests backupSchedule;
     final Subscriptions subscriptions;
 
     NodeParts(NodeConfig nodeConfig, NodePorts ports, SlotTable table) {
@@ -370,6 +372,7 @@ final class NodeParts {
                 clock,
                 ports.random(),
                 users::users);
+        backupSchedule = new ScheduleRequests(views, users, clock, ports.shared().backupDestinations());
         subscriptions = new Subscriptions(
                 config, ports, views, peers, primaryRoles, roleTable, rows, requests);
         coordinator.trackUsersVersion(users::onVersion, () -> users.users().version());

@@ -1,5 +1,6 @@
 package io.ringkv.node.core;
 
+import io.ringkv.node.core.backup.ScheduleRequests;
 import io.ringkv.node.core.clients.ClientServices;
 import io.ringkv.node.core.cluster.PeerScripts;
 import io.ringkv.node.core.forward.Forwarded;
@@ -11,6 +12,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.access.UserReplies;
 import io.ringkv.protocol.actor.NodesOnly;
 import io.ringkv.protocol.view.View;
@@ -85,7 +87,13 @@ final class RequestRouter {
             }
             case WAIT_SYNC -> parts.scans.request(now, connection, sequence, request);
             case TRANSACTION -> parts.transactions.request(now, connection, sequence, request);
-            case BACKUP -> parts.backups.request(now, connection, sequence, request);
+            case BACKUP -> {
+                if (ScheduleRequests.serves(request)) {
+                    parts.backupSchedule.request(now, request, reply -> parts.network.sendReply(connection, sequence, reply));
+                } else {
+                    parts.backups.request(now, connection, sequence, request);
+                }
+            }
             case FOLLOW -> parts.subscriptions.request(now, connection, sequence, request);
             case HELLO -> {
                 parts.handshakes.hello(now, connection, sequence, request);
@@ -122,7 +130,7 @@ final class RequestRouter {
                                         request.longOption(Option.IF_NEWER, -1))
                                 .with("node", parts.config.node())
                                 .with("cluster-port", parts.config.clusterPort()));
-            default -> parts.network.sendReply(connection, sequence, simpleReply(request));
+            default -> parts.network.sendReply(connection, sequence, simpleReply(now, request));
         }
     }
 
@@ -172,6 +180,7 @@ final class RequestRouter {
     private void setConfig(long now, long connection, long sequence, Request request) {
         Reply own =
                 parts.settings.replyDuringUpgrade(request, parts.views.view().format());
+        own = own == null && Settings.concernsBackups(request) ? parts.backupSchedule.refusal(request) : own;
         if (own == null) {
             parts.users.change(now, connection, sequence, request);
         } else {
@@ -187,13 +196,13 @@ final class RequestRouter {
         }
     }
 
-    private Reply simpleReply(Request request) {
+    private Reply simpleReply(long now, Request request) {
         return switch (request.verb()) {
             case PING -> Reply.pong();
             case LIST_USERS -> UserReplies.list(parts.users.users(), request);
-            case STATS, INFO -> parts.backups.addStats(parts.info.stats());
+            case STATS, INFO -> parts.backupSchedule.addStats(parts.info.stats());
             case EXPLAIN -> parts.info.explain(request);
-            case STATUS -> parts.status.status();
+            case STATUS -> parts.backupSchedule.addedTo(now, parts.status.status());
             case LIST_NODES -> ViewReplies.nodes(parts.views.view());
             case GET_NODES_FOR_KEY -> ViewReplies.nodesFor(parts.views.view(), request.slot());
             default -> ViewReplies.coordinatorOnlyError(parts.views.view(), request.verb());

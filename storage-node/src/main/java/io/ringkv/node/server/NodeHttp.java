@@ -7,7 +7,7 @@ import io.ringkv.http.HealthEndpoint;
 import io.ringkv.http.HttpPort;
 import io.ringkv.http.KeyEndpoint;
 import io.ringkv.http.MembersEndpoint;
-import io.ringkv.http.console.MemberClient;
+import io.ringkv.runtime.MemberClient;
 import io.ringkv.http.metrics.CertificateMetrics;
 import io.ringkv.http.metrics.LoopMetrics;
 import io.ringkv.http.metrics.RequestMetrics;

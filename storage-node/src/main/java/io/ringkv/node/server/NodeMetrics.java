@@ -61,6 +61,8 @@ final class NodeMetrics implements MetricSource {
                     false,
                     "blocking_keys",
                     "Keys of this primary for which clients wait."),
+            new StatMetric("backup-interval-s", false, "backup_interval_seconds", "The interval of scheduled backups; 0 without a schedule."),
+            new StatMetric("backup-failed", false, "backup_failed", "1 if the servers' last attempt to make a backup, or to delete old ones, has failed."),
             new StatMetric(
                     "subscribers",
                     false,
@@ -183,7 +185,7 @@ final class NodeMetrics implements MetricSource {
         if (savedAtMs > 0) {
             metrics.gauge(
                     "backup_last_success_timestamp_seconds",
-                    "When kv backup create last reported a complete backup to this process.",
+                    "The time of the last good backup.",
                     savedAtMs / 1000);
         }
         DiskSpace.DiskUsage disk = store.directory().disk().usage();

@@ -10,6 +10,7 @@ import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Port;
+import io.ringkv.protocol.access.BackupDestination;
 import io.ringkv.protocol.access.Eviction;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 import io.ringkv.runtime.process.Problems;
@@ -186,6 +187,12 @@ public final class NodeOptions {
                     "Nodes to gossip with in each round, 1 to 16 (default: ${DEFAULT-VALUE}).")
     private String gossipFanout = "3";
 
+    @Option(
+            names = "--backup-destinations",
+            paramLabel = "PATH[,...]",
+            description = "Folders and s3://bucket/prefix addresses in which this node may write and delete scheduled backups (default: none).")
+    private @Nullable String backupDestinations;
+
     private final Heap heap;
 
     public NodeOptions() {
@@ -238,6 +245,7 @@ public final class NodeOptions {
                         SCRUB_INTERVAL_NANOS_MIN,
                         "a scrub reads every row; give 1m or more"),
                 gossipSettings(problems),
+                backupDestinations(problems),
                 heap);
     }
 
@@ -293,6 +301,17 @@ public final class NodeOptions {
     private void checkSentinelPortIsNot(Problems problems, String option, @Nullable String port) {
         if (!sentinelPortIfFree && !sentinelPort.equals("0") && sentinelPort.equals(port)) {
             problems.add("--sentinel-port=" + port + " is also the " + option + "; choose another");
+        }
+    }
+
+    private List<BackupDestination> backupDestinations(Problems problems) {
+        try {
+            return backupDestinations == null
+                    ? List.of()
+                    : Stream.of(backupDestinations.split(",", -1)).map(String::strip).map(BackupDestination::new).toList();
+        } catch (IllegalArgumentException e) {
+            problems.add("--backup-destinations is invalid: " + e.getMessage() + "; correct it");
+            return List.of();
         }
     }
 

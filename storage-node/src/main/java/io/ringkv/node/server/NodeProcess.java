@@ -44,6 +44,7 @@ public final class NodeProcess implements ServerCommand.Running {
     private final HttpPort http;
     private final HistorySampler history;
     private final WarmUp warmUp;
+    private final BackupRunner backups;
 
     /** Opens the ports. */
     private NodeProcess(
@@ -79,7 +80,7 @@ public final class NodeProcess implements ServerCommand.Running {
                 redisPorts.cluster(),
                 sentinel.port(),
                 new SecureRandom().nextLong(1, 1L << 62),
-                new SharedState(memory),
+                new SharedState(memory, settings.backupDestinations()),
                 event -> {
                     JOURNAL.info(event);
                     loop.activity().addEvent(event);
@@ -93,6 +94,7 @@ public final class NodeProcess implements ServerCommand.Running {
                 new Readiness(shards::isIsolated));
         history = new HistorySampler(
                 loop, () -> openStore.directory().disk().usage().usable());
+        backups = new BackupRunner(settings, openStore.directory().nodeId(), loop, shards::currentView);
         warmUp = new WarmUp(
                 new ScratchSettings(
                         listen.dataDir().resolve(".warm-up"),
@@ -133,6 +135,7 @@ public final class NodeProcess implements ServerCommand.Running {
             shards.startExisting();
             sentinel.start(openStore.directory().nodeId(), shards::currentView, loop::users);
             history.start();
+            backups.start();
             warmUp.start(WarmUp.isEnabled()
                     && openStore.directory().kind() == StoreKind.LOG
                     && WarmUp.fitsInto(
@@ -184,6 +187,7 @@ public final class NodeProcess implements ServerCommand.Running {
     /** Stops without handing off the slots, which then fail over. Everything is on disk when this returns. */
     public void close() {
         warmUp.close();
+        backups.close();
         history.close();
         http.close();
         sentinel.close();

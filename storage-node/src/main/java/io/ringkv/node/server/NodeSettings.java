@@ -7,6 +7,7 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.access.BackupDestination;
 import io.ringkv.protocol.access.Eviction;
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.runtime.process.ListenOptions.Listen;
@@ -44,6 +45,7 @@ public record NodeSettings(
         int pageBytes,
         long scrubIntervalNanos,
         GossipSettings gossip,
+        List<BackupDestination> backupDestinations,
         Heap heap) {
     private static final int RESERVE_DIVISOR = 8;
 

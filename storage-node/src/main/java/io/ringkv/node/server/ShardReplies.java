@@ -47,6 +47,8 @@ final class ShardReplies {
             "sweep",
             "seconds-since",
             "backup-saved-at-ms",
+            "backup-interval-s",
+            "backup-failed",
             "gossip-suspects",
             "slot-lock-oldest-ms");
 

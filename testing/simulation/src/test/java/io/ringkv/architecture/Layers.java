@@ -68,6 +68,7 @@ final class Layers {
             onlyIn("io.ringkv.coordinator.log..", resideInAPackage("org.apache.ratis..")),
             onlyIn("io.ringkv.http..", resideInAPackage("io.prometheus..")),
             onlyIn("io.ringkv.client..", resideInAPackage("org.jline..")),
+            onlyIn("io.ringkv.client.command.storage..", resideInAPackage("software.amazon..")),
             onlyIn("io.ringkv.grpc..", resideInAPackage("io.grpc..")),
             onlyIn("io.ringkv.script.lua..", resideInAPackage("org.luaj..")),
             onlyIn("io.ringkv.client.command.redis..", NETTY_REDIS),

@@ -83,6 +83,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "redis",
                             "aof",
                             "bulk",
+                            "storage",
                             "backup",
                             "inspect",
                             "admin",

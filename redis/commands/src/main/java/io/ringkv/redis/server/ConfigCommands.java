@@ -115,6 +115,10 @@ public final class ConfigCommands {
             call.ok();
             return;
         }
+        if (changes.keySet().stream().anyMatch(Setting::concernsBackups)
+                && !call.login().user().may(AdminPermissions.named("backup"))) {
+            throw new RespException("NOPERM the settings of backups need the permission +backup");
+        }
         Request.Builder request = Request.builder(Verb.SET_CONFIG);
         changes.forEach((setting, value) -> {
             request.argument(setting.toString());

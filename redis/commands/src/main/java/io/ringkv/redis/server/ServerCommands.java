@@ -11,10 +11,15 @@ import static io.ringkv.redis.command.Flag.STALE;
 import static io.ringkv.redis.command.Flag.UNRESTRICTED;
 import static io.ringkv.redis.session.SessionHandler.session;
 
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.BackupSchedule;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.InfoCommand;
+import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -27,6 +32,12 @@ public final class ServerCommands {
                     .flags(LOADING, STALE, DANGEROUS, UNRESTRICTED)
                     .summary("Returns statistics of this node."),
             PubSubCommands.MONITOR,
+            session("BGSAVE [SCHEDULE]", -1, ServerCommands::bgsave)
+                    .flags(ADMIN, NOSCRIPT)
+                    .summary("Starts a backup to the destination of the schedule."),
+            session("LASTSAVE", 1, call -> call.reply(out -> out.integer(call.client().server().backups().savedAtMs() / 1000)))
+                    .flags(LOADING, STALE, FAST, DANGEROUS)
+                    .summary("Returns the time of the last good backup in seconds since 1970; 0 if there is none."),
             local("ROLE", 1, (args, nowMs, out) -> role(out))
                     .flags(NOSCRIPT, LOADING, STALE, FAST, UNRESTRICTED)
                     .summary("Returns master, because every node accepts writes."),
@@ -47,6 +58,20 @@ public final class ServerCommands {
                     .summary("Lists the modules, of which there are none."));
 
     private ServerCommands() {}
+
+    private static void bgsave(Call call) throws RespException {
+        if (call.count() > 2 || call.count() == 2 && !call.option(1).equals("schedule")) {
+            throw RespException.syntax();
+        }
+        BackupSchedule backups = call.client().server().backups();
+        boolean isRunning = backups.isPending(backups.requested());
+        if (isRunning && call.count() == 1) {
+            throw new RespException("ERR Background save already in progress");
+        }
+        call.sendAndPause(
+                List.of(Request.builder(Verb.BACKUP).argument("START").build()),
+                ReplyHandlers.single((reply, out) -> out.simple("Background saving " + (isRunning ? "scheduled" : "started"))));
+    }
 
     private static void role(RespWriter out) {
         out.array(3);

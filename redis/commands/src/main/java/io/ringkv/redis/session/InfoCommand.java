@@ -1,11 +1,11 @@
 package io.ringkv.redis.session;
 
-import java.util.concurrent.atomic.LongAdder;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.BackupSchedule;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -181,12 +182,15 @@ public final class InfoCommand {
         field("maxmemory_policy", node.has("eviction") ? node.text("eviction") : "noeviction");
     }
 
-    /** A node writes no RDB file and rewrites no AOF, so tools that wait for either need not. */
+    /** Backups take the place of RDB files. A node rewrites no AOF, so tools that wait for that need not. */
     private void persistence() {
         field("loading", 0);
         field("async_loading", 0);
         field("rdb_changes_since_last_save", node.number("writes"));
-        field("rdb_bgsave_in_progress", 0);
+        BackupSchedule backups = client.server().backups();
+        field("rdb_bgsave_in_progress", backups.isPending(backups.requested()) ? 1 : 0);
+        field("rdb_last_save_time", backups.savedAtMs() / 1000);
+        field("rdb_last_bgsave_status", backups.error().isEmpty() ? "ok" : "err");
         field("aof_rewrite_in_progress", 0);
         field("aof_rewrite_scheduled", 0);
     }

@@ -1,9 +1,13 @@
 package io.ringkv.redis.session;
 
-import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.Map;
 import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.access.BackupSchedule;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.access.Settings;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.LongAdder;
 
 /** What the connections of one server process share besides the data. Thread-safe. */
 public final class ServerState {
@@ -13,7 +17,17 @@ public final class ServerState {
     private final AclLog aclLog = new AclLog();
     private final LatencyMonitor latency = new LatencyMonitor();
     private volatile NodeReport atReset = NodeReport.EMPTY;
+    private volatile BackupSchedule backups = Settings.NONE.backups();
     private volatile int format = Formats.NEWEST;
+
+    public void use(Settings settings) {
+        latency.threshold(settings.number(Setting.LATENCY_MONITOR_THRESHOLD));
+        backups = settings.backups();
+    }
+
+    public BackupSchedule backups() {
+        return backups;
+    }
 
     public void useFormat(int enabled) {
         format = enabled;

@@ -52,6 +52,7 @@ public final class Signatures {
             bf.mexists -3 key=1
             bf.reserve -4 writes key=1
             bf.scandump 3 key=1
+            bgsave -1
             bitcount -2 key=1
             bitfield -2 writes key=1
             bitfield_ro -2 key=1
@@ -218,6 +219,7 @@ public final class Signatures {
             json.toggle -2 writes key=1
             json.type -2 key=1
             keys 2
+            lastsave 1
             latency -2
             latency|doctor 2
             latency|help 2

@@ -1,5 +1,6 @@
 package io.ringkv.http.console;
 
+import io.ringkv.runtime.MemberClient;
 import static java.util.Objects.requireNonNull;
 
 import io.ringkv.protocol.ErrorClass;

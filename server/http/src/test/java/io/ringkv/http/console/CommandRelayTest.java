@@ -1,5 +1,6 @@
 package io.ringkv.http.console;
 
+import io.ringkv.runtime.MemberClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.ErrorClass;

@@ -39,8 +39,8 @@ public final class ServerTls implements AutoCloseable {
     private final @Nullable PeerTls peers;
     private final boolean required;
 
-    private ServerTls(@Nullable Tls options, String secret) throws IOException {
-        required = options != null && options.required();
+    private ServerTls(@Nullable Tls options, boolean required, String secret) throws IOException {
+        this.required = required;
         certificate = options == null ? null : ServerCertificate.open(options, thread);
         peers = secret.isEmpty() ? null : new PeerTls(secret, required, thread);
     }
@@ -51,7 +51,12 @@ public final class ServerTls implements AutoCloseable {
      * @throws IOException if the files cannot be read, or have no matching certificate and key
      */
     public static ServerTls open(@Nullable Tls options, String secret) throws IOException {
-        return new ServerTls(options, secret);
+        return new ServerTls(options, options != null && options.required(), secret);
+    }
+
+    /** Returns the setup of a process that only connects to servers. */
+    public static ServerTls forDialing(boolean required, String secret) throws IOException {
+        return new ServerTls(null, required, secret);
     }
 
     /**

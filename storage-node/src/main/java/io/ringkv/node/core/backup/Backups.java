@@ -4,7 +4,6 @@ import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.config.NodeConfig;
-import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Rows;
@@ -29,7 +28,7 @@ import java.util.random.RandomGenerator;
  * Handles {@code BACKUP}. A client sends BEGIN to any node. That node has all primaries snapshot their rows at one
  * consistent point in time, and the client then reads each primary's snapshot.
  */
-public final class Backups implements StatsSource {
+public final class Backups {
     /** The field of a first page that lists the node's shards with a part of the backup, unless that is only the first. */
     public static final String SHARDS = "shards";
 
@@ -48,7 +47,6 @@ public final class Backups implements StatsSource {
     private final SnapshotParticipant participant;
     private final Primaries primaries;
     private final List<PendingBackup> pending = new ArrayList<>();
-    private long savedAtMs;
 
     /** @param users returns the current users, which are part of a backup */
     public Backups(
@@ -85,17 +83,9 @@ public final class Backups implements StatsSource {
                     now, request, reply -> network.sendReply(connection, sequence, reply));
         } else if (request.argument(0).toUpperCase(Locale.ROOT).equals("BEGIN")) {
             begin(now, connection, sequence);
-        } else if (request.argument(0).toUpperCase(Locale.ROOT).equals("SAVED")) {
-            savedAtMs = clock.millis(now);
-            network.sendReply(connection, sequence, Reply.ok());
         } else {
             network.sendReply(connection, sequence, snapshots.handleRead(now, connection, request));
         }
-    }
-
-    @Override
-    public Reply addStats(Reply stats) {
-        return stats.withItem(StatsSource.count("backup-saved-at-ms", savedAtMs));
     }
 
     private void begin(long now, long connection, long sequence) {

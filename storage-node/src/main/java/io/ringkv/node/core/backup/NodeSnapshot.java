@@ -43,7 +43,7 @@ final class NodeSnapshot {
             "the cluster has collections, such as hashes, which this version of kv cannot back up; use the"
                     + " version that the servers run");
 
-    private record OpenCollection(CollectionDump dump, PartBuilder parts) {}
+    private record OpenCollection(CollectionDump dump, PartBuilder parts, Version version) {}
 
     private final RowSnapshot rows;
     private final Version[] flushMarks = new Version[SlotSet.SLOTS];
@@ -133,8 +133,9 @@ final class NodeSnapshot {
                 bytes += readRow(strings);
             }
             if (collection != null) {
+                Item item = Item.of("PART").with("v", collection.version.toString());
                 byte[] part = nextPart(collection).encode();
-                parts.add(Item.of("PART").withBlock(part));
+                parts.add(item.withBlock(part));
                 bytes += part.length;
             }
             hasUnreadRow = collection != null;
@@ -164,7 +165,7 @@ final class NodeSnapshot {
             return listed.bytes();
         }
         collection = new OpenCollection(
-                new CollectionDump(key, row, pages), new PartBuilder(key, type, row.expiryMs()));
+                new CollectionDump(key, row, pages), new PartBuilder(key, type, row.expiryMs()), row.version());
         return 0;
     }
 

@@ -98,6 +98,10 @@ public final class Tool {
     }
 
     public static Result kv(Path home, InputStream input, List<String> words) {
+        return kv(Map.of("HOME", home.toString()), input, words);
+    }
+
+    public static Result kv(Map<String, String> environment, InputStream input, List<String> words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Streams streams = new Streams(
@@ -105,7 +109,7 @@ public final class Tool {
                 new PrintStream(out, false, StandardCharsets.UTF_8),
                 new PrintStream(err, false, StandardCharsets.UTF_8),
                 false,
-                Map.of("HOME", home.toString()));
+                environment);
         int exitCode = assertTimeoutPreemptively(
                 TIMEOUT,
                 () -> Kv.run(streams, words.toArray(String[]::new)),

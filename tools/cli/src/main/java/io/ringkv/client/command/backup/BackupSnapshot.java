@@ -19,6 +19,8 @@ import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -26,7 +28,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -34,10 +35,19 @@ import java.util.function.Supplier;
  * minute.
  */
 final class BackupSnapshot implements AutoCloseable {
-    /** Receives the keys of a page, which all belong to one database. */
-    @FunctionalInterface
-    interface PageConsumer {
-        void accept(int database, List<ListedKey> strings, List<CollectionPart> parts);
+    /** Keys of one database. */
+    record Page(int database, List<ListedKey> strings, List<Part> parts) {}
+
+    /** @param version that of the key; null from an older server */
+    record Part(CollectionPart content, @Nullable String version) {}
+
+    /** The connections to the cluster. Closing them makes the nodes release the snapshot. */
+    interface Nodes extends AutoCloseable {
+        /** @param node null for any */
+        CompletableFuture<Reply> send(Request request, @Nullable HostAndPort node);
+
+        @Override
+        void close();
     }
 
     /** A pending request for a node's next page. */
@@ -47,27 +57,42 @@ final class BackupSnapshot implements AutoCloseable {
     /** A page may hold a 64 MiB value, and memory use must not grow with the number of nodes. */
     private static final int PAGES_IN_FLIGHT_MAX = 3;
 
-    private final RingKvClient client;
-    private final Duration timeout;
-    private final Duration pageTimeout;
+    private final Nodes nodes;
     private final boolean mayHaveCollections;
     private final Reply beginReply;
     private final Deque<PendingPage> inFlight = new ArrayDeque<>();
     private final Deque<Supplier<PendingPage>> unsent = new ArrayDeque<>();
 
-    /** Takes the snapshot, which pauses writes for a few milliseconds. */
-    BackupSnapshot(CommonOptions options) {
+    /** Takes a snapshot as the user of a command. */
+    static BackupSnapshot of(CommonOptions options) {
+        Duration pageTimeout;
+        int format;
         try (Cluster cluster = Cluster.of(options)) {
             pageTimeout = LargeValues.timeout(options.requestTimeout(), cluster);
-            mayHaveCollections = cluster.view().format() >= Formats.COLLECTIONS;
+            format = cluster.view().format();
         }
-        client = Cluster.connect(options, "kv-backup");
-        timeout = options.requestTimeout();
+        RingKvClient client = Cluster.connect(options, "kv-backup");
+        return new BackupSnapshot(format, new Nodes() {
+            @Override
+            public CompletableFuture<Reply> send(Request request, @Nullable HostAndPort node) {
+                return node == null ? client.request(request, options.requestTimeout()) : client.request(request, node, pageTimeout);
+            }
+
+            @Override
+            public void close() {
+                client.close();
+            }
+        });
+    }
+
+    /** Takes the snapshot, which pauses writes for a few milliseconds. */
+    BackupSnapshot(int format, Nodes nodes) {
+        this.nodes = nodes;
+        mayHaveCollections = format >= Formats.COLLECTIONS;
         try {
-            beginReply = await(client.request(
-                    Request.builder(Verb.BACKUP).argument("BEGIN").build(), timeout));
+            beginReply = await(nodes.send(Request.builder(Verb.BACKUP).argument("BEGIN").build(), null));
         } catch (RuntimeException e) {
-            client.close();
+            nodes.close();
             throw e;
         }
         for (Item item : beginReply.items()) {
@@ -100,7 +125,7 @@ final class BackupSnapshot implements AutoCloseable {
                         : builder)
                 .build();
         unsent.add(() ->
-                new PendingPage(node, address, client.request(read, address, pageTimeout), page));
+                new PendingPage(node, address, nodes.send(read, address), page));
         sendUnsent();
     }
 
@@ -110,52 +135,41 @@ final class BackupSnapshot implements AutoCloseable {
         }
     }
 
-    /** Reads pages from the nodes round-robin, so that no node is idle for long. */
-    void forEach(PageConsumer consumer) {
-        while (!inFlight.isEmpty()) {
-            PendingPage pending = inFlight.element();
-            Reply page;
-            try {
-                page = await(pending.page);
-            } catch (KvException e) {
-                throw new CommandException(
-                        ExitCode.of(e),
-                        "node " + pending.node + " did not return all its keys: " + e.getMessage()
-                                + (e instanceof CannotConnectException
-                                        ? ". A backup reads from each node at its advertised"
-                                                + " address; check these with: kv doctor"
-                                        : ". Try again once kv status says HEALTHY"));
-            }
-            inFlight.remove();
-            sendUnsent();
-            if (page.field("last") == null) {
-                requestPage(pending.node, pending.address, pending.number + 1);
-            }
-            byte[] block = page.block();
-            consumer.accept(
-                    (int) page.longField("db", 0),
-                    block == null ? List.of() : ListedKeys.decode(block),
-                    page.items().stream()
-                            .map(part ->
-                                    CollectionPart.decode(Objects.requireNonNull(part.block())))
-                            .toList());
+    /** Returns null after the last page. The nodes take turns, so that none is idle for long. */
+    @Nullable
+    Page next() {
+        PendingPage pending = inFlight.peek();
+        if (pending == null) {
+            return null;
         }
-    }
-
-    /** Reports to a node, for its metrics, that the backup is on disk. The backup is valid even if this fails. */
-    void reportSaved(Consumer<String> warning) {
-        Request reportSaved = Request.builder(Verb.BACKUP).argument("SAVED").build();
+        Reply page;
         try {
-            Reply unused = await(client.request(reportSaved, timeout));
+            page = await(pending.page);
         } catch (KvException e) {
-            warning.accept(
-                    "the backup is complete, but the metrics may not show it: " + e.getMessage());
+            throw new CommandException(
+                    ExitCode.of(e),
+                    "node " + pending.node + " did not return all its keys: " + e.getMessage()
+                            + (e instanceof CannotConnectException
+                                    ? ". A backup reads from each node at its advertised"
+                                            + " address; check these with: kv doctor"
+                                    : ". Try again once kv status says HEALTHY"));
         }
+        inFlight.remove();
+        sendUnsent();
+        if (page.field("last") == null) {
+            requestPage(pending.node, pending.address, pending.number + 1);
+        }
+        byte[] block = page.block();
+        return new Page(
+                (int) page.longField("db", 0),
+                block == null ? List.of() : ListedKeys.decode(block),
+                page.items().stream()
+                        .map(part -> new Part(CollectionPart.decode(Objects.requireNonNull(part.block())), part.field("v")))
+                        .toList());
     }
 
-    /** Closing the connections makes the nodes release the snapshot. */
     @Override
     public void close() {
-        client.close();
+        nodes.close();
     }
 }

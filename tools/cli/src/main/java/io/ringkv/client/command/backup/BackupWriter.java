@@ -1,195 +1,216 @@
 package io.ringkv.client.command.backup;
 
 import io.ringkv.client.command.content.ContentDigest;
-import io.ringkv.client.command.content.Sha256;
+import io.ringkv.client.command.storage.Storage;
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
-import io.ringkv.runtime.process.FileProblem;
 import io.ringkv.runtime.process.Version;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Writes a backup folder. The folder has a temporary name until everything is synced, and is removed if the backup
- * fails. Ctrl-C may close it from another thread.
+ * Writes the folder of one backup. The manifest comes last, and the folder is removed if the backup fails. Ctrl-C may close
+ * it from another thread.
  */
 final class BackupWriter implements AutoCloseable {
-    static final String PARTIAL = ".partial";
+    /** Has the id of the cluster while the folder has no manifest, so that {@link Retention} can delete what a crash has left. */
+    static final String OWNER = "incomplete";
+
     private static final String USERS = "users";
     private static final long FILE_BYTES_MAX = 64 << 20;
-    private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern(
-                    "yyyy-MM-dd'T'HH-mm-ss.SSS'Z'", Locale.ROOT)
-            .withZone(ZoneOffset.UTC);
 
-    private final Path parent;
-    private final Path folder;
+    private final Storage storage;
+    private final BackupName name;
+    private final String cluster;
+    private final @Nullable StoredBackup parent;
     private final Consumer<String> warn;
+    private final String folder;
+    private final KeyIndex index;
     private final Map<Integer, DataFileWriter> openFiles = new TreeMap<>();
     private final Map<Integer, ContentDigest> digests = new TreeMap<>();
     private final List<Manifest.DataFile> files = new ArrayList<>();
-    private long keys;
+
+    /** The unchanged collections whose last part is still to come, each with its database. */
+    private final Set<Map.Entry<Integer, ByteBuffer>> skipped = new HashSet<>();
+
     private long format = Manifest.FORMAT_OF_STRINGS;
     private boolean isComplete;
+    private boolean isClosed;
 
     /**
-     * Creates the folder, and its parent if that is missing.
-     *
+     * @param parent null for a full backup
+     * @param previous the fingerprints of the parent's keys
      * @param warn receives a message if a failed backup cannot be removed
      */
-    BackupWriter(Path parent, Consumer<String> warn) {
+    BackupWriter(Storage storage, BackupName name, String cluster, @Nullable StoredBackup parent, KeyTable previous, Consumer<String> warn)
+            throws IOException {
+        this.storage = storage;
+        this.name = name;
+        this.cluster = cluster;
         this.parent = parent;
         this.warn = warn;
-        this.folder = parent.resolve(NAME.format(Instant.now()) + PARTIAL);
-        try {
-            if (!Files.isDirectory(parent)) {
-                OwnerOnly.createFolder(parent);
-            }
-            OwnerOnly.createFolder(folder);
-        } catch (IOException e) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "no backup can be written to " + parent + ": " + FileProblem.why(e)
-                            + "; nothing was done. Name another directory, or correct this one");
-        }
+        folder = storage.begin(name.toString());
+        storage.write(folder, OWNER, cluster.getBytes(StandardCharsets.UTF_8));
+        index = new KeyIndex(new ChecksummedFile(storage, folder, KeyIndex.NAME), previous);
     }
 
-    long keys() {
-        return keys;
+    /** Returns the number of keys so far, including the unchanged ones. */
+    synchronized long keys() {
+        return digests.values().stream().mapToLong(ContentDigest::keys).sum();
     }
 
     synchronized boolean isComplete() {
         return isComplete;
     }
 
-    synchronized void add(int database, List<ListedKey> strings, List<CollectionPart> parts) {
-        if (strings.isEmpty() && parts.isEmpty()) {
+    synchronized void add(BackupSnapshot.Page page) throws IOException {
+        requireOpen();
+        if (page.strings().isEmpty() && page.parts().isEmpty()) {
             return;
         }
-        try {
-            DataFileWriter file = openFiles.get(database);
-            if (file == null) {
-                file = new DataFileWriter(nextFile(database), database);
-                openFiles.put(database, file);
+        int database = page.database();
+        ContentDigest digest = digests.computeIfAbsent(database, any -> new ContentDigest());
+        List<ListedKey> strings = new ArrayList<>();
+        for (ListedKey string : page.strings()) {
+            if (index.add(database, string.key(), digest.add(string))) {
+                strings.add(string);
             }
-            ContentDigest digest = digests.computeIfAbsent(database, any -> new ContentDigest());
-            keys += file.write(strings, parts);
-            strings.forEach(digest::add);
-            parts.forEach(digest::add);
-            parts.forEach(this::requireFormatOf);
-            file.throwIfFailed();
-            if (file.bytes() > FILE_BYTES_MAX) {
-                files.add(file.finish());
-                openFiles.remove(database);
+        }
+        List<CollectionPart> parts = new ArrayList<>();
+        for (BackupSnapshot.Part each : page.parts()) {
+            digest.add(each.content());
+            format = Math.max(format, each.content().needsFormat4() ? Manifest.FORMAT_OF_REDIS_8_VALUES : Manifest.FORMAT_OF_COLLECTIONS);
+            if (hasChanged(database, each)) {
+                parts.add(each.content());
             }
-        } catch (IOException e) {
-            throw failed(e);
+        }
+        if (!strings.isEmpty() || !parts.isEmpty()) {
+            write(database, strings, parts);
         }
     }
 
-    private void requireFormatOf(CollectionPart part) {
-        format = Math.max(
-                format,
-                part.needsFormat4()
-                        ? Manifest.FORMAT_OF_REDIS_8_VALUES
-                        : Manifest.FORMAT_OF_COLLECTIONS);
+    private boolean hasChanged(int database, BackupSnapshot.Part part) throws IOException {
+        CollectionPart content = part.content();
+        Map.Entry<Integer, ByteBuffer> key = Map.entry(database, ByteBuffer.wrap(content.key()));
+        boolean hasChanged = content.isFirst() ? index.add(database, content, part.version()) : !skipped.remove(key);
+        if (!hasChanged && content.more()) {
+            skipped.add(key);
+        }
+        return hasChanged;
     }
 
-    private Path nextFile(int database) {
-        long fileCount =
-                files.stream().filter(file -> file.database() == database).count();
-        return folder.resolve(
-                String.format(Locale.ROOT, "db%d-%04d.jsonl.gz", database, fileCount + 1));
-    }
-
-    private CommandException failed(IOException why) {
-        return new CommandException(
-                ExitCode.REJECTED,
-                "the backup cannot be written to " + parent + ": " + FileProblem.why(why)
-                        + "; it was aborted and removed. Free some space, and retry");
-    }
-
-    /**
-     * Writes the manifest, and renames the folder to its final name.
-     *
-     * @param beginReply the reply to BACKUP BEGIN
-     */
-    synchronized Manifest finish(Reply beginReply, String cluster) {
-        try {
-            for (DataFileWriter file : openFiles.values()) {
-                files.add(file.finish());
-            }
-            openFiles.clear();
-            byte[] users = beginReply.block();
-            if (users != null) {
-                if (Users.decode(users).hasLibrariesOrSettings()) {
-                    format = Math.max(format, Manifest.FORMAT_OF_COLLECTIONS);
-                }
-                OwnerOnly.write(folder.resolve(USERS), users);
-                files.add(new Manifest.DataFile(
-                        USERS, Manifest.DataFile.USERS, 0, users.length, Sha256.of(users)));
-            }
-            List<Manifest.Database> databases = new ArrayList<>();
-            digests.forEach((number, digest) ->
-                    databases.add(new Manifest.Database(number, digest.keys(), "" + digest)));
-            Manifest manifest = new Manifest(
-                    format,
-                    Version.number(),
-                    cluster,
-                    beginReply.longField("epoch", 0),
-                    beginReply.longField("at-ms", 0),
-                    beginReply.longField("held-us", 0),
-                    databases,
-                    files);
-            OwnerOnly.write(folder.resolve(Manifest.NAME), manifest.encode());
-            OwnerOnly.sync(folder);
-            Path unused = Files.move(folder, path());
-            isComplete = true;
-            OwnerOnly.sync(parent);
-            return manifest;
-        } catch (IOException e) {
-            throw failed(e);
+    private void write(int database, List<ListedKey> strings, List<CollectionPart> parts) throws IOException {
+        DataFileWriter file = openFiles.get(database);
+        if (file == null) {
+            long number = 1 + files.stream().filter(earlier -> earlier.database() == database).count();
+            String fileName = String.format(Locale.ROOT, "db%d-%04d.jsonl.gz", database, number);
+            file = new DataFileWriter(new ChecksummedFile(storage, folder, fileName), database);
+            openFiles.put(database, file);
+        }
+        file.write(strings, parts);
+        if (file.bytes() > FILE_BYTES_MAX) {
+            files.add(file.finish());
+            openFiles.remove(database);
         }
     }
 
-    /** Returns the folder's final path. */
-    Path path() {
-        String name = String.valueOf(folder.getFileName());
-        return parent.resolve(name.substring(0, name.length() - PARTIAL.length()));
+    private void requireOpen() throws IOException {
+        if (isClosed) {
+            throw new IOException("it was interrupted");
+        }
+    }
+
+    /** @param beginReply the reply to BACKUP BEGIN */
+    synchronized Manifest finish(Reply beginReply) throws IOException {
+        requireOpen();
+        for (DataFileWriter file : openFiles.values()) {
+            files.add(file.finish());
+        }
+        openFiles.clear();
+        writeUsers(beginReply.block());
+        files.add(index.finish());
+        requireAllStored();
+        List<Manifest.Database> databases = new ArrayList<>();
+        digests.forEach((number, digest) -> databases.add(new Manifest.Database(number, digest.keys(), "" + digest)));
+        Manifest manifest = new Manifest(
+                parent == null ? format : Manifest.FORMAT_OF_INCREMENTS,
+                Version.number(),
+                cluster,
+                beginReply.longField("epoch", 0),
+                beginReply.longField("at-ms", 0),
+                beginReply.longField("held-us", 0),
+                parent == null ? null : new Manifest.Parent(parent.folder(), parent.sha256()),
+                databases,
+                files);
+        storage.write(folder, Manifest.NAME, manifest.encode());
+        storage.publish(folder, name.toString());
+        isComplete = true;
+        return manifest;
+    }
+
+    private void writeUsers(byte @Nullable [] users) throws IOException {
+        if (users == null) {
+            return;
+        }
+        if (Users.decode(users).hasLibrariesOrSettings()) {
+            format = Math.max(format, Manifest.FORMAT_OF_COLLECTIONS);
+        }
+        try (ChecksummedFile file = new ChecksummedFile(storage, folder, USERS)) {
+            file.write(users);
+            files.add(file.finish(Manifest.DataFile.USERS, 0));
+        }
+    }
+
+    /** Somebody may have deleted files meanwhile, or a store may have lost them in a crash. */
+    private void requireAllStored() throws IOException {
+        List<String> missing = new ArrayList<>(StoredBackup.missingFiles(storage, folder, files));
+        if (parent != null && StoredBackup.find(storage, parent.folder()) == null) {
+            missing.add(parent.address() + " has been deleted");
+        }
+        if (!missing.isEmpty()) {
+            throw new IOException(missing.get(0));
+        }
     }
 
     /** Removes the folder if the backup is incomplete. */
     @Override
     public synchronized void close() {
-        if (isComplete) {
+        if (isClosed) {
             return;
         }
-        openFiles.values().forEach(DataFileWriter::close);
+        isClosed = true;
         try {
-            try (DirectoryStream<Path> all = Files.newDirectoryStream(folder)) {
-                for (Path file : all) {
-                    Files.delete(file);
-                }
+            if (isComplete) {
+                storage.delete(name.toString(), OWNER);
+                return;
             }
-            Files.delete(folder);
-        } catch (IOException e) {
-            warn.accept(folder + " is an incomplete backup that could not be removed: "
-                    + FileProblem.why(e) + "; remove it");
+            for (DataFileWriter file : openFiles.values()) {
+                file.close();
+            }
+            index.close();
+            // Its upload may have succeeded without a reply.
+            storage.delete(folder, Manifest.NAME);
+            storage.deleteFolder(folder, OWNER);
+        } catch (IOException | CommandException e) {
+            warn.accept(
+                    isComplete
+                            ? "the backup is complete, but its file named " + OWNER + " could not be removed: " + e.getMessage()
+                            : storage.addressOf(folder) + " is an incomplete backup that could not be removed: " + e.getMessage());
         }
     }
 }

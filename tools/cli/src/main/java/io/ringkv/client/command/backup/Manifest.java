@@ -7,12 +7,13 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.ringkv.client.command.content.Sha256;
 import io.ringkv.client.command.output.Json;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,8 @@ import java.util.Map;
  * @param version the version of the program that took the backup
  * @param atMs the snapshot time, in Unix milliseconds
  * @param heldMicros how long writes were paused
+ * @param parent the backup that an incremental one adds to; null for a full backup
+ * @param databases all keys at the snapshot, also those that earlier backups of the chain store
  */
 record Manifest(
         long format,
@@ -32,20 +35,38 @@ record Manifest(
         long epoch,
         long atMs,
         long heldMicros,
+        @Nullable Parent parent,
         List<Database> databases,
         List<DataFile> files) {
     static final String NAME = "manifest.json";
     static final long FORMAT_OF_STRINGS = 1;
     static final long FORMAT_OF_COLLECTIONS = 2;
     static final long FORMAT_OF_REDIS_8_VALUES = 3;
+    static final long FORMAT_OF_INCREMENTS = 4;
     private static final String CHECKSUM = ",\"sha256\":\"";
 
     /** The key count and content digest of one database. */
     record Database(int number, long keys, String digest) {}
 
-    /** @param database {@link #USERS} for the users file */
+    /** @param sha256 that of its manifest */
+    record Parent(String folder, String sha256) {}
+
+    /** @param database {@link #USERS} or {@link #INDEX} for those files */
     record DataFile(String name, int database, long keys, long bytes, String sha256) {
         static final int USERS = -1;
+        static final int INDEX = -2;
+    }
+
+    List<DataFile> filesOf(int database) {
+        return files.stream().filter(file -> file.database == database).toList();
+    }
+
+    List<DataFile> dataFiles() {
+        return files.stream().filter(file -> file.database >= 0).toList();
+    }
+
+    long indexEntries() {
+        return filesOf(DataFile.INDEX).stream().mapToLong(DataFile::keys).sum();
     }
 
     long keys() {
@@ -65,6 +86,10 @@ record Manifest(
         document.put("at", Instant.ofEpochMilli(atMs));
         document.put("at-ms", atMs);
         document.put("held-us", heldMicros);
+        if (parent != null) {
+            document.put("parent", parent.folder);
+            document.put("parent-sha256", parent.sha256);
+        }
         List<Object> databaseEntries = new ArrayList<>();
         for (Database item : databases) {
             Map<String, Object> entry = new LinkedHashMap<>();
@@ -75,6 +100,8 @@ record Manifest(
         }
         document.put("databases", databaseEntries);
         List<Object> fileEntries = new ArrayList<>();
+        // Released versions would take an index among the files for data.
+        List<Object> indexEntries = new ArrayList<>();
         for (DataFile item : files) {
             Map<String, Object> entry = new LinkedHashMap<>();
             entry.put("name", item.name);
@@ -82,9 +109,10 @@ record Manifest(
             entry.put("keys", item.keys);
             entry.put("bytes", item.bytes);
             entry.put("sha256", item.sha256);
-            fileEntries.add(entry);
+            (item.database == DataFile.INDEX ? indexEntries : fileEntries).add(entry);
         }
         document.put("files", fileEntries);
+        document.put("indexes", indexEntries);
         String text = Json.write(document);
         String unclosedJson = text.substring(0, text.length() - 1);
         return (unclosedJson + CHECKSUM + Sha256.of(unclosedJson.getBytes(StandardCharsets.UTF_8))
@@ -92,11 +120,7 @@ record Manifest(
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Throws an IOException that says what is wrong with the file. */
-    static Manifest read(Path folder) throws IOException {
-        return decode(Files.readString(folder.resolve(NAME)));
-    }
-
+    /** Throws an IOException that says what is wrong with the text. */
     static Manifest decode(String text) throws IOException {
         int end = text.lastIndexOf(CHECKSUM);
         String unclosedJson = text.substring(0, Math.max(0, end));
@@ -109,7 +133,7 @@ record Manifest(
             in.nextToken();
             document = map(in);
         }
-        if (number(document, "format") > FORMAT_OF_REDIS_8_VALUES) {
+        if (number(document, "format") > FORMAT_OF_INCREMENTS) {
             throw new IOException("it was written by version " + document.get("version")
                     + " of kv, and this one cannot read it; use that version, or a later one");
         }
@@ -119,7 +143,9 @@ record Manifest(
                     (int) number(item, "database"), number(item, "keys"), text(item, "digest")));
         }
         List<DataFile> files = new ArrayList<>();
-        for (Map<String, Object> item : list(document, "files")) {
+        List<Map<String, Object>> listed = new ArrayList<>(list(document, "files"));
+        listed.addAll(document.containsKey("indexes") ? list(document, "indexes") : List.of());
+        for (Map<String, Object> item : listed) {
             files.add(new DataFile(
                     text(item, "name"),
                     (int) number(item, "database"),
@@ -127,6 +153,7 @@ record Manifest(
                     number(item, "bytes"),
                     text(item, "sha256")));
         }
+        files.sort(Comparator.comparing(file -> file.database == DataFile.INDEX));
         return new Manifest(
                 number(document, "format"),
                 text(document, "version"),
@@ -134,6 +161,7 @@ record Manifest(
                 number(document, "epoch"),
                 number(document, "at-ms"),
                 number(document, "held-us"),
+                document.containsKey("parent") ? new Parent(text(document, "parent"), text(document, "parent-sha256")) : null,
                 databases,
                 files);
     }

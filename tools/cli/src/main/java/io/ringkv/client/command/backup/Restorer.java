@@ -20,13 +20,13 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Libraries;
 import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.message.KeyEvents;
-import io.ringkv.runtime.process.FileProblem;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -37,17 +37,17 @@ import java.util.function.Consumer;
 
 /** Writes the keys of a backup into a cluster, and compares the two afterwards. */
 final class Restorer {
-    private static final String RETRY_HINT =
-            "some keys may have been written; the same command with --replace starts over";
-
     private final CommonOptions options;
-    private final Path folder;
-    private final BackupFiles files;
+    private final BackupChain backup;
+    private final RestoreScope scope;
+    private final String retryHint;
 
-    Restorer(CommonOptions options, Path folder, BackupFiles files) {
+    Restorer(CommonOptions options, BackupChain backup, RestoreScope scope) {
         this.options = options;
-        this.folder = folder;
-        this.files = files;
+        this.backup = backup;
+        this.scope = scope;
+        this.retryHint = "some keys may have been written; the same command"
+                + (scope.isEverything() ? " with --replace" : "") + " starts over";
     }
 
     /** Refuses a cluster that has keys. */
@@ -90,63 +90,62 @@ final class Restorer {
 
                     private void end(int code, String why) {
                         transfer.clearLine();
-                        throw new CommandException(code, why + "; " + RETRY_HINT);
+                        throw new CommandException(code, why);
                     }
                 });
         try (RingKvClient client = Cluster.connect(options, "kv-restore");
                 InterruptHook interruption = new InterruptHook(
-                        () -> options.printMessage("interrupted; " + RETRY_HINT))) {
+                        () -> options.printMessage("interrupted; " + retryHint))) {
             Objects.requireNonNull(interruption);
-            for (Manifest.DataFile file : files.dataFiles()) {
-                RingKvClient database = client.database(file.database());
-                files.forEach(
-                        file,
-                        entry -> {
-                            if (BackupFiles.isLive(BackupFiles.expiryMs(entry), now)) {
-                                endsKey.add(true);
-                                pipeline.send(database, entry);
-                            }
-                        },
-                        part -> {
-                            if (BackupFiles.isLive(part.expiryMs(), now)) {
-                                endsKey.add(!part.more());
-                                pipeline.send(database, PartRequests.write(part));
-                            } else if (part.isFirst() && part.more()) {
-                                // An interrupted restore may have left the first parts, which have
-                                // no expiry.
-                                endsKey.add(false);
-                                pipeline.send(database, Request.of(Verb.DELETE, part.key(), null));
-                            }
-                        });
-            }
+            backup.forEach(scope::hasDatabase, new BackupChain.Entries() {
+                @Override
+                public void string(int database, Request put) {
+                    if (scope.hasKey(put.key()) && BackupChain.isLive(BackupChain.expiryMs(put), now)) {
+                        endsKey.add(true);
+                        pipeline.send(client.database(database), put);
+                    }
+                }
+
+                @Override
+                public void part(int database, CollectionPart part) {
+                    if (scope.hasKey(part.key()) && BackupChain.isLive(part.expiryMs(), now)) {
+                        endsKey.add(!part.more());
+                        pipeline.send(client.database(database), PartRequests.write(part));
+                    } else if (scope.isEverything() && part.isFirst() && part.more()) {
+                        // An interrupted restore may have left the first parts, which have no expiry.
+                        endsKey.add(false);
+                        pipeline.send(client.database(database), Request.of(Verb.DELETE, part.key(), null));
+                    }
+                }
+            });
             pipeline.finish();
         } catch (IOException e) {
             throw unreadable(e);
+        } catch (CommandException e) {
+            throw new CommandException(e.exitCode(), e.getMessage() + "; " + retryHint);
         }
         transfer.end(written[0]);
     }
 
     private CommandException unreadable(IOException why) {
-        return new CommandException(
-                ExitCode.REJECTED,
-                folder + " cannot be read any more: " + FileProblem.why(why) + "; " + RETRY_HINT);
+        return new CommandException(ExitCode.REJECTED, why.getMessage() + "; " + retryHint);
     }
 
     /** Compares the cluster's keys with the backup's unexpired keys, and reports the result per database. */
     boolean matches(Consumer<Report> onReport) {
         Map<Integer, ContentDigest> found = new TreeMap<>();
         long atMs;
-        try (BackupSnapshot snapshot = new BackupSnapshot(options)) {
+        try (BackupSnapshot snapshot = BackupSnapshot.of(options)) {
             atMs = snapshot.beginReply().longField("at-ms", 0);
-            snapshot.forEach((database, strings, parts) -> {
-                ContentDigest digest = found.computeIfAbsent(database, any -> new ContentDigest());
-                strings.forEach(digest::add);
-                parts.forEach(part -> digest.add(part, atMs));
-            });
+            for (BackupSnapshot.Page page = snapshot.next(); page != null; page = snapshot.next()) {
+                ContentDigest digest = found.computeIfAbsent(page.database(), any -> new ContentDigest());
+                page.strings().forEach(digest::add);
+                page.parts().forEach(part -> digest.add(part.content(), atMs));
+            }
         }
         Map<Integer, ContentDigest> saved;
         try {
-            saved = files.digests(atMs, atMs);
+            saved = backup.digests(atMs, atMs, keys -> {});
         } catch (IOException e) {
             throw unreadable(e);
         }
@@ -166,17 +165,12 @@ final class Restorer {
     }
 
     /** Restores the backup's function libraries and settings, which are in the file of its users. */
-    void setLibrariesAndSettings(Cluster cluster, Manifest manifest, boolean replace) {
-        if (manifest.files().stream()
-                .noneMatch(file -> file.database() == Manifest.DataFile.USERS)) {
+    void setLibrariesAndSettings(Cluster cluster, boolean replace) {
+        byte[] file = usersFile();
+        if (file == null) {
             return;
         }
-        Users saved;
-        try {
-            saved = Users.decode(Files.readAllBytes(folder.resolve("users")));
-        } catch (IOException e) {
-            throw unreadable(e);
-        }
+        Users saved = Users.decode(file);
         KeyEvents keyEvents = saved.settings().keyEvents();
         if (!keyEvents.isEmpty()) {
             Reply unused = cluster.sendChecked(Request.builder(Verb.SET_CONFIG)
@@ -195,21 +189,23 @@ final class Restorer {
 
     /** Restores the backup's users, {@code default} last, since this command may be running as that user. */
     void setUsers(Cluster cluster) {
-        Path file = folder.resolve("users");
-        List<String> lines;
-        try {
-            lines = Files.readAllLines(file, StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new CommandException(
-                    ExitCode.REJECTED,
-                    "the keys are restored, but no users: " + file + " cannot be read: "
-                            + FileProblem.why(e) + "; leave --users out if there were none");
+        byte[] file = usersFile();
+        if (file == null) {
+            throw new CommandException(ExitCode.REJECTED, "the keys are restored, but the backup has no users; leave --users out");
         }
         List<String> users =
-                lines.stream().skip(1).filter(line -> !line.startsWith(" ")).toList();
+                new String(file, StandardCharsets.UTF_8).lines().skip(1).filter(line -> !line.startsWith(" ")).toList();
         users.stream().filter(user -> !isDefault(user)).forEach(user -> set(cluster, user));
         users.stream().filter(Restorer::isDefault).forEach(user -> set(cluster, user));
         options.printMessage("restored " + users.size() + " users");
+    }
+
+    private byte @Nullable [] usersFile() {
+        try {
+            return backup.last().users();
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
     }
 
     private static boolean isDefault(String user) {

@@ -1,4 +1,4 @@
-/** {@code kv backup}: takes, checks, restores and lists backups of a cluster. */
+/** {@code kv backup}: takes, checks, restores, lists and schedules backups of a cluster, and deletes old ones. */
 @NullMarked
 package io.ringkv.client.command.backup;
 

@@ -33,16 +33,19 @@ public final class ContentDigest {
     private long high;
     private long low;
 
-    public void add(ListedKey entry) {
+    /** Returns 64 bits of the string's own hash. */
+    public long add(ListedKey entry) {
         byte[] value = entry.value();
-        add(entry.key(), value == null ? NO_VALUE : value, entry.expiryMs());
+        return add(entry.key(), value == null ? NO_VALUE : value, entry.expiryMs());
     }
 
-    public void add(byte[] key, byte[] value, long expiryMs) {
+    public long add(byte[] key, byte[] value, long expiryMs) {
         begin(sha256, key.length, key, expiryMs);
         sha256.update(value);
-        addHash(sha256.digest());
+        byte[] hash = sha256.digest();
+        addHash(hash);
         keys++;
+        return ByteBuffer.wrap(hash).getLong();
     }
 
     public void add(CollectionPart part) {

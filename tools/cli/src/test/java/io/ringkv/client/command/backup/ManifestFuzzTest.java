@@ -22,6 +22,7 @@ class ManifestFuzzTest {
             3,
             1_700_000_000_000L,
             700,
+            new Manifest.Parent("earlier", "cd"),
             List.of(new Manifest.Database(0, 2, "00ff")),
             List.of(new Manifest.DataFile("db0-0001.jsonl.gz", 0, 2, 90, "ab")));
     private static final String TEXT = new String(SAMPLE.encode(), UTF_8);

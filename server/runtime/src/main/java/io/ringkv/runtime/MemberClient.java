@@ -1,11 +1,10 @@
-package io.ringkv.http.console;
+package io.ringkv.runtime;
 
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.tls.ServerTls;
 
 import org.jspecify.annotations.Nullable;
@@ -15,7 +14,7 @@ import org.slf4j.LoggerFactory;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Sends the console's requests to other servers. It connects as a server, so the caller must check the user's permissions. */
+/** Sends the requests of the console and of scheduled backups to servers. It connects as a server, so the caller must check the user's permissions. */
 public final class MemberClient implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberClient.class);
 
@@ -24,6 +23,7 @@ public final class MemberClient implements AutoCloseable {
 
     private final String secret;
     private final ServerTls tls;
+    private final Limits limits;
 
     /** Started by the first request, so that a process without a console pays nothing. */
     private @Nullable ServerLoop loop;
@@ -31,6 +31,12 @@ public final class MemberClient implements AutoCloseable {
     private boolean isClosed;
 
     public MemberClient(String secret, ServerTls tls) {
+        this(secret, tls, Limits.DEFAULT);
+    }
+
+    /** @param limits those of the replies */
+    public MemberClient(String secret, ServerTls tls, Limits limits) {
+        this.limits = limits;
         this.secret = secret;
         this.tls = tls;
     }
@@ -58,9 +64,9 @@ public final class MemberClient implements AutoCloseable {
                 throw new IllegalStateException("this process is stopping");
             }
             loop = ServerLoop.create(
-                    "console",
-                    Limits.DEFAULT,
-                    failure -> LOG.error("the console has failed", failure));
+                    "members",
+                    limits,
+                    failure -> LOG.error("the client of other servers has failed", failure));
             loop.useTls(tls.outgoing());
             loop.run(new MemberQueries(loop.network(), this::hello));
         }

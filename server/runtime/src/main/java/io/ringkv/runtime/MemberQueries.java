@@ -1,6 +1,6 @@
-package io.ringkv.http.console;
+package io.ringkv.runtime;
 
-import io.ringkv.http.console.MemberClient.Target;
+import io.ringkv.runtime.MemberClient.Target;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;

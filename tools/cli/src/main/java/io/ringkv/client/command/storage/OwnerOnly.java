@@ -1,8 +1,7 @@
-package io.ringkv.client.command.backup;
+package io.ringkv.client.command.storage;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -35,17 +34,6 @@ final class OwnerOnly {
                 file,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 permissions("rw-------"));
-    }
-
-    /** Writes a whole file and syncs it. */
-    static void write(Path file, byte[] bytes) throws IOException {
-        try (FileChannel channel = create(file)) {
-            ByteBuffer rest = ByteBuffer.wrap(bytes);
-            while (rest.hasRemaining()) {
-                channel.write(rest);
-            }
-            channel.force(true);
-        }
     }
 
     /** Syncs a directory. Windows has no such call, and does not need one. */

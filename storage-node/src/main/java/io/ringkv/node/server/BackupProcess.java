@@ -1,0 +1,92 @@
+package io.ringkv.node.server;
+
+import io.ringkv.runtime.process.BackupJob;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Runs one {@link BackupJob} in a process of its own. Compression, large values and the S3 library then take nothing from the
+ * node's heap, and pause none of its requests.
+ */
+final class BackupProcess implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupProcess.class);
+
+    /** It is part of the command line, which every package has beside the server. */
+    private static final String MAIN_CLASS = "io.ringkv.client.command.backup.ScheduledBackup";
+
+    /** The heap grows to its limit only for values of many megabytes. */
+    private static final List<String> JVM_OPTIONS = List.of(
+            "-Xms32m",
+            "-Xmx1g",
+            "-XX:+UseSerialGC",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "-XX:FreqInlineSize=150",
+            "-XX:InlineSmallCode=500",
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow",
+            "-Dio.netty.jfr.enabled=false",
+            "-Dio.netty.machineId=02:00:00:00:00:01");
+
+    /**
+     * @param savedAtMs the time of the new backup; 0 if there is none
+     * @param error empty unless the backup, or the deletion of old ones, has failed
+     */
+    record Outcome(long savedAtMs, String error) {}
+
+    private final Process process;
+
+    /** @param scratch the directory for temporary files */
+    BackupProcess(Path scratch) throws IOException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(JVM_OPTIONS);
+        command.addAll(List.of("-D" + BackupJob.SCRATCH_PROPERTY + "=" + scratch, "-cp", System.getProperty("java.class.path"), MAIN_CLASS));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        // These may start an agent on a port that the node has already.
+        builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
+        process = builder.start();
+    }
+
+    Outcome run(BackupJob job) throws IOException, InterruptedException {
+        job.writeTo(process.getOutputStream());
+        long savedAtMs = 0;
+        String lastMessage = "";
+        try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.startsWith(BackupJob.SAVED)) {
+                    String[] words = line.split(" ", 3);
+                    savedAtMs = Long.parseLong(words[1]);
+                    LOG.info("saved the backup {}", words[2]);
+                } else {
+                    LOG.info("backup: {}", line);
+                    lastMessage = line;
+                }
+            }
+        }
+        int exitCode = process.waitFor();
+        if (exitCode == 0) {
+            return new Outcome(savedAtMs, "");
+        }
+        return new Outcome(
+                savedAtMs,
+                exitCode == BackupJob.FAILED
+                        ? lastMessage
+                        : "the backup process has ended with the code " + exitCode + "; see the node's log, and check its memory");
+    }
+
+    /** The process removes an incomplete backup before it ends. */
+    @Override
+    public void close() {
+        process.destroy();
+    }
+}

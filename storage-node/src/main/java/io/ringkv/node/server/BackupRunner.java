@@ -1,0 +1,150 @@
+package io.ringkv.node.server;
+
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.BackupDestination;
+import io.ringkv.protocol.access.BackupSchedule;
+import io.ringkv.protocol.access.Settings;
+import io.ringkv.protocol.view.View;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.BackupJob;
+import io.ringkv.runtime.process.FileProblem;
+import io.ringkv.runtime.process.ListenOptions;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/**
+ * Makes the backups of the {@link BackupSchedule} while this node is its runner. Two nodes may both think so during a
+ * failover, which costs an extra backup and harms none.
+ */
+final class BackupRunner implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupRunner.class);
+    private static final Duration POLL = Duration.ofMillis(250);
+    private static final Duration RETRY_MIN = Duration.ofSeconds(2);
+    private static final Duration RETRY_MAX = Duration.ofMinutes(2);
+    private static final long REPORT_TIMEOUT_SECONDS = 10;
+
+    private final NodeSettings settings;
+    private final String node;
+    private final ServerLoop loop;
+    private final Supplier<View> view;
+    private final Thread thread = new Thread(this::run, "backups");
+    private volatile @Nullable BackupProcess process;
+    private Duration backoff = Duration.ZERO;
+    private long attemptEndedAt = System.nanoTime();
+
+    /** The change of the settings that records the last attempt, until the coordinators have stored it. */
+    private @Nullable Request unreported;
+
+    BackupRunner(NodeSettings settings, String node, ServerLoop loop, Supplier<View> view) {
+        this.settings = settings;
+        this.node = node;
+        this.loop = loop;
+        this.view = view;
+    }
+
+    void start() {
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private BackupSchedule schedule() {
+        Settings stored = loop.users().settings();
+        return (unreported == null ? stored : stored.with(unreported)).backups();
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                Thread.sleep(POLL.toMillis());
+                report();
+                BackupSchedule schedule = schedule();
+                BackupDestination destination = schedule.destination();
+                if (destination != null && mustStart(schedule) && node.equals(BackupSchedule.runner(view.get()))) {
+                    attempt(schedule, destination);
+                }
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean mustStart(BackupSchedule schedule) {
+        return schedule.isPending(schedule.requested())
+                || schedule.isDue(System.currentTimeMillis()) && System.nanoTime() - attemptEndedAt >= backoff.toNanos();
+    }
+
+    private void attempt(BackupSchedule schedule, BackupDestination destination) throws InterruptedException {
+        long startedAtMs = System.currentTimeMillis();
+        BackupProcess.Outcome outcome = backUp(schedule, destination);
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        String error = outcome.error().isEmpty() ? "" : node + ": " + outcome.error();
+        if (!error.isEmpty()) {
+            LOG.warn("the scheduled backup has failed: {}", outcome.error());
+        }
+        Duration doubled = backoff.isZero() ? RETRY_MIN : backoff.multipliedBy(2);
+        backoff = outcome.savedAtMs() > 0 ? Duration.ZERO : Collections.min(List.of(doubled, RETRY_MAX));
+        attemptEndedAt = System.nanoTime();
+        unreported = schedule().outcome(schedule.requested(), startedAtMs, outcome.savedAtMs(), error);
+        report();
+    }
+
+    private BackupProcess.Outcome backUp(BackupSchedule schedule, BackupDestination destination) throws InterruptedException {
+        String refusal = destination.refusal(settings.backupDestinations());
+        if (refusal != null) {
+            return new BackupProcess.Outcome(0, refusal);
+        }
+        ListenOptions.Listen listen = settings.listen();
+        ListenOptions.Tls tls = listen.tls();
+        BackupJob job = new BackupJob(
+                new Address(Address.isWildcard(listen.host()) ? Address.LOOPBACK : listen.host(), loop.boundPort()),
+                view.get().clusterId(),
+                listen.secret(),
+                tls != null && tls.required(),
+                destination.text(),
+                schedule.fullInterval(),
+                schedule.retention());
+        try (BackupProcess started = new BackupProcess(listen.dataDir())) {
+            process = started;
+            return started.run(job);
+        } catch (IOException e) {
+            return new BackupProcess.Outcome(0, "the backup process cannot run: " + FileProblem.why(e));
+        }
+    }
+
+    /** Backups go on without a coordinator, and the newest outcome is stored when one returns. */
+    private void report() throws InterruptedException {
+        if (unreported == null) {
+            return;
+        }
+        try {
+            if (loop.submit(unreported).get(REPORT_TIMEOUT_SECONDS, TimeUnit.SECONDS).isOk()) {
+                unreported = null;
+            }
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.warn("the outcome of the last backup is not stored yet", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+        BackupProcess running = process;
+        if (running != null) {
+            running.close();
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.ringkv.client.command.backup;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+
+/**
+ * The keys that a restore writes.
+ *
+ * @param database null for all
+ * @param prefix empty for all keys
+ */
+record RestoreScope(@Nullable Integer database, byte[] prefix) {
+    boolean isEverything() {
+        return database == null && prefix.length == 0;
+    }
+
+    boolean hasDatabase(int number) {
+        return database == null || database == number;
+    }
+
+    boolean hasKey(byte[] key) {
+        return key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
+    }
+}

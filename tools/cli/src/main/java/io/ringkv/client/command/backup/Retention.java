@@ -1,0 +1,96 @@
+package io.ringkv.client.command.backup;
+
+import io.ringkv.client.command.storage.Storage;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Deletes a cluster's old backups. It deletes whole chains, and only those that had ended before a backup that is known to be
+ * good. So two servers that do it at once cannot delete each other's last backup.
+ */
+final class Retention {
+    /** An incomplete backup without a new file for so long has no writer any more. */
+    private static final Duration ABANDONED = Duration.ofHours(1);
+
+    private final Storage storage;
+    private final String cluster;
+    private final Consumer<String> log;
+
+    Retention(Storage storage, String cluster, Consumer<String> log) {
+        this.storage = storage;
+        this.cluster = cluster;
+        this.log = log;
+    }
+
+    /** Deletes the chains whose backups are all more than this period older than the good one. */
+    void apply(BackupName good, Duration period) throws IOException {
+        Map<Instant, Deque<String>> chains = new TreeMap<>();
+        Set<Instant> kept = new HashSet<>(Set.of(good.chain()));
+        for (String folder : storage.folders()) {
+            BackupName name = BackupName.parse(folder);
+            if (name != null) {
+                chains.computeIfAbsent(name.chain(), any -> new ArrayDeque<>()).addFirst(folder);
+                if (!name.started().plus(period).isBefore(good.started())) {
+                    kept.add(name.chain());
+                }
+            }
+        }
+        chains.keySet().removeAll(kept);
+        for (Deque<String> chain : chains.values()) {
+            deleteChain(chain, good.started().minus(ABANDONED));
+        }
+    }
+
+    /** Starts with the newest, so that those which an interruption leaves can still be restored. */
+    private void deleteChain(Deque<String> folders, Instant abandonedBefore) throws IOException {
+        for (String folder : folders) {
+            StoredBackup backup;
+            try {
+                backup = folder.endsWith(Storage.UNPUBLISHED) ? null : StoredBackup.find(storage, folder);
+            } catch (IOException e) {
+                log.accept(e.getMessage() + "; its owner is unknown, so delete its chain by hand");
+                return;
+            }
+            String owner = backup == null ? ownerOfIncomplete(folder) : backup.manifest().cluster();
+            if (owner == null) {
+                continue;
+            }
+            if (!owner.equals(cluster) || backup == null && isBeingWritten(folder, abandonedBefore)) {
+                return;
+            }
+            if (backup != null) {
+                // It must be incomplete before it loses any data, and must keep its owner until the end.
+                storage.delete(folder, BackupWriter.OWNER);
+                storage.write(folder, BackupWriter.OWNER, cluster.getBytes(StandardCharsets.UTF_8));
+                storage.delete(folder, Manifest.NAME);
+            }
+            storage.deleteFolder(folder, BackupWriter.OWNER);
+            log.accept("deleted " + storage.addressOf(folder));
+        }
+    }
+
+    private @Nullable String ownerOfIncomplete(String folder) throws IOException {
+        try {
+            return new String(storage.read(folder, BackupWriter.OWNER, 1_024), StandardCharsets.UTF_8);
+        } catch (NoSuchFileException e) {
+            return null;
+        }
+    }
+
+    private boolean isBeingWritten(String folder, Instant abandonedBefore) throws IOException {
+        return storage.files(folder).stream().anyMatch(file -> file.modified().isAfter(abandonedBefore));
+    }
+}
