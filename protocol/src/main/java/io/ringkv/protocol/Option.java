@@ -66,7 +66,7 @@ public enum Option {
     PINNED(OptionKind.TEXT),
     /** For tracking: a script reports the keys that it has read; {@code TRACK} names keys that have been read already. */
     READ_KEYS(OptionKind.FLAG),
-    /** A script reports its {@code denials}, or {@code all}: also its commands. */
+    /** A script reports its {@code refusals}, or {@code all}: also its commands. */
     REPORT(OptionKind.TEXT),
     /** Between nodes: the id of a client that wants no invalidations for its own writes. */
     WRITER(OptionKind.NUMBER),

@@ -23,6 +23,9 @@ public final class ScriptExecutor {
 
         void onDenial(Denial denial);
 
+        /** Takes a command that was not executed because of this error. */
+        void onRejection(Command command, String error);
+
         /** Returns the reply to {@code INFO} or {@code PUBSUB} in RESP. */
         byte[] query(Args args, boolean resp3);
     }
@@ -35,6 +38,8 @@ public final class ScriptExecutor {
 
     /** The database that the script has selected. */
     private KeyStore keys;
+
+    private boolean refusesGrowth;
 
     /** @param user whose permissions the script has; null if it may do everything */
     public ScriptExecutor(
@@ -52,10 +57,26 @@ public final class ScriptExecutor {
         this.node = node;
     }
 
+    /** Refuses the commands that need space, unless the script has written before. */
+    public void refuseGrowth() {
+        refusesGrowth = true;
+    }
+
     /** Returns the reply in RESP. */
     public byte[] call(List<byte[]> words, boolean resp3) {
+        Command command = table.find(words);
+        Args args;
         try {
-            Args args = validate(words);
+            args = validate(command, words);
+        } catch (RespException e) {
+            if (command != null) {
+                node.onRejection(command, e.error());
+            }
+            return executor.error(e.error());
+        }
+        // As in Redis, a script that has begun to write may finish.
+        refusesGrowth &= !args.command().has(Flag.WRITE);
+        try {
             if (waitsForReplicas(args.command())) {
                 // The script's writes are stored only when it ends.
                 return ascii(args.name().equals("wait") ? ":0\r\n" : "*2\r\n:0\r\n:0\r\n");
@@ -102,11 +123,10 @@ public final class ScriptExecutor {
         return command.channels() == Declaration.Channels.FIRST;
     }
 
-    private Args validate(List<byte[]> words) throws RespException {
+    private Args validate(@Nullable Command command, List<byte[]> words) throws RespException {
         if (words.stream().anyMatch(word -> word.length > keys.valueBytesMax())) {
             throw RespException.valueTooLong();
         }
-        Command command = table.find(words);
         if (command == null) {
             throw new RespException("ERR Unknown Redis command called from script");
         }
@@ -131,6 +151,9 @@ public final class ScriptExecutor {
         }
         Args args = new Args(command, words);
         authorize(args);
+        if (refusesGrowth && command.has(Flag.DENYOOM)) {
+            throw new RespException(RespException.OUT_OF_MEMORY);
+        }
         if (!reachesAll(args.keys())) {
             throw new RespException(
                     "CROSSSLOT Script attempted to access keys that do not hash to the same slot; give"

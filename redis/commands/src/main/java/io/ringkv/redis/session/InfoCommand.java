@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** {@code INFO}, with the sections and fields that clients and tools read. */
 public final class InfoCommand {
@@ -128,7 +129,7 @@ public final class InfoCommand {
                 seconds("used_cpu_sys", "cpu-system-ms");
                 seconds("used_cpu_user", "cpu-user-ms");
             }
-            case "commandstats" -> node.commands().forEach(this::commandStats);
+            case "commandstats" -> Stream.concat(node.commands().stream(), client.server().rejections().keySet().stream()).distinct().sorted().forEach(this::commandStats);
             case "errorstats" -> client.server().errors().forEach((code, count) -> field("errorstat_" + code, "count=" + count.sum()));
             case "cluster" -> field("cluster_enabled", client.clusterMode() ? 1 : 0);
             case "keyspace" -> keyspace();
@@ -229,15 +230,17 @@ public final class InfoCommand {
     private void commandStats(String command) {
         long calls = node.since(atReset, command, "calls");
         long micros = node.since(atReset, command, "took-us");
-        if (calls > 0) {
+        long rejected = client.server().rejections().getOrDefault(command, new LongAdder()).sum();
+        if (calls + rejected > 0) {
             field(
                     "cmdstat_" + command,
                     String.format(
                             Locale.ROOT,
-                            "calls=%d,usec=%d,usec_per_call=%.2f,rejected_calls=0,failed_calls=%d",
+                            "calls=%d,usec=%d,usec_per_call=%.2f,rejected_calls=%d,failed_calls=%d",
                             calls,
                             micros,
-                            (double) micros / calls,
+                            (double) micros / Math.max(1, calls),
+                            rejected,
                             node.since(atReset, command, "failed")));
         }
     }

@@ -69,7 +69,7 @@ public final class ReplyHandlers {
     /** Translates an error. Clients retry after TRYAGAIN and CLUSTERDOWN, so these two promise that nothing was applied. */
     public static String error(Reply reply) {
         if (reply.isError(ErrorCode.DISK_FULL)) {
-            return "OOM command not allowed when used memory > 'maxmemory'.";
+            return RespException.OUT_OF_MEMORY;
         }
         if (reply.isError(ErrorCode.CROSS_SLOT)) {
             return "CROSSSLOT " + reply.text();

@@ -7,6 +7,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Command;
 import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What one run of a script has called and was denied, for {@code MONITOR} and {@code ACL LOG}. A script may be evaluated
+ * What one run of a script has called and was refused, for {@code MONITOR}, {@code ACL LOG} and {@code INFO}. A script may be evaluated
  * several times, and on any node, so the report travels at the end of the reply that reaches the client's session.
  */
 public final class ScriptReport {
@@ -27,8 +28,9 @@ public final class ScriptReport {
 
     private static final String ALL = "all";
     private static final String CALL = "call";
+    private static final String REJECTION = "rejection";
     private static final int CHARS_MAX = 64 << 10;
-    private static final int DENIALS_MAX = 16;
+    private static final int REFUSALS_MAX = 16;
 
     private final boolean hasCalls;
 
@@ -37,20 +39,20 @@ public final class ScriptReport {
 
     private long chars;
     private int denials;
+    private int rejections;
     private long omittedCalls;
 
     private ScriptReport(boolean hasCalls) {
         this.hasCalls = hasCalls;
     }
 
-    /** Asks for a report if somebody monitors, or if the user's rules may deny a command. */
+    /** Asks for a report, which has the calls only if somebody monitors. */
     static Request requestedBy(Session session, Request eval) {
         ClientState client = session.client();
         boolean isMonitored = client.monitor().isActive();
-        return (isMonitored || !session.login().isUnrestricted())
-                        && client.isInServer()
+        return client.isInServer()
                         && client.server().format() >= Formats.CLIENT_CONTROL
-                ? eval.toBuilder().option(Option.REPORT, isMonitored ? ALL : "denials").build()
+                ? eval.toBuilder().option(Option.REPORT, isMonitored ? ALL : "refusals").build()
                 : eval;
     }
 
@@ -69,8 +71,14 @@ public final class ScriptReport {
     }
 
     public void addDenial(Denial denial) {
-        if (denials++ < DENIALS_MAX) {
+        if (denials++ < REFUSALS_MAX) {
             add(denial.kind().name(), AclLog.shortened(denial.name()));
+        }
+    }
+
+    public void addRejection(Command command, String error) {
+        if (rejections++ < REFUSALS_MAX) {
+            add(REJECTION, command.name() + ' ' + error.split(" ", 2)[0]);
         }
     }
 
@@ -104,18 +112,25 @@ public final class ScriptReport {
                 return ReplyHandlers.RAW.accept(reply, out);
             }
             for (RespValue entry : RespValue.parse(Arrays.copyOfRange(block, offset, block.length)).elements()) {
-                log(new String(entry.bytes(), StandardCharsets.UTF_8), session);
+                log(new String(entry.bytes(), StandardCharsets.UTF_8), block[0] == '-', session);
             }
             out.raw(block, 0, offset);
             return true;
         };
     }
 
-    private static void log(String entry, Session session) {
+    /** @param hasFailed whether the reply is an error, which is counted in place of its cause */
+    private static void log(String entry, boolean hasFailed, Session session) {
         String kind = entry.substring(0, entry.indexOf(' '));
         String text = entry.substring(kind.length() + 1);
         if (kind.equals(CALL)) {
             session.client().monitor().send(text);
+        } else if (kind.equals(REJECTION)) {
+            String[] commandAndCode = text.split(" ", 2);
+            session.client().server().countRejection(commandAndCode[0]);
+            if (!hasFailed) {
+                session.client().server().countError(commandAndCode[1]);
+            }
         } else {
             session.client().logDenial(new Denial(Denial.Kind.valueOf(kind), text), session.login(), AclLog.Context.LUA);
         }

@@ -14,6 +14,7 @@ public final class ServerState {
     private static final int ERROR_CODES_MAX = 128;
 
     private final Map<String, LongAdder> errors = new ConcurrentSkipListMap<>();
+    private final Map<String, LongAdder> rejections = new ConcurrentSkipListMap<>();
     private final AclLog aclLog = new AclLog();
     private final LatencyMonitor latency = new LatencyMonitor();
     private volatile NodeReport atReset = NodeReport.EMPTY;
@@ -43,6 +44,15 @@ public final class ServerState {
                 .increment();
     }
 
+    /** Counts a command that was refused before it ran. */
+    void countRejection(String command) {
+        rejections.computeIfAbsent(command, any -> new LongAdder()).increment();
+    }
+
+    Map<String, LongAdder> rejections() {
+        return rejections;
+    }
+
     Map<String, LongAdder> errors() {
         return errors;
     }
@@ -69,5 +79,6 @@ public final class ServerState {
         atReset = current;
         aclLog.resetCounts();
         errors.clear();
+        rejections.clear();
     }
 }

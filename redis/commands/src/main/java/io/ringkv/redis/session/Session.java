@@ -148,6 +148,9 @@ public final class Session {
     }
 
     private void reject(@Nullable Command command, String error) {
+        if (command != null) {
+            client.server().countRejection(command.name());
+        }
         if (transaction.isOpen() && command != null && command.name().equals("exec")) {
             transaction.discard();
             reject("EXECABORT Transaction discarded because of: "
@@ -188,6 +191,7 @@ public final class Session {
     private void dispatch(Args args) {
         String denied = CommandGuard.refusal(args, this);
         if (denied != null) {
+            client.server().countRejection(args.name());
             reject(denied);
             return;
         }

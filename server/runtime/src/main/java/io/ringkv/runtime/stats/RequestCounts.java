@@ -55,6 +55,9 @@ public final class RequestCounts {
         final long[] errors = new long[ErrorClass.values().length];
         final long[] buckets = new long[BUCKET_BOUNDS_MICROS.length + 1];
         long nanos;
+
+        /** The errors that scripts have returned. Those are results, so the metrics count them as successes. */
+        long scriptErrors;
     }
 
     private CommandCounters of(Verb verb) {
@@ -77,6 +80,9 @@ public final class RequestCounts {
         ErrorClass error = status == Status.ERR ? reply.errorClass() : null;
         if (error == null && command != null && RespValue.errorIn(reply.block()) != null) {
             error = ErrorClass.FATAL;
+        }
+        if (request.verb() == Verb.EVAL && RespValue.errorIn(reply.block()) != null) {
+            counts.scriptErrors++;
         }
         if (error == null) {
             counts.statuses[status.ordinal()]++;
@@ -117,7 +123,7 @@ public final class RequestCounts {
     private static void addTo(Map<String, Long> sums, CommandCounters counts) {
         sums.merge("calls", LongStream.of(counts.buckets).sum(), Long::sum);
         sums.merge("took-us", counts.nanos / 1_000, Long::sum);
-        sums.merge("failed", LongStream.of(counts.errors).sum(), Long::sum);
+        sums.merge("failed", LongStream.of(counts.errors).sum() + counts.scriptErrors, Long::sum);
         for (int i = 0; i < BUCKET_BOUNDS_MICROS.length; i++) {
             if (counts.buckets[i] > 0) {
                 sums.merge(

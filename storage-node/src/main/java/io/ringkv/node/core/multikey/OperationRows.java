@@ -73,6 +73,7 @@ public final class OperationRows {
     private long bytesProduced;
     private long bytesRead;
     private long peakBytes;
+    private boolean isFull;
 
     /** @param nowMs the single timestamp at which the whole operation takes effect (rule G6) */
     public OperationRows(
@@ -136,6 +137,15 @@ public final class OperationRows {
             growth -= entry.before == null ? 0 : entry.key.bytes().length + entry.before.length();
         }
         return growth;
+    }
+
+    /** Tells a script that the slot's replicas have no space for more values. */
+    public void markFull() {
+        isFull = true;
+    }
+
+    public boolean isFull() {
+        return isFull;
     }
 
     /** A full store still takes deletes, and commands that shrink a collection. Staging the pages makes this wrong. */

@@ -7,6 +7,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Denial;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.command.ScriptExecutor;
 import io.ringkv.redis.session.InfoCommand;
@@ -57,6 +58,18 @@ record ScriptNode(OperationStore store, @Nullable ReadKeys read, @Nullable Scrip
         if (report != null) {
             report.addDenial(denial);
         }
+    }
+
+    @Override
+    public void onRejection(Command command, String error) {
+        if (report != null) {
+            report.addRejection(command, error);
+        }
+    }
+
+    /** Only an operation in one slot knows that in advance. */
+    boolean isStoreFull() {
+        return store.allRows().size() == 1 && store.allRows().iterator().next().isFull();
     }
 
     @Override

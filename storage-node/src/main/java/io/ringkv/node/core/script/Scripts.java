@@ -20,6 +20,7 @@ import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.command.ScriptExecutor;
 import io.ringkv.redis.command.ScriptSource;
 import io.ringkv.redis.tree.PageBuffer;
+import io.ringkv.redis.wire.RespException;
 import io.ringkv.script.Commands;
 import io.ringkv.script.Script;
 import io.ringkv.script.ScriptEngine;
@@ -201,15 +202,15 @@ public final class Scripts {
             Script script = compile(call.source(), function != null, budget);
             boolean readOnly =
                     request.has(Option.READ_ONLY) || script.flags().contains("no-writes");
-            CommandBridge bridge = new CommandBridge(
-                    new ScriptExecutor(
-                            RedisCommands.TABLE,
-                            executor,
-                            node.store(),
-                            readOnly,
-                            user,
-                            node),
-                    budget);
+            ScriptExecutor commands = new ScriptExecutor(RedisCommands.TABLE, executor, node.store(), readOnly, user, node);
+            // The flags of a function are not known here, so it is judged by what it writes.
+            if (function == null && !readOnly && !script.flags().contains("allow-oom") && node.isStoreFull()) {
+                if (call.script().length > 1 && call.script()[0] == '#' && call.script()[1] == '!') {
+                    return Reply.ok().withBlock(error(RespException.OUT_OF_MEMORY));
+                }
+                commands.refuseGrowth();
+            }
+            CommandBridge bridge = new CommandBridge(commands, budget);
             byte[] reply = engine().withMemory(
                             budget::mayHold,
                             () -> function != null

@@ -81,6 +81,11 @@ public final class Committer {
         return !admission.refuseIfNotAdmitted(now, write, role);
     }
 
+    /** Whether the operation has a script, which must be told that the store is full. */
+    boolean findsStoreFull(Operation operation, PrimaryRole role) {
+        return operation.request().hasScript() && !admission.hasSpace(role);
+    }
+
     /** Whether any writes would be admitted as one group. Notifications are derived from the rows that each one replaces. */
     boolean admitsGroup(long now, PrimaryRole role) {
         return messages.keyEvents().isEmpty()

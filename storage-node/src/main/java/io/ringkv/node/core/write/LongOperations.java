@@ -169,6 +169,7 @@ public final class LongOperations {
         private final SlotLock slotLock;
         private final Scripts scripts;
         private final boolean mayLeaveSlot;
+        private final boolean findsStoreFull;
         private final int format = views.view().format();
         private final KeyEvents keyEvents =
                 Objects.requireNonNull(writes).audience().keyEvents();
@@ -185,6 +186,7 @@ public final class LongOperations {
             Scripts idleEngine = idleEngines.poll();
             this.slotLock = slotLock;
             this.mayLeaveSlot = Objects.requireNonNull(writes).mayLeaveSlot(slotLock.operation);
+            this.findsStoreFull = committer.findsStoreFull(slotLock.operation, slotLock.role);
             this.scripts = idleEngine == null ? new Scripts(bounds, account) : idleEngine;
         }
 
@@ -242,6 +244,9 @@ public final class LongOperations {
             operationRows
                     .pages()
                     .allowOverwriting(overwritesPages ? limits.overwritableBytes() : 0);
+            if (findsStoreFull) {
+                operationRows.markFull();
+            }
             return MultiKeyEvaluator.evaluate(
                             slotLock.operation,
                             mayLeaveSlot,

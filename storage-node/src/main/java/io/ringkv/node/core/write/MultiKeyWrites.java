@@ -111,8 +111,11 @@ public final class MultiKeyWrites {
             }
         };
         if (!isKnownToBeLong(now, operation)) {
-            MultiKeyEvaluator.Decision decision =
-                    evaluateNow(operation, newRows(newest, SlotLogPosition.of(role), nowMs));
+            OperationRows operationRows = newRows(newest, SlotLogPosition.of(role), nowMs);
+            if (committer.findsStoreFull(operation, role)) {
+                operationRows.markFull();
+            }
+            MultiKeyEvaluator.Decision decision = evaluateNow(operation, operationRows);
             if (decision != null) {
                 finish(now, operation, role, decision);
                 return;

@@ -113,6 +113,15 @@ class AdministrationTest {
                 "writes are refused",
                 Tool.TIMEOUT,
                 () -> call("SET another value").startsWith("-OOM"));
+
+        call("CONFIG RESETSTAT");
+        assertThat(wire.call("EVAL", "return redis.pcall('set', KEYS[1], 1).err", "1", "another")).startsWith("$").contains("OOM");
+        assertThat(wire.call("EVAL", "#!lua\nreturn 1", "1", "another")).startsWith("-OOM");
+        assertThat(call("INFO commandstats errorstats"))
+                .containsPattern("cmdstat_set:calls=0,.*rejected_calls=1")
+                .containsPattern("cmdstat_eval:calls=2,.*failed_calls=1")
+                .contains("errorstat_OOM:count=2");
+        assertThat(wire.call("EVAL", "return redis.call('del', KEYS[1])", "1", "another")).startsWith(":");
     }
 
     @Test
