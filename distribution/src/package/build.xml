@@ -32,7 +32,7 @@
         <tarfileset dir="${root}" prefix="${name}" includes="${docs}"/>
         <tarfileset dir="${root}" prefix="${name}" includes="bin/*.options"/>
         <tarfileset dir="${build}/@{platform}/lib" prefix="${name}/lib"/>
-        <tarfileset dir="${basedir}" prefix="${name}" includes="docker/*,kubernetes/*,monitoring/*,systemd/*"/>
+        <tarfileset dir="${basedir}" prefix="${name}" includes="docker/*,helm/ringkv/**,kubernetes/*,monitoring/*,systemd/*"/>
       </tar>
     </sequential>
   </macrodef>

@@ -1,7 +1,22 @@
-# A cluster of three servers, each on its own machine. Before the first start:
+# A cluster of three servers, each on its own machine; generated from the Helm chart. Before the first start:
 #   kubectl create secret generic ringkv --from-literal=secret="$(head -c 24 /dev/urandom | base64)"
 # Programs in the Kubernetes cluster connect to ringkv-client.NAMESPACE.svc:5000. Without users, each of them can read and
 # change everything.
+---
+# Source: ringkv/templates/services.yaml
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: ringkv
+spec:
+  # Two of three replicas are a majority.
+  maxUnavailable: 1
+  selector:
+    matchExpressions:
+      - { key: app, operator: In, values: [ringkv, ringkv-node] }
+
+---
+# Source: ringkv/templates/services.yaml
 apiVersion: v1
 kind: Service
 metadata:
@@ -14,6 +29,7 @@ spec:
     - { name: redis-cluster, port: 15000 }
     - { name: http, port: 7000 }
 ---
+# Source: ringkv/templates/statefulsets.yaml
 # Gives each server its name.
 apiVersion: v1
 kind: Service
@@ -22,23 +38,14 @@ metadata:
   labels: { app: ringkv }
 spec:
   clusterIP: None
-  # The servers wait for each other before any is ready, so they must be found earlier.
+  # The pods wait for each other before any is ready, so they must be found earlier.
   publishNotReadyAddresses: true
   selector: { app: ringkv }
   ports:
     - { name: clients, port: 5000 }
     - { name: http, port: 7000 }
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: ringkv
-spec:
-  # Two of three copies are a majority.
-  maxUnavailable: 1
-  selector:
-    matchLabels: { app: ringkv }
----
+# Source: ringkv/templates/statefulsets.yaml
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -67,7 +74,8 @@ spec:
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
-                matchLabels: { app: ringkv }
+                matchExpressions:
+                  - { key: app, operator: In, values: [ringkv, ringkv-node] }
       containers:
         - name: ringkv
           image: ringkv:0.4.0
@@ -95,15 +103,15 @@ spec:
             - { name: http, containerPort: 7000 }
             - { name: http-coord, containerPort: 7100 }
           startupProbe:
-            httpGet: { path: /livez, port: http }
+            httpGet: { path: /livez, port: http, scheme: HTTP }
             failureThreshold: 60
             periodSeconds: 2
           livenessProbe:
-            httpGet: { path: /livez, port: http }
+            httpGet: { path: /livez, port: http, scheme: HTTP }
             periodSeconds: 10
             timeoutSeconds: 5
           readinessProbe:
-            httpGet: { path: /readyz, port: http }
+            httpGet: { path: /readyz, port: http, scheme: HTTP }
             periodSeconds: 5
             timeoutSeconds: 5
           lifecycle:
@@ -115,8 +123,8 @@ spec:
                   - -c
                   - for i in $(seq 30); do kv safe-to-stop "$KV_ID" && break; sleep 1; done
           resources:
-            requests: { cpu: "1", memory: 2Gi }
-            limits: { memory: 2Gi }
+            requests: { cpu: "1", memory: 2048Mi }
+            limits: { memory: 2048Mi }
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: { drop: [ALL] }

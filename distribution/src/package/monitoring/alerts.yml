@@ -111,12 +111,21 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The certificate of {{ $labels.instance }} has {{ $value | humanizeDuration }} left. Renew its file; the server reads that by itself."
-      # Only the node that was told knows of a backup, and only until it ends. A cluster without backups never fires this.
+      # A schedule has missed two backups. Without one, a nightly backup is expected for two weeks after the last.
       - alert: RingkvBackupOld
-        expr: time() - max(max_over_time(ringkv_backup_last_success_timestamp_seconds[14d])) > 26 * 3600
+        expr: >-
+          time() - max(ringkv_backup_last_success_timestamp_seconds) > 2 * max(ringkv_backup_interval_seconds > 0) + 900
+          or (time() - max(max_over_time(ringkv_backup_last_success_timestamp_seconds[14d])) > 26 * 3600 < 14 * 86400
+          unless max(ringkv_backup_interval_seconds > 0))
         labels: {severity: warning}
         annotations:
-          summary: "The last backup is {{ $value | humanizeDuration }} old. Run kv backup create, and read what it says."
+          summary: "The last backup is {{ $value | humanizeDuration }} old. See kv backup schedule, or run kv backup create."
+      - alert: RingkvBackupFails
+        expr: max(ringkv_backup_failed) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The servers cannot make a backup, or cannot delete old ones. kv backup schedule shows the error."
       - alert: RingkvStoreStalls
         expr: rate(ringkv_store_stall_seconds_total[5m]) > 0.05
         for: 5m

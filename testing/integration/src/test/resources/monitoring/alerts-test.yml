@@ -251,6 +251,47 @@ tests:
         exp_samples:
           - labels: '{alertname="RingkvBackupOld"}'
             value: 1
+  - name: RingkvBackupOld with a schedule
+    interval: 1m
+    input_series:
+      - series: 'ringkv_coordinator_has_leader{instance="c"}'
+        values: '1x130'
+      - series: 'ringkv_backup_last_success_timestamp_seconds{instance="a"}'
+        values: '60x130'
+      - series: 'ringkv_backup_interval_seconds{instance="a"}'
+        values: '300x130'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2h
+        exp_samples:
+          - labels: '{alertname="RingkvBackupOld"}'
+            value: 1
+  - name: a weekly backup of two days ago
+    interval: 1m
+    input_series:
+      - series: 'ringkv_coordinator_has_leader{instance="c"}'
+        values: '1x130'
+      - series: 'ringkv_backup_last_success_timestamp_seconds{instance="a"}'
+        values: '-172800x130'
+      - series: 'ringkv_backup_interval_seconds{instance="a"}'
+        values: '604800x130'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2h
+        exp_samples: []
+  - name: RingkvBackupFails
+    interval: 1m
+    input_series:
+      - series: 'ringkv_coordinator_has_leader{instance="c"}'
+        values: '1x130'
+      - series: 'ringkv_backup_failed{instance="a"}'
+        values: '1x130'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2h
+        exp_samples:
+          - labels: '{alertname="RingkvBackupFails"}'
+            value: 1
   - name: RingkvStoreStalls
     interval: 1m
     input_series:

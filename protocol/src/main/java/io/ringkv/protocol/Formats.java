@@ -104,7 +104,8 @@ public final class Formats {
             return LARGE_OPERATIONS;
         }
         if (request.verb() == Verb.WAIT_SYNC
-                || request.optionCount() > 0 && (request.has(Option.NO_TOUCH) || request.has(Option.REPORT))) {
+                || request.optionCount() > 0
+                        && (request.has(Option.NO_TOUCH) || request.has(Option.REPORT))) {
             return CLIENT_CONTROL;
         }
         Invocation command = request.invocation();

@@ -63,8 +63,10 @@ final class Queries {
             case LIST_NODES -> ViewReplies.nodes(view);
             case STATUS ->
                 accessWarnings.addedTo(formatUpgrade.addedTo(
-                        waitingCoordinators.addedTo(colocator.addedTo(
- metadata.users().settings().backups().addedTo(status.status(), clock.millis())))));
+                        waitingCoordinators.addedTo(colocator.addedTo(metadata.users()
+                                .settings()
+                                .backups()
+                                .addedTo(status.status(), clock.millis())))));
             case EXPLAIN -> status.explain(request);
             case SAFE_TO_STOP -> safeToStop.check(request.argument(0));
             case INFO -> handshakes.info();

@@ -10,13 +10,16 @@ public record BackupDestination(String text) {
     public static final String S3 = "s3://";
 
     private static final int CHARS_MAX = 512;
-    private static final Pattern FORM = Pattern.compile("(s3://[A-Za-z0-9._-]+|([A-Za-z]:)?/[^/]+)(/[^/]+)*");
+    private static final Pattern FORM =
+            Pattern.compile("(s3://[A-Za-z0-9._-]+|([A-Za-z]:)?/[^/]+)(/[^/]+)*");
     private static final Pattern FORBIDDEN = Pattern.compile("[\\s\\p{Cntrl},\\\\]|/\\.\\.?(/|$)");
 
     /** @throws IllegalArgumentException with a message that does not quote the text, which might have a password */
     public BackupDestination {
         text = text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
-        if (text.length() > CHARS_MAX || !FORM.matcher(text).matches() || FORBIDDEN.matcher(text).find()) {
+        if (text.length() > CHARS_MAX
+                || !FORM.matcher(text).matches()
+                || FORBIDDEN.matcher(text).find()) {
             throw new IllegalArgumentException(
                     "a destination is an absolute path or s3://bucket/prefix, without spaces, commas, backslashes, credentials and \"..\"");
         }

@@ -34,7 +34,9 @@ public record BackupSchedule(Settings settings) {
 
     /** Returns {@link Duration#ZERO} if backups are made only on request. */
     public Duration interval() {
-        return destination() == null ? Duration.ZERO : Duration.ofSeconds(settings.number(Setting.BACKUP_INTERVAL));
+        return destination() == null
+                ? Duration.ZERO
+                : Duration.ofSeconds(settings.number(Setting.BACKUP_INTERVAL));
     }
 
     public Duration fullInterval() {
@@ -62,13 +64,15 @@ public record BackupSchedule(Settings settings) {
 
     /** Returns why the servers' last attempt has failed; empty if it has not. */
     public String error() {
-        return new String(Base64.getDecoder().decode(text(Setting.BACKUP_ERROR)), StandardCharsets.UTF_8);
+        return new String(
+                Base64.getDecoder().decode(text(Setting.BACKUP_ERROR)), StandardCharsets.UTF_8);
     }
 
     /** Intervals are counted from 1970, so that hourly backups start on the hour. */
     public boolean isDue(long nowMs) {
         long intervalMs = interval().toMillis();
-        return intervalMs > 0 && nowMs / intervalMs != settings.number(Setting.BACKUP_STARTED_AT) / intervalMs;
+        return intervalMs > 0
+                && nowMs / intervalMs != settings.number(Setting.BACKUP_STARTED_AT) / intervalMs;
     }
 
     /** Returns the node that makes the backups; null if none is up. */
@@ -96,7 +100,10 @@ public record BackupSchedule(Settings settings) {
         Request.Builder change = Request.builder(Verb.SET_CONFIG);
         add(change, Setting.BACKUP_ANSWERED, answered);
         String shortened = error.substring(0, Math.min(error.length(), ERROR_CHARS_MAX));
-        add(change, Setting.BACKUP_ERROR, Base64.getEncoder().encodeToString(shortened.getBytes(StandardCharsets.UTF_8)));
+        add(
+                change,
+                Setting.BACKUP_ERROR,
+                Base64.getEncoder().encodeToString(shortened.getBytes(StandardCharsets.UTF_8)));
         add(change, Setting.BACKUP_SAVED_AT, Math.max(savedAtMs, savedAtMs()));
         if (savedAtMs > 0) {
             add(change, Setting.BACKUP_STARTED_AT, startedAtMs);
@@ -114,8 +121,12 @@ public record BackupSchedule(Settings settings) {
             return status;
         }
         Duration age = Duration.ofMillis(Math.max(0, nowMs - savedAtMs()));
-        String note = (savedAtMs() == 0 ? "there is no backup yet" : "the last good backup is " + rounded(age) + " old")
-                + (error().isEmpty() ? "" : "; the last attempt has failed, see: kv backup schedule");
+        String note = (savedAtMs() == 0
+                        ? "there is no backup yet"
+                        : "the last good backup is " + rounded(age) + " old")
+                + (error().isEmpty()
+                        ? ""
+                        : "; the last attempt has failed, see: kv backup schedule");
         Reply noted = status.withItem(Item.of("NOTE").withText(note));
         return savedAtMs() == 0 ? noted : noted.with("backup-age-s", age.toSeconds());
     }

@@ -36,7 +36,8 @@ public enum Setting {
     BACKUP_STARTED_AT("0", integer(0, Long.MAX_VALUE / 2)),
     BACKUP_REQUESTED("0", integer(0, Long.MAX_VALUE / 2)),
     BACKUP_ANSWERED("0", integer(0, Long.MAX_VALUE / 2)),
-    BACKUP_ERROR("", text -> Base64.getEncoder().encodeToString(Base64.getDecoder().decode(text))),
+    BACKUP_ERROR(
+            "", text -> Base64.getEncoder().encodeToString(Base64.getDecoder().decode(text))),
 
     // The remaining settings have no effect. They are kept because programs set them and read them
     // back.

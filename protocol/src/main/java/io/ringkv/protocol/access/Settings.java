@@ -88,7 +88,9 @@ public record Settings(Map<Setting, String> values) {
             }
             try {
                 next = next.with(setting, count == 1 ? null : change.argument(i + 1));
-                if (count > 1 && setting.neverDecreases() && next.number(setting) < number(setting)) {
+                if (count > 1
+                        && setting.neverDecreases()
+                        && next.number(setting) < number(setting)) {
                     next = next.with(setting, find(setting));
                 }
             } catch (IllegalArgumentException e) {

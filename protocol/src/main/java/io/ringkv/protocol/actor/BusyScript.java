@@ -13,7 +13,7 @@ public record BusyScript(String function, int keys, long runMs) {
 
     /** Returns the reply to the other commands in the database. */
     public String error() {
-        return "BUSY Redis is busy running a script. You can only call " + (isFunction() ? "FUNCTION" : "SCRIPT")
-                + " KILL; nothing was applied";
+        return "BUSY Redis is busy running a script. You can only call "
+                + (isFunction() ? "FUNCTION" : "SCRIPT") + " KILL; nothing was applied";
     }
 }

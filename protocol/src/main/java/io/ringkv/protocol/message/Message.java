@@ -1,7 +1,8 @@
 package io.ringkv.protocol.message;
 
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
 
 /** Something that a node sends to subscribers, without their request. Immutable; its arrays are shared. */
 public final class Message {
@@ -43,7 +44,9 @@ public final class Message {
         return new Message(
                 Kind.INVALIDATION,
                 key,
-                writer == 0 ? EMPTY : ByteBuffer.allocate(Long.BYTES).putLong(writer).array());
+                writer == 0
+                        ? EMPTY
+                        : ByteBuffer.allocate(Long.BYTES).putLong(writer).array());
     }
 
     /** Returns the id of the client that must not get this invalidation; 0 for none. */

@@ -13,7 +13,9 @@ import java.util.List;
 class BackupScheduleTest {
     private static final long HOUR_MS = 3_600_000;
 
-    private Settings settings = Settings.NONE.with(Setting.BACKUP_DESTINATION, "s3://bucket/shop/").with(Setting.BACKUP_INTERVAL, "3600");
+    private Settings settings = Settings.NONE
+            .with(Setting.BACKUP_DESTINATION, "s3://bucket/shop/")
+            .with(Setting.BACKUP_INTERVAL, "3600");
 
     private BackupSchedule after(Request change) {
         settings = Users.decode(Users.NONE.with(settings.with(change)).encode()).settings();
@@ -22,12 +24,15 @@ class BackupScheduleTest {
 
     @Test
     void a_backup_is_due_once_in_each_interval_until_it_has_succeeded() {
-        assertThat(after(settings.backups().outcome(0, HOUR_MS, 0, "no space\nleft")).isDue(HOUR_MS + 1)).isTrue();
+        assertThat(after(settings.backups().outcome(0, HOUR_MS, 0, "no space\nleft"))
+                        .isDue(HOUR_MS + 1))
+                .isTrue();
         assertThat(settings.backups().error()).isEqualTo("no space\nleft");
         BackupSchedule saved = after(settings.backups().outcome(0, HOUR_MS + 5, HOUR_MS + 9, ""));
         assertThat(saved.isDue(2 * HOUR_MS - 1)).isFalse();
         assertThat(saved.isDue(2 * HOUR_MS)).isTrue();
-        assertThat(saved.addedTo(Reply.ok(), HOUR_MS + 600_009).toString()).contains("backup-age-s=600", "10 min old");
+        assertThat(saved.addedTo(Reply.ok(), HOUR_MS + 600_009).toString())
+                .contains("backup-age-s=600", "10 min old");
     }
 
     @Test
@@ -43,13 +48,25 @@ class BackupScheduleTest {
 
     @Test
     void only_an_allowed_destination_and_those_below_it_are_accepted() {
-        List<BackupDestination> allowed = List.of(new BackupDestination("/backups/"), new BackupDestination("s3://bucket"));
+        List<BackupDestination> allowed =
+                List.of(new BackupDestination("/backups/"), new BackupDestination("s3://bucket"));
         assertThat(List.of("/backups", "/backups/shop", "s3://bucket/a/b"))
                 .allMatch(text -> new BackupDestination(text).refusal(allowed) == null);
         assertThat(List.of("/backups2", "/etc", "s3://bucket2"))
                 .allMatch(text -> new BackupDestination(text).refusal(allowed) != null);
-        for (String text : List.of("", "/", "backups", "/backups/../etc", "/backups/..", "/backups//a", "/backups/..\\a", "/a b", "s3://id:secret@bucket")) {
-            assertThatIllegalArgumentException().as(text).isThrownBy(() -> new BackupDestination(text));
+        for (String text : List.of(
+                "",
+                "/",
+                "backups",
+                "/backups/../etc",
+                "/backups/..",
+                "/backups//a",
+                "/backups/..\\a",
+                "/a b",
+                "s3://id:secret@bucket")) {
+            assertThatIllegalArgumentException()
+                    .as(text)
+                    .isThrownBy(() -> new BackupDestination(text));
         }
     }
 }

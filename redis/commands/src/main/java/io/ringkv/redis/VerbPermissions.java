@@ -121,7 +121,9 @@ public final class VerbPermissions {
         if (name == null) {
             return null;
         }
-        if (request.verb() == Verb.SET_CONFIG && Settings.concernsBackups(request) && !user.may(acl("backup"))) {
+        if (request.verb() == Verb.SET_CONFIG
+                && Settings.concernsBackups(request)
+                && !user.may(acl("backup"))) {
             return Denial.ofCommand("backup");
         }
         if (!user.may(acl(name))) {
@@ -242,7 +244,8 @@ public final class VerbPermissions {
                 request.verb().name().toLowerCase(Locale.ROOT);
             case INCR -> request.has(Option.BY) ? "incrby" : "incr";
             case EVAL -> scriptCommand(request) + (request.has(Option.READ_ONLY) ? "_ro" : "");
-            case SCRIPT -> "script|" + subcommand(request, "load", "exists", "show", "flush", "kill");
+            case SCRIPT ->
+                "script|" + subcommand(request, "load", "exists", "show", "flush", "kill");
             case LIBRARIES ->
                 "function|" + subcommand(request, "restore", "dump", "delete", "load");
             case COUNT -> request.has(Option.SAMPLE) ? "randomkey" : "dbsize";

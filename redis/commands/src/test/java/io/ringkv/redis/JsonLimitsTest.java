@@ -82,11 +82,14 @@ class JsonLimitsTest {
     /** A layout makes the command parse the document, which it otherwise avoids. */
     @Test
     void members_are_found_without_parsing_whatever_precedes_them() {
-        server.run("JSON.SET k $", "{\"\":{},\"s\":\"\\\"b\\\":},\\\\\",\"l\":[{\"b\":[]}],\"\\u0062\":{\"\u00e9\\n\":-1e30,\"b\":{\"b\":null}}}");
+        server.run(
+                "JSON.SET k $",
+                "{\"\":{},\"s\":\"\\\"b\\\":},\\\\\",\"l\":[{\"b\":[]}],\"\\u0062\":{\"\u00e9\\n\":-1e30,\"b\":{\"b\":null}}}");
         List<String> names = List.of("", "s", "l", "b", "\u00e9\\n", "none");
         for (String first : names) {
             for (String second : names) {
-                for (String path : List.of("$['" + first + "']", "$['" + first + "']['" + second + "']")) {
+                for (String path :
+                        List.of("$['" + first + "']", "$['" + first + "']['" + second + "']")) {
                     assertThat(server.run("JSON.GET k", path))
                             .as(path)
                             .isEqualTo(server.run("JSON.GET k SPACE ~", path).replace("~", ""));

@@ -51,7 +51,8 @@ final class LibraryScope {
             Library api = new Library(memory)
                     .add("register_function", call -> register(call, alias))
                     .add("log", call -> Call.nothing());
-            CONSTANTS.forEach(name -> api.set(name, ((Table) scriptGlobals.get("redis")).get(name)));
+            CONSTANTS.forEach(
+                    name -> api.set(name, ((Table) scriptGlobals.get("redis")).get(name)));
             visible.set(alias, sealed(api.table()));
         }
         callbacks = new Table(memory);

@@ -1,12 +1,12 @@
 package io.ringkv.runtime;
 
-import io.ringkv.runtime.MemberClient.Target;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.ClientNetwork;
+import io.ringkv.runtime.MemberClient.Target;
 
 import java.util.ArrayList;
 import java.util.HashMap;

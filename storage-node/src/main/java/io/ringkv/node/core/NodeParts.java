@@ -372,7 +372,8 @@ final class NodeParts {
                 clock,
                 ports.random(),
                 users::users);
-        backupSchedule = new ScheduleRequests(views, users, clock, ports.shared().backupDestinations());
+        backupSchedule =
+                new ScheduleRequests(views, users, clock, ports.shared().backupDestinations());
         subscriptions = new Subscriptions(
                 config, ports, views, peers, primaryRoles, roleTable, rows, requests);
         coordinator.trackUsersVersion(users::onVersion, () -> users.users().version());

@@ -89,7 +89,10 @@ final class RequestRouter {
             case TRANSACTION -> parts.transactions.request(now, connection, sequence, request);
             case BACKUP -> {
                 if (ScheduleRequests.serves(request)) {
-                    parts.backupSchedule.request(now, request, reply -> parts.network.sendReply(connection, sequence, reply));
+                    parts.backupSchedule.request(
+                            now,
+                            request,
+                            reply -> parts.network.sendReply(connection, sequence, reply));
                 } else {
                     parts.backups.request(now, connection, sequence, request);
                 }
@@ -180,7 +183,9 @@ final class RequestRouter {
     private void setConfig(long now, long connection, long sequence, Request request) {
         Reply own =
                 parts.settings.replyDuringUpgrade(request, parts.views.view().format());
-        own = own == null && Settings.concernsBackups(request) ? parts.backupSchedule.refusal(request) : own;
+        own = own == null && Settings.concernsBackups(request)
+                ? parts.backupSchedule.refusal(request)
+                : own;
         if (own == null) {
             parts.users.change(now, connection, sequence, request);
         } else {

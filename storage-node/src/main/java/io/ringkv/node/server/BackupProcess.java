@@ -50,10 +50,16 @@ final class BackupProcess implements AutoCloseable {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JVM_OPTIONS);
-        command.addAll(List.of("-D" + BackupJob.SCRATCH_PROPERTY + "=" + scratch, "-cp", System.getProperty("java.class.path"), MAIN_CLASS));
+        command.addAll(List.of(
+                "-D" + BackupJob.SCRATCH_PROPERTY + "=" + scratch,
+                "-cp",
+                System.getProperty("java.class.path"),
+                MAIN_CLASS));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         // These may start an agent on a port that the node has already.
-        builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
+        builder.environment()
+                .keySet()
+                .removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
         process = builder.start();
     }
 
@@ -81,7 +87,8 @@ final class BackupProcess implements AutoCloseable {
                 savedAtMs,
                 exitCode == BackupJob.FAILED
                         ? lastMessage
-                        : "the backup process has ended with the code " + exitCode + "; see the node's log, and check its memory");
+                        : "the backup process has ended with the code " + exitCode
+                                + "; see the node's log, and check its memory");
     }
 
     /** The process removes an incomplete backup before it ends. */

@@ -71,7 +71,9 @@ final class BackupRunner implements AutoCloseable {
                 report();
                 BackupSchedule schedule = schedule();
                 BackupDestination destination = schedule.destination();
-                if (destination != null && mustStart(schedule) && node.equals(BackupSchedule.runner(view.get()))) {
+                if (destination != null
+                        && mustStart(schedule)
+                        && node.equals(BackupSchedule.runner(view.get()))) {
                     attempt(schedule, destination);
                 }
             }
@@ -82,10 +84,12 @@ final class BackupRunner implements AutoCloseable {
 
     private boolean mustStart(BackupSchedule schedule) {
         return schedule.isPending(schedule.requested())
-                || schedule.isDue(System.currentTimeMillis()) && System.nanoTime() - attemptEndedAt >= backoff.toNanos();
+                || schedule.isDue(System.currentTimeMillis())
+                        && System.nanoTime() - attemptEndedAt >= backoff.toNanos();
     }
 
-    private void attempt(BackupSchedule schedule, BackupDestination destination) throws InterruptedException {
+    private void attempt(BackupSchedule schedule, BackupDestination destination)
+            throws InterruptedException {
         long startedAtMs = System.currentTimeMillis();
         BackupProcess.Outcome outcome = backUp(schedule, destination);
         if (Thread.interrupted()) {
@@ -96,13 +100,17 @@ final class BackupRunner implements AutoCloseable {
             LOG.warn("the scheduled backup has failed: {}", outcome.error());
         }
         Duration doubled = backoff.isZero() ? RETRY_MIN : backoff.multipliedBy(2);
-        backoff = outcome.savedAtMs() > 0 ? Duration.ZERO : Collections.min(List.of(doubled, RETRY_MAX));
+        backoff = outcome.savedAtMs() > 0
+                ? Duration.ZERO
+                : Collections.min(List.of(doubled, RETRY_MAX));
         attemptEndedAt = System.nanoTime();
-        unreported = schedule().outcome(schedule.requested(), startedAtMs, outcome.savedAtMs(), error);
+        unreported =
+                schedule().outcome(schedule.requested(), startedAtMs, outcome.savedAtMs(), error);
         report();
     }
 
-    private BackupProcess.Outcome backUp(BackupSchedule schedule, BackupDestination destination) throws InterruptedException {
+    private BackupProcess.Outcome backUp(BackupSchedule schedule, BackupDestination destination)
+            throws InterruptedException {
         String refusal = destination.refusal(settings.backupDestinations());
         if (refusal != null) {
             return new BackupProcess.Outcome(0, refusal);
@@ -110,7 +118,9 @@ final class BackupRunner implements AutoCloseable {
         ListenOptions.Listen listen = settings.listen();
         ListenOptions.Tls tls = listen.tls();
         BackupJob job = new BackupJob(
-                new Address(Address.isWildcard(listen.host()) ? Address.LOOPBACK : listen.host(), loop.boundPort()),
+                new Address(
+                        Address.isWildcard(listen.host()) ? Address.LOOPBACK : listen.host(),
+                        loop.boundPort()),
                 view.get().clusterId(),
                 listen.secret(),
                 tls != null && tls.required(),
@@ -121,7 +131,8 @@ final class BackupRunner implements AutoCloseable {
             process = started;
             return started.run(job);
         } catch (IOException e) {
-            return new BackupProcess.Outcome(0, "the backup process cannot run: " + FileProblem.why(e));
+            return new BackupProcess.Outcome(
+                    0, "the backup process cannot run: " + FileProblem.why(e));
         }
     }
 
@@ -131,7 +142,9 @@ final class BackupRunner implements AutoCloseable {
             return;
         }
         try {
-            if (loop.submit(unreported).get(REPORT_TIMEOUT_SECONDS, TimeUnit.SECONDS).isOk()) {
+            if (loop.submit(unreported)
+                    .get(REPORT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    .isOk()) {
                 unreported = null;
             }
         } catch (ExecutionException | TimeoutException e) {

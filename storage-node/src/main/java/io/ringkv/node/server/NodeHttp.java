@@ -7,12 +7,12 @@ import io.ringkv.http.HealthEndpoint;
 import io.ringkv.http.HttpPort;
 import io.ringkv.http.KeyEndpoint;
 import io.ringkv.http.MembersEndpoint;
-import io.ringkv.runtime.MemberClient;
 import io.ringkv.http.metrics.CertificateMetrics;
 import io.ringkv.http.metrics.LoopMetrics;
 import io.ringkv.http.metrics.RequestMetrics;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.runtime.MemberClient;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.tls.ServerTls;
 

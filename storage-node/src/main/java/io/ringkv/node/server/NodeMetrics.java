@@ -61,8 +61,16 @@ final class NodeMetrics implements MetricSource {
                     false,
                     "blocking_keys",
                     "Keys of this primary for which clients wait."),
-            new StatMetric("backup-interval-s", false, "backup_interval_seconds", "The interval of scheduled backups; 0 without a schedule."),
-            new StatMetric("backup-failed", false, "backup_failed", "1 if the servers' last attempt to make a backup, or to delete old ones, has failed."),
+            new StatMetric(
+                    "backup-interval-s",
+                    false,
+                    "backup_interval_seconds",
+                    "The interval of scheduled backups; 0 without a schedule."),
+            new StatMetric(
+                    "backup-failed",
+                    false,
+                    "backup_failed",
+                    "1 if the servers' last attempt to make a backup, or to delete old ones, has failed."),
             new StatMetric(
                     "subscribers",
                     false,

@@ -190,7 +190,8 @@ public final class NodeOptions {
     @Option(
             names = "--backup-destinations",
             paramLabel = "PATH[,...]",
-            description = "Folders and s3://bucket/prefix addresses in which this node may write and delete scheduled backups (default: none).")
+            description =
+                    "Folders and s3://bucket/prefix addresses in which this node may write and delete scheduled backups (default: none).")
     private @Nullable String backupDestinations;
 
     private final Heap heap;
@@ -308,7 +309,10 @@ public final class NodeOptions {
         try {
             return backupDestinations == null
                     ? List.of()
-                    : Stream.of(backupDestinations.split(",", -1)).map(String::strip).map(BackupDestination::new).toList();
+                    : Stream.of(backupDestinations.split(",", -1))
+                            .map(String::strip)
+                            .map(BackupDestination::new)
+                            .toList();
         } catch (IllegalArgumentException e) {
             problems.add("--backup-destinations is invalid: " + e.getMessage() + "; correct it");
             return List.of();

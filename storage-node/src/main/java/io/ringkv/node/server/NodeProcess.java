@@ -94,7 +94,8 @@ public final class NodeProcess implements ServerCommand.Running {
                 new Readiness(shards::isIsolated));
         history = new HistorySampler(
                 loop, () -> openStore.directory().disk().usage().usable());
-        backups = new BackupRunner(settings, openStore.directory().nodeId(), loop, shards::currentView);
+        backups = new BackupRunner(
+                settings, openStore.directory().nodeId(), loop, shards::currentView);
         warmUp = new WarmUp(
                 new ScratchSettings(
                         listen.dataDir().resolve(".warm-up"),

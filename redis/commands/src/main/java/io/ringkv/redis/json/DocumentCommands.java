@@ -228,7 +228,11 @@ public final class DocumentCommands {
         if (found != null) {
             return isLegacy
                     ? found
-                    : ByteBuffer.allocate(found.length + 2).put((byte) '[').put(found).put((byte) ']').array();
+                    : ByteBuffer.allocate(found.length + 2)
+                            .put((byte) '[')
+                            .put(found)
+                            .put((byte) ']')
+                            .array();
         }
         Map<String, JsonNode> results = new LinkedHashMap<>();
         for (JsonPath path : paths) {

@@ -32,7 +32,8 @@ final class StoredText {
     }
 
     /** Returns where the value of a member starts; -1 if the value at {@code from} has no such member. */
-    private static int findMember(byte[] text, int from, byte[] quotedName, Cost cost) throws RespException {
+    private static int findMember(byte[] text, int from, byte[] quotedName, Cost cost)
+            throws RespException {
         int at = from;
         while (text[at] == (at == from ? '{' : ',') && text[at + 1] == '"') {
             int colon = endOfString(text, at + 1);

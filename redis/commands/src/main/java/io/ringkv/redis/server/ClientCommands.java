@@ -1,7 +1,5 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Option;
 import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Flag.ADMIN;
 import static io.ringkv.redis.command.Flag.LOADING;
@@ -12,6 +10,8 @@ import static io.ringkv.redis.command.Flag.STATEFUL;
 import static io.ringkv.redis.command.Flag.UNRESTRICTED;
 import static io.ringkv.redis.session.SessionHandler.session;
 
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Declaration;

@@ -1,7 +1,5 @@
 package io.ringkv.redis.server;
 
-import java.util.Locale;
-import java.util.LongSummaryStatistics;
 import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Flag.ADMIN;
 import static io.ringkv.redis.command.Flag.LOADING;
@@ -23,6 +21,8 @@ import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -115,14 +115,19 @@ public final class LatencyCommands {
     private static void doctor(Call call) {
         LatencyMonitor monitor = call.client().server().latency();
         call.reply(out -> {
-            LongSummaryStatistics spikes =
-                    monitor.samples().stream().mapToLong(LatencyMonitor.Sample::millis).summaryStatistics();
-            out.verbatim(spikes.getCount() == 0
-                    ? "No latency spike has been recorded. Check that latency-monitor-threshold is above 0.\n"
-                    : String.format(
-                            Locale.ROOT,
-                            "%s: %d latency spikes (average %.0f ms). Worst all time event %d ms. SLOWLOG GET lists the slow commands.\n",
-                            EVENT, spikes.getCount(), spikes.getAverage(), monitor.longestMs()));
+            LongSummaryStatistics spikes = monitor.samples().stream()
+                    .mapToLong(LatencyMonitor.Sample::millis)
+                    .summaryStatistics();
+            out.verbatim(
+                    spikes.getCount() == 0
+                            ? "No latency spike has been recorded. Check that latency-monitor-threshold is above 0.\n"
+                            : String.format(
+                                    Locale.ROOT,
+                                    "%s: %d latency spikes (average %.0f ms). Worst all time event %d ms. SLOWLOG GET lists the slow commands.\n",
+                                    EVENT,
+                                    spikes.getCount(),
+                                    spikes.getAverage(),
+                                    monitor.longestMs()));
         });
     }
 

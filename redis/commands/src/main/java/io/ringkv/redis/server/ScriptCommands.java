@@ -54,7 +54,12 @@ public final class ScriptCommands {
                                     .summary("Caches a script and returns its SHA-1."),
                             session("EXISTS sha1...", -3, ScriptCommands::exists)
                                     .summary("Checks whether scripts are cached."),
-                            session("SHOW sha1", 3, call -> call.send(request("SHOW").argument(call.option(2)), ReplyHandlers.VALUE))
+                            session(
+                                            "SHOW sha1",
+                                            3,
+                                            call -> call.send(
+                                                    request("SHOW").argument(call.option(2)),
+                                                    ReplyHandlers.VALUE))
                                     .flags(ADMIN)
                                     .summary("Returns the source of a cached script."),
                             session("FLUSH [ASYNC|SYNC]", -2, ScriptCommands::flush)

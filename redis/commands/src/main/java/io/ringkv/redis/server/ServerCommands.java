@@ -35,9 +35,14 @@ public final class ServerCommands {
             session("BGSAVE [SCHEDULE]", -1, ServerCommands::bgsave)
                     .flags(ADMIN, NOSCRIPT)
                     .summary("Starts a backup to the destination of the schedule."),
-            session("LASTSAVE", 1, call -> call.reply(out -> out.integer(call.client().server().backups().savedAtMs() / 1000)))
+            session(
+                            "LASTSAVE",
+                            1,
+                            call -> call.reply(out -> out.integer(
+                                    call.client().server().backups().savedAtMs() / 1000)))
                     .flags(LOADING, STALE, FAST, DANGEROUS)
-                    .summary("Returns the time of the last good backup in seconds since 1970; 0 if there is none."),
+                    .summary(
+                            "Returns the time of the last good backup in seconds since 1970; 0 if there is none."),
             local("ROLE", 1, (args, nowMs, out) -> role(out))
                     .flags(NOSCRIPT, LOADING, STALE, FAST, UNRESTRICTED)
                     .summary("Returns master, because every node accepts writes."),
@@ -70,7 +75,8 @@ public final class ServerCommands {
         }
         call.sendAndPause(
                 List.of(Request.builder(Verb.BACKUP).argument("START").build()),
-                ReplyHandlers.single((reply, out) -> out.simple("Background saving " + (isRunning ? "scheduled" : "started"))));
+                ReplyHandlers.single((reply, out) ->
+                        out.simple("Background saving " + (isRunning ? "scheduled" : "started"))));
     }
 
     private static void role(RespWriter out) {

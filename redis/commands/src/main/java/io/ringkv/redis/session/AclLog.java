@@ -40,8 +40,7 @@ public final class AclLog {
     private long nextId;
 
     /** @param client the connection's line of {@code CLIENT LIST} */
-    public void denied(
-            Denial denial, Context context, String user, String client, long nowMs) {
+    public void denied(Denial denial, Context context, String user, String client, long nowMs) {
         String reason = denial.kind().name().toLowerCase(Locale.ROOT);
         add(
                 new Event(

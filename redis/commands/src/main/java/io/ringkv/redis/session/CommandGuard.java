@@ -17,7 +17,16 @@ final class CommandGuard {
     private static final List<String> WHILE_SUBSCRIBED = List.of("ping", "quit", "reset");
 
     private static final List<String> WHILE_BUSY = List.of(
-            "auth", "hello", "quit", "reset", "multi", "discard", "unwatch", "script|kill", "function|kill", "function|stats");
+            "auth",
+            "hello",
+            "quit",
+            "reset",
+            "multi",
+            "discard",
+            "unwatch",
+            "script|kill",
+            "function|kill",
+            "function|stats");
 
     private CommandGuard() {}
 

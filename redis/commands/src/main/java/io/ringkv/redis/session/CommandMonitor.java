@@ -71,7 +71,8 @@ public final class CommandMonitor {
     void send(String description) {
         long millis = clock.millis();
         if (receiver != null) {
-            receiver.accept(String.format(Locale.ROOT, "%d.%03d000 %s", millis / 1000, millis % 1000, description)
+            receiver.accept(String.format(
+                            Locale.ROOT, "%d.%03d000 %s", millis / 1000, millis % 1000, description)
                     .getBytes(StandardCharsets.UTF_8));
         }
     }

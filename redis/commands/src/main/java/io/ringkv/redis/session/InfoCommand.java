@@ -129,8 +129,18 @@ public final class InfoCommand {
                 seconds("used_cpu_sys", "cpu-system-ms");
                 seconds("used_cpu_user", "cpu-user-ms");
             }
-            case "commandstats" -> Stream.concat(node.commands().stream(), client.server().rejections().keySet().stream()).distinct().sorted().forEach(this::commandStats);
-            case "errorstats" -> client.server().errors().forEach((code, count) -> field("errorstat_" + code, "count=" + count.sum()));
+            case "commandstats" ->
+                Stream.concat(
+                                node.commands().stream(),
+                                client.server().rejections().keySet().stream())
+                        .distinct()
+                        .sorted()
+                        .forEach(this::commandStats);
+            case "errorstats" ->
+                client.server()
+                        .errors()
+                        .forEach((code, count) ->
+                                field("errorstat_" + code, "count=" + count.sum()));
             case "cluster" -> field("cluster_enabled", client.clusterMode() ? 1 : 0);
             case "keyspace" -> keyspace();
             default -> {
@@ -213,7 +223,11 @@ public final class InfoCommand {
         field("pubsub_patterns", node.number("patterns"));
         field("pubsubshard_channels", node.number("shard-channels"));
         field("tracking_total_keys", node.number("tracked-keys"));
-        field("total_error_replies", client.server().errors().values().stream().mapToLong(LongAdder::sum).sum());
+        field(
+                "total_error_replies",
+                client.server().errors().values().stream()
+                        .mapToLong(LongAdder::sum)
+                        .sum());
         AclLog denied = client.server().aclLog();
         field("acl_access_denied_auth", denied.count("auth"));
         field("acl_access_denied_cmd", denied.count("command"));
@@ -230,7 +244,10 @@ public final class InfoCommand {
     private void commandStats(String command) {
         long calls = node.since(atReset, command, "calls");
         long micros = node.since(atReset, command, "took-us");
-        long rejected = client.server().rejections().getOrDefault(command, new LongAdder()).sum();
+        long rejected = client.server()
+                .rejections()
+                .getOrDefault(command, new LongAdder())
+                .sum();
         if (calls + rejected > 0) {
             field(
                     "cmdstat_" + command,

@@ -1,10 +1,10 @@
 package io.ringkv.redis.session;
 
-import java.nio.charset.StandardCharsets;
 import io.netty.buffer.ByteBuf;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.wire.RespWriter;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -79,7 +79,10 @@ final class PendingReplies {
         }
         int start = out.writerIndex();
         boolean isComplete = oldest.handler.accept(reply, writer.to(out, oldest.resp3));
-        if (isComplete && !oldest.hasWritten && out.writerIndex() > start && out.getByte(start) == '-') {
+        if (isComplete
+                && !oldest.hasWritten
+                && out.writerIndex() > start
+                && out.getByte(start) == '-') {
             client.server().countError(errorCode(out, start + 1));
         }
         oldest.hasWritten |= out.writerIndex() > start;
@@ -97,7 +100,12 @@ final class PendingReplies {
     /** Returns the first word of an error if that is a code, and otherwise ERR. */
     private static String errorCode(ByteBuf out, int from) {
         int length = Math.min(ERROR_CODE_BYTES_MAX, out.writerIndex() - from);
-        int end = out.forEachByte(from, length, each -> each >= 'A' && each <= 'Z' || each >= '0' && each <= '9' || each == '_');
-        return end > from && out.getByte(end) <= ' ' ? out.toString(from, end - from, StandardCharsets.US_ASCII) : "ERR";
+        int end = out.forEachByte(
+                from,
+                length,
+                each -> each >= 'A' && each <= 'Z' || each >= '0' && each <= '9' || each == '_');
+        return end > from && out.getByte(end) <= ' '
+                ? out.toString(from, end - from, StandardCharsets.US_ASCII)
+                : "ERR";
     }
 }

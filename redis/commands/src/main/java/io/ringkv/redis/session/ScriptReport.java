@@ -50,9 +50,10 @@ public final class ScriptReport {
     static Request requestedBy(Session session, Request eval) {
         ClientState client = session.client();
         boolean isMonitored = client.monitor().isActive();
-        return client.isInServer()
-                        && client.server().format() >= Formats.CLIENT_CONTROL
-                ? eval.toBuilder().option(Option.REPORT, isMonitored ? ALL : "refusals").build()
+        return client.isInServer() && client.server().format() >= Formats.CLIENT_CONTROL
+                ? eval.toBuilder()
+                        .option(Option.REPORT, isMonitored ? ALL : "refusals")
+                        .build()
                 : eval;
     }
 
@@ -100,7 +101,10 @@ public final class ScriptReport {
         return (long) block.length + report.length > bytesMax
                 ? reply
                 : reply.with(OFFSET, block.length)
-                        .withBlock(ByteBuffer.allocate(block.length + report.length).put(block).put(report).array());
+                        .withBlock(ByteBuffer.allocate(block.length + report.length)
+                                .put(block)
+                                .put(report)
+                                .array());
     }
 
     /** Returns a handler that logs the report, and passes on the rest of the reply. */
@@ -111,7 +115,8 @@ public final class ScriptReport {
             if (offset < 0 || block == null) {
                 return ReplyHandlers.RAW.accept(reply, out);
             }
-            for (RespValue entry : RespValue.parse(Arrays.copyOfRange(block, offset, block.length)).elements()) {
+            for (RespValue entry : RespValue.parse(Arrays.copyOfRange(block, offset, block.length))
+                    .elements()) {
                 log(new String(entry.bytes(), StandardCharsets.UTF_8), block[0] == '-', session);
             }
             out.raw(block, 0, offset);
@@ -132,7 +137,11 @@ public final class ScriptReport {
                 session.client().server().countError(commandAndCode[1]);
             }
         } else {
-            session.client().logDenial(new Denial(Denial.Kind.valueOf(kind), text), session.login(), AclLog.Context.LUA);
+            session.client()
+                    .logDenial(
+                            new Denial(Denial.Kind.valueOf(kind), text),
+                            session.login(),
+                            AclLog.Context.LUA);
         }
     }
 }

@@ -27,7 +27,8 @@ final class ScriptRoutes {
 
     /** @param name identifies the script */
     void send(Call call, Request eval, byte[] name) throws RespException {
-        ReplyHandler handler = eval.has(Option.REPORT) ? ScriptReport.handler(call.session()) : ReplyHandlers.RAW;
+        ReplyHandler handler =
+                eval.has(Option.REPORT) ? ScriptReport.handler(call.session()) : ReplyHandlers.RAW;
         if (!appliesTo(call.client())) {
             call.session().send(eval, handler);
             return;

@@ -40,7 +40,9 @@ public final class ServerState {
 
     /** Counts an error reply by its first word. Scripts can make up any number of those. */
     void countError(String code) {
-        errors.computeIfAbsent(errors.size() < ERROR_CODES_MAX || errors.containsKey(code) ? code : "ERR", any -> new LongAdder())
+        errors.computeIfAbsent(
+                        errors.size() < ERROR_CODES_MAX || errors.containsKey(code) ? code : "ERR",
+                        any -> new LongAdder())
                 .increment();
     }
 

@@ -166,7 +166,8 @@ public final class Tracking {
     }
 
     static boolean reads(Args args) {
-        return args.command().has(Flag.READONLY) || args.command().group() == CommandGroup.SCRIPTING;
+        return args.command().has(Flag.READONLY)
+                || args.command().group() == CommandGroup.SCRIPTING;
     }
 
     /** Returns the request that tracks the keys of a read or a script; null if there are none to track. */

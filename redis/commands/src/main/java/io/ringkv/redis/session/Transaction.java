@@ -94,7 +94,8 @@ public final class Transaction {
                             : "give kv a larger heap with -Xmx in KV_JAVA_OPTS"));
         }
         // Each would be checked against the options from before the transaction.
-        if (args.name().equals("client|tracking") && queued.stream().anyMatch(earlier -> earlier.name().equals(args.name()))) {
+        if (args.name().equals("client|tracking")
+                && queued.stream().anyMatch(earlier -> earlier.name().equals(args.name()))) {
             throw fail("ERR a transaction may have only one CLIENT TRACKING");
         }
         selected = args.selectedDatabase() < 0 ? selected : args.selectedDatabase();

@@ -4,7 +4,8 @@ import io.ringkv.protocol.Limits;
 
 /** An error reply. Clients act on the first word of its message, such as {@code ERR} or {@code NOPERM}. */
 public final class RespException extends Exception {
-    public static final String OUT_OF_MEMORY = "OOM command not allowed when used memory > 'maxmemory'.";
+    public static final String OUT_OF_MEMORY =
+            "OOM command not allowed when used memory > 'maxmemory'.";
 
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,5 @@
 package io.ringkv.http.console;
 
-import io.ringkv.runtime.MemberClient;
 import static java.util.Objects.requireNonNull;
 
 import io.ringkv.protocol.ErrorClass;
@@ -12,6 +11,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
+import io.ringkv.runtime.MemberClient;
 import io.ringkv.runtime.ServerLoop;
 
 import java.nio.charset.StandardCharsets;

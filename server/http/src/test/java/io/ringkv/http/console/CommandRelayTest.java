@@ -1,6 +1,5 @@
 package io.ringkv.http.console;
 
-import io.ringkv.runtime.MemberClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.ErrorClass;
@@ -20,6 +19,7 @@ import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewReplies;
+import io.ringkv.runtime.MemberClient;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.TestPorts;
 import io.ringkv.runtime.tls.ServerTls;

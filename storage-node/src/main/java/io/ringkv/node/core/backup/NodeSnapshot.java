@@ -165,7 +165,9 @@ final class NodeSnapshot {
             return listed.bytes();
         }
         collection = new OpenCollection(
-                new CollectionDump(key, row, pages), new PartBuilder(key, type, row.expiryMs()), row.version());
+                new CollectionDump(key, row, pages),
+                new PartBuilder(key, type, row.expiryMs()),
+                row.version());
         return 0;
     }
 

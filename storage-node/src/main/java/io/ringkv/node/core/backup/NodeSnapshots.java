@@ -46,7 +46,8 @@ final class NodeSnapshots {
         boolean isRead = request.argument(0).toUpperCase(Locale.ROOT).equals("READ");
         if (!isRead || request.arguments().size() != 2) {
             return Reply.error(
-                    ErrorCode.BAD_ARGUMENT, "BACKUP takes BEGIN, READ with a backup id, SAVED, START or STATUS");
+                    ErrorCode.BAD_ARGUMENT,
+                    "BACKUP takes BEGIN, READ with a backup id, SAVED, START or STATUS");
         }
         String id = request.argument(1);
         OpenSnapshot open = byId.get(id);

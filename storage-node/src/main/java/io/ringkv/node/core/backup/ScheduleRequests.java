@@ -34,7 +34,11 @@ public final class ScheduleRequests implements StatsSource {
     /** The last backup that was reported here. Before format 4, the settings cannot hold it. */
     private long savedAtMs;
 
-    public ScheduleRequests(DurableView views, UserSync shared, ClusterClock clock, List<BackupDestination> allowed) {
+    public ScheduleRequests(
+            DurableView views,
+            UserSync shared,
+            ClusterClock clock,
+            List<BackupDestination> allowed) {
         this.views = views;
         this.shared = shared;
         this.clock = clock;
@@ -46,7 +50,8 @@ public final class ScheduleRequests implements StatsSource {
     }
 
     public static boolean serves(Request backup) {
-        return !backup.has(Option.FORWARDED) && List.of("SAVED", "START", "STATUS").contains(subcommand(backup));
+        return !backup.has(Option.FORWARDED)
+                && List.of("SAVED", "START", "STATUS").contains(subcommand(backup));
     }
 
     private static String subcommand(Request backup) {
@@ -64,22 +69,30 @@ public final class ScheduleRequests implements StatsSource {
     private void saved(long nowMs, Request request, Consumer<Reply> respond) {
         String atMs = request.argumentCount() > 1 ? request.argument(1) : Long.toString(nowMs);
         if (!atMs.matches("[0-9]{1,18}")) {
-            respond.accept(Reply.error(ErrorCode.BAD_ARGUMENT, "SAVED takes a time in milliseconds since 1970"));
+            respond.accept(Reply.error(
+                    ErrorCode.BAD_ARGUMENT, "SAVED takes a time in milliseconds since 1970"));
             return;
         }
         savedAtMs = Math.min(nowMs, Long.parseLong(atMs));
         if (views.view().format() < Formats.SETTINGS || savedAtMs <= schedule().savedAtMs()) {
             respond.accept(Reply.ok());
         } else {
-            shared.change(BackupSchedule.add(Request.builder(Verb.SET_CONFIG), Setting.BACKUP_SAVED_AT, savedAtMs).build(), respond);
+            shared.change(
+                    BackupSchedule.add(
+                                    Request.builder(Verb.SET_CONFIG),
+                                    Setting.BACKUP_SAVED_AT,
+                                    savedAtMs)
+                            .build(),
+                    respond);
         }
     }
 
     private void start(Consumer<Reply> respond) {
         if (schedule().destination() == null) {
-            respond.accept(Reply.error(
-                    ErrorCode.BAD_ARGUMENT,
-                    "backups have no destination; nothing was started. Set one with: kv backup schedule"));
+            respond.accept(
+                    Reply.error(
+                            ErrorCode.BAD_ARGUMENT,
+                            "backups have no destination; nothing was started. Set one with: kv backup schedule"));
         } else {
             shared.change(schedule().request().build(), respond);
         }
@@ -94,7 +107,11 @@ public final class ScheduleRequests implements StatsSource {
             }
         });
         allowed.forEach(destination -> items.add(Item.of("ALLOWED", destination.text())));
-        return Reply.ok().withItems(items).with("runner", Objects.requireNonNullElse(BackupSchedule.runner(views.view()), "-"));
+        return Reply.ok()
+                .withItems(items)
+                .with(
+                        "runner",
+                        Objects.requireNonNullElse(BackupSchedule.runner(views.view()), "-"));
     }
 
     /** Returns the error for a {@code SET_CONFIG} with a destination that this node does not allow; otherwise null. */
@@ -102,7 +119,9 @@ public final class ScheduleRequests implements StatsSource {
         try {
             BackupDestination named = Settings.NONE.with(change).backups().destination();
             String refusal = named == null ? null : named.refusal(allowed);
-            return refusal == null ? null : Reply.error(ErrorCode.BAD_ARGUMENT, refusal + ". Nothing was changed");
+            return refusal == null
+                    ? null
+                    : Reply.error(ErrorCode.BAD_ARGUMENT, refusal + ". Nothing was changed");
         } catch (IllegalArgumentException e) {
             return Reply.error(ErrorCode.BAD_ARGUMENT, e.getMessage() + "; nothing was changed");
         }
@@ -114,8 +133,10 @@ public final class ScheduleRequests implements StatsSource {
 
     @Override
     public Reply addStats(Reply stats) {
-        return stats.withItem(StatsSource.count("backup-saved-at-ms", Math.max(savedAtMs, schedule().savedAtMs())))
-                .withItem(StatsSource.count("backup-interval-s", schedule().interval().toSeconds()))
+        return stats.withItem(StatsSource.count(
+                        "backup-saved-at-ms", Math.max(savedAtMs, schedule().savedAtMs())))
+                .withItem(StatsSource.count(
+                        "backup-interval-s", schedule().interval().toSeconds()))
                 .withItem(StatsSource.count("backup-failed", schedule().error().isEmpty() ? 0 : 1));
     }
 }

@@ -255,7 +255,10 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
         if (name == null) {
             invalidateAll();
         } else {
-            invalidate(readers, keyOf((int) push.longField("db", 0), name), push.longField(TrackedKeys.WRITER_FIELD, 0));
+            invalidate(
+                    readers,
+                    keyOf((int) push.longField("db", 0), name),
+                    push.longField(TrackedKeys.WRITER_FIELD, 0));
         }
     }
 

@@ -138,8 +138,8 @@ public final class TrackedKeys {
             memory.release(ENTRY_BYTES + key.bytes().length);
         }
         Push push = invalidation(readers.database, key.bytes());
-        readers.connections.forEach(
-                connection -> send(connection, writer == 0 ? push : push.with(WRITER_FIELD, writer)));
+        readers.connections.forEach(connection ->
+                send(connection, writer == 0 ? push : push.with(WRITER_FIELD, writer)));
     }
 
     private static Push invalidation(int database, byte[] key) {

@@ -24,17 +24,26 @@ import java.util.Objects;
  * @param read null unless the client tracks the keys that it reads
  * @param report null unless the request asks for one
  */
-record ScriptNode(OperationStore store, @Nullable ReadKeys read, @Nullable ScriptReport report) implements ScriptExecutor.Node {
+record ScriptNode(
+        OperationStore store,
+        @Nullable ReadKeys read,
+        @Nullable ScriptReport report) implements ScriptExecutor.Node {
 
     static ScriptNode of(Request eval, OperationStore store) {
-        return new ScriptNode(store, eval.has(Option.READ_KEYS) ? new ReadKeys(store) : null, ScriptReport.of(eval));
+        return new ScriptNode(
+                store,
+                eval.has(Option.READ_KEYS) ? new ReadKeys(store) : null,
+                ScriptReport.of(eval));
     }
 
     /** Appends what the request has asked for. The client's node removes the keys, and then its session the report. */
     Reply addTo(Reply reply) {
         Reply reported = report == null
                 ? reply
-                : report.addTo(reply, Slots.databaseOf(store.slot()), store.limits().protocol().operationBytesMax());
+                : report.addTo(
+                        reply,
+                        Slots.databaseOf(store.slot()),
+                        store.limits().protocol().operationBytesMax());
         return read == null ? reported : read.addTo(reported);
     }
 

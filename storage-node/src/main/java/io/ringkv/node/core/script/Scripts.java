@@ -202,10 +202,16 @@ public final class Scripts {
             Script script = compile(call.source(), function != null, budget);
             boolean readOnly =
                     request.has(Option.READ_ONLY) || script.flags().contains("no-writes");
-            ScriptExecutor commands = new ScriptExecutor(RedisCommands.TABLE, executor, node.store(), readOnly, user, node);
+            ScriptExecutor commands = new ScriptExecutor(
+                    RedisCommands.TABLE, executor, node.store(), readOnly, user, node);
             // The flags of a function are not known here, so it is judged by what it writes.
-            if (function == null && !readOnly && !script.flags().contains("allow-oom") && node.isStoreFull()) {
-                if (call.script().length > 1 && call.script()[0] == '#' && call.script()[1] == '!') {
+            if (function == null
+                    && !readOnly
+                    && !script.flags().contains("allow-oom")
+                    && node.isStoreFull()) {
+                if (call.script().length > 1
+                        && call.script()[0] == '#'
+                        && call.script()[1] == '!') {
                     return Reply.ok().withBlock(error(RespException.OUT_OF_MEMORY));
                 }
                 commands.refuseGrowth();

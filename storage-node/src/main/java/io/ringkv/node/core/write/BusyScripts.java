@@ -87,7 +87,9 @@ public final class BusyScripts {
     }
 
     private static Request.Builder announcement(int database) {
-        return Request.builder(Verb.SCRIPT).argument(SUBCOMMAND).argument(Integer.toString(database));
+        return Request.builder(Verb.SCRIPT)
+                .argument(SUBCOMMAND)
+                .argument(Integer.toString(database));
     }
 
     private void broadcast(Request announcement) {
@@ -102,10 +104,12 @@ public final class BusyScripts {
             return;
         }
         announcedAt.put(database, now);
-        network.setBusy(database, new BusyScript(
-                announcement.argument(4),
-                Integer.parseInt(announcement.argument(3)),
-                Long.parseLong(announcement.argument(2))));
+        network.setBusy(
+                database,
+                new BusyScript(
+                        announcement.argument(4),
+                        Integer.parseInt(announcement.argument(3)),
+                        Long.parseLong(announcement.argument(2))));
     }
 
     private void clear(int database) {

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.write;
 
-import io.ringkv.protocol.Option;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.multikey.Change;
@@ -18,6 +17,7 @@ import io.ringkv.node.core.request.StoredReply;
 import io.ringkv.node.core.retry.Attempt;
 import io.ringkv.node.core.retry.ReplyCache;
 import io.ringkv.node.core.rows.Key;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
@@ -436,7 +436,9 @@ public final class Committer {
     }
 
     private static long writerOf(Operation write) {
-        return write.request().optionCount() == 0 ? 0 : write.request().longOption(Option.WRITER, 0);
+        return write.request().optionCount() == 0
+                ? 0
+                : write.request().longOption(Option.WRITER, 0);
     }
 
     /** Has the reply sent once enough replicas have the entry, which must have all its records. */

@@ -1,7 +1,5 @@
 package io.ringkv.node.core.write;
 
-import java.util.function.ObjLongConsumer;
-import java.util.function.IntConsumer;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodePorts;
@@ -36,6 +34,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntConsumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -452,7 +452,8 @@ public final class LongOperations {
         List<SlotLock> killed = releaseIf(each -> each.attempt != null
                 && each.staged == null
                 && each.operation.request().hasScript());
-        killed.forEach(lock -> replies.complete(lock.operation, ScriptKill.replyTo(lock.operation.request())));
+        killed.forEach(lock ->
+                replies.complete(lock.operation, ScriptKill.replyTo(lock.operation.request())));
         Objects.requireNonNull(listener).slotUnlocked(now);
         return killed.size();
     }

@@ -46,12 +46,14 @@ public final class ScriptKill {
         boolean isFunction = killed.hasScript() && firstScript(killed).function() != null;
         return Reply.error(
                 ErrorCode.TOO_LARGE,
-                "Script killed by user with " + (isFunction ? "FUNCTION" : "SCRIPT") + " KILL; nothing was written");
+                "Script killed by user with " + (isFunction ? "FUNCTION" : "SCRIPT")
+                        + " KILL; nothing was written");
     }
 
     /** Returns the script of a request that has one. The first one stands for all of a batch. */
     static ScriptCall firstScript(Request request) {
-        return ScriptCall.of(request.parts().stream().filter(Request::hasScript).findFirst().orElse(request));
+        return ScriptCall.of(
+                request.parts().stream().filter(Request::hasScript).findFirst().orElse(request));
     }
 
     public static boolean isKillRequest(Request request) {

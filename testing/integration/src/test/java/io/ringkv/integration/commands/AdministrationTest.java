@@ -115,13 +115,16 @@ class AdministrationTest {
                 () -> call("SET another value").startsWith("-OOM"));
 
         call("CONFIG RESETSTAT");
-        assertThat(wire.call("EVAL", "return redis.pcall('set', KEYS[1], 1).err", "1", "another")).startsWith("$").contains("OOM");
+        assertThat(wire.call("EVAL", "return redis.pcall('set', KEYS[1], 1).err", "1", "another"))
+                .startsWith("$")
+                .contains("OOM");
         assertThat(wire.call("EVAL", "#!lua\nreturn 1", "1", "another")).startsWith("-OOM");
         assertThat(call("INFO commandstats errorstats"))
                 .containsPattern("cmdstat_set:calls=0,.*rejected_calls=1")
                 .containsPattern("cmdstat_eval:calls=2,.*failed_calls=1")
                 .contains("errorstat_OOM:count=2");
-        assertThat(wire.call("EVAL", "return redis.call('del', KEYS[1])", "1", "another")).startsWith(":");
+        assertThat(wire.call("EVAL", "return redis.call('del', KEYS[1])", "1", "another"))
+                .startsWith(":");
     }
 
     @Test
@@ -223,7 +226,8 @@ class AdministrationTest {
                 assertThat(limited.call(denied.split(" "))).as(denied).startsWith("-NOPERM");
             }
             assertThat(limited.call("MSETEX", "1", "out", "in", "EX", "9")).isEqualTo(":1\r\n");
-            assertThat(limited.call("EVAL", "redis.pcall('set', 'undeclared', 1) return 7", "0")).isEqualTo(":7\r\n");
+            assertThat(limited.call("EVAL", "redis.pcall('set', 'undeclared', 1) return 7", "0"))
+                    .isEqualTo(":7\r\n");
         }
         assertThat(call("ACL LOG 1")).contains("lua", "undeclared");
         assertThat(call("INFO errorstats")).contains("errorstat_NOPERM:count=9");
@@ -236,13 +240,19 @@ class AdministrationTest {
     @Test
     void a_script_above_the_threshold_makes_only_its_database_busy() throws IOException {
         call("CONFIG SET busy-reply-threshold 1");
-        wire.call("FUNCTION", "LOAD", "#!lua name=l\nredis.register_function('f', function() while true do redis.call('ping') end end)");
+        wire.call(
+                "FUNCTION",
+                "LOAD",
+                "#!lua name=l\nredis.register_function('f', function() while true do redis.call('ping') end end)");
         try (RespWire caller = new RespWire(server.port(), Tool.TIMEOUT);
                 RespWire other = new RespWire(server.port(), Tool.TIMEOUT)) {
             caller.call("SELECT", "3");
             other.call("SELECT", "3");
             caller.send(RespWire.command(List.of("FCALL", "f", "0")));
-            Await.until("the database is busy", Tool.TIMEOUT, () -> other.call("PING").startsWith("-BUSY"));
+            Await.until(
+                    "the database is busy",
+                    Tool.TIMEOUT,
+                    () -> other.call("PING").startsWith("-BUSY"));
             caller.send(RespWire.command(List.of("PING")));
             assertThat(call("SET k v")).isEqualTo(OK);
             assertThat(other.call("MULTI")).isEqualTo(OK);
@@ -250,9 +260,13 @@ class AdministrationTest {
             assertThat(other.call("EXEC")).startsWith("-EXECABORT");
             assertThat(other.call("FUNCTION", "STATS")).contains("duration_ms");
             assertThat(other.call("FUNCTION", "KILL")).isEqualTo(OK);
-            assertThat(caller.readReply()).startsWith("-ERR Script killed by user with FUNCTION KILL");
+            assertThat(caller.readReply())
+                    .startsWith("-ERR Script killed by user with FUNCTION KILL");
             assertThat(caller.readReply()).isEqualTo("+PONG\r\n");
-            Await.until("the database serves", Tool.TIMEOUT, () -> other.call("EXISTS", "k").equals(":0\r\n"));
+            Await.until(
+                    "the database serves",
+                    Tool.TIMEOUT,
+                    () -> other.call("EXISTS", "k").equals(":0\r\n"));
         }
         call("CONFIG SET busy-reply-threshold 0");
     }
@@ -261,7 +275,10 @@ class AdministrationTest {
     void the_latency_monitor_records_commands_above_its_threshold() throws IOException {
         call("CONFIG SET latency-monitor-threshold 1");
         wire.call("EVAL", "local start = os.clock() repeat until os.clock() > start + 0.01", "0");
-        Await.until("the spike is recorded", Tool.TIMEOUT, () -> call("LATENCY LATEST").contains("command"));
+        Await.until(
+                "the spike is recorded",
+                Tool.TIMEOUT,
+                () -> call("LATENCY LATEST").contains("command"));
         assertThat(call("LATENCY DOCTOR")).contains("latency spikes");
         call("CONFIG SET latency-monitor-threshold 0");
         assertThat(call("LATENCY RESET")).isEqualTo(":1\r\n");

@@ -44,7 +44,10 @@ class S3BackupTest {
     @BeforeAll
     static void start() throws IOException {
         store = new SeaweedFs();
-        cluster = RealCluster.start(1, new RealCluster.Options(Map.of(), List.of(), List.of("--shards=2")), RealCluster.Machines.LOCAL);
+        cluster = RealCluster.start(
+                1,
+                new RealCluster.Options(Map.of(), List.of(), List.of("--shards=2")),
+                RealCluster.Machines.LOCAL);
         write(IntStream.range(0, KEYS), new Random(1));
         full = kv(store.port(), "create " + BACKUPS).assertSucceeded().out().strip();
     }
@@ -80,16 +83,26 @@ class S3BackupTest {
         return Tool.kv(
                 environment,
                 InputStream.nullInputStream(),
-                List.of(("--timeout=60s --server=" + cluster.nodes().get(0).address() + " backup " + words).split(" ")));
+                List.of(("--timeout=60s --server=" + cluster.nodes().get(0).address() + " backup "
+                                + words)
+                        .split(" ")));
     }
 
     @Test
     void with_one_percent_of_a_million_keys_changed_an_incremental_backup_is_below_three_percent() {
         write(IntStream.range(0, KEYS / 200).map(i -> 200 * i), new Random(2));
         try (Jedis jedis = jedis()) {
-            jedis.del(IntStream.range(0, KEYS / 200).mapToObj(i -> "key:" + (200 * i + 1)).toArray(String[]::new));
-            String incremental = kv(store.port(), "create --incremental " + BACKUPS).assertSucceeded().out().strip();
-            List<Long> sizes = kv(store.port(), "list --output=csv " + BACKUPS).out().lines().skip(1)
+            jedis.del(IntStream.range(0, KEYS / 200)
+                    .mapToObj(i -> "key:" + (200 * i + 1))
+                    .toArray(String[]::new));
+            String incremental = kv(store.port(), "create --incremental " + BACKUPS)
+                    .assertSucceeded()
+                    .out()
+                    .strip();
+            List<Long> sizes = kv(store.port(), "list --output=csv " + BACKUPS)
+                    .out()
+                    .lines()
+                    .skip(1)
                     .map(line -> Long.valueOf(line.split(",", -1)[3]))
                     .toList();
             assertThat(sizes.get(1)).isLessThan(sizes.get(0) * 3 / 100);
@@ -104,7 +117,8 @@ class S3BackupTest {
     /** Fails the first requests that match each pattern, with one fault after the other. */
     private static Function<String, Fault> scripted(Map<String, Deque<Fault>> script) {
         return request -> script.entrySet().stream()
-                .filter(rule -> request.matches(rule.getKey()) && !rule.getValue().isEmpty())
+                .filter(rule ->
+                        request.matches(rule.getKey()) && !rule.getValue().isEmpty())
                 .map(rule -> rule.getValue().remove())
                 .findFirst()
                 .orElse(Fault.NONE);
@@ -117,13 +131,17 @@ class S3BackupTest {
     @Test
     void throttling_and_broken_connections_are_ridden_out() throws IOException {
         Map<String, Deque<Fault>> script = Map.of(
-                "PUT .*partNumber=2.*", faults(Fault.THROTTLE, Fault.LOSE_REQUEST, Fault.LOSE_REPLY),
+                "PUT .*partNumber=2.*",
+                        faults(Fault.THROTTLE, Fault.LOSE_REQUEST, Fault.LOSE_REPLY),
                 "POST .*uploadId=.*", faults(Fault.LATE_ERROR, Fault.LOSE_REPLY),
                 "PUT .*manifest.json .*", faults(Fault.LOSE_REPLY),
                 "GET .*list-type.*", faults(Fault.THROTTLE),
                 "GET .*jsonl.gz .*", faults(Fault.CUT_REPLY, Fault.THROTTLE, Fault.CUT_REPLY));
         try (UnreliableHttpProxy proxy = new UnreliableHttpProxy(store.port(), scripted(script))) {
-            String backup = kv(proxy.port(), "create " + SeaweedFs.BUCKET + "/unreliable").assertSucceeded().out().strip();
+            String backup = kv(proxy.port(), "create " + SeaweedFs.BUCKET + "/unreliable")
+                    .assertSucceeded()
+                    .out()
+                    .strip();
             kv(proxy.port(), "verify " + backup).assertSucceeded();
         }
         assertThat(script.values()).allMatch(Deque::isEmpty);
@@ -131,7 +149,8 @@ class S3BackupTest {
 
     @Test
     void a_failed_backup_leaves_neither_objects_nor_uploads() throws IOException {
-        try (UnreliableHttpProxy proxy = new UnreliableHttpProxy(store.port(), scripted(Map.of("PUT .*partNumber=2.*", faults(Fault.DENY))))) {
+        try (UnreliableHttpProxy proxy = new UnreliableHttpProxy(
+                store.port(), scripted(Map.of("PUT .*partNumber=2.*", faults(Fault.DENY))))) {
             Tool.Result failed = kv(proxy.port(), "create " + SeaweedFs.BUCKET + "/denied");
             assertThat(failed.exitCode()).as(failed.err()).isEqualTo(ExitCode.NOT_ALLOWED);
         }
@@ -141,18 +160,37 @@ class S3BackupTest {
 
     @Test
     void the_newest_backup_is_found_on_the_second_page_of_a_listing() {
-        store.curl("/paged/1-[1000-2100]/file", "--request", "PUT", "--header", "Content-Type: text/plain", "--data-binary", "x").assertSucceeded();
+        store.curl(
+                        "/paged/1-[1000-2100]/file",
+                        "--request",
+                        "PUT",
+                        "--header",
+                        "Content-Type: text/plain",
+                        "--data-binary",
+                        "x")
+                .assertSucceeded();
         String name = full.substring(full.lastIndexOf('/'));
-        String manifest = store.curl("/shop" + name + "/manifest.json").assertSucceeded().out();
-        store.curl("/paged" + name + "/manifest.json", "--request", "PUT", "--header", "Content-Type: text/plain", "--data-binary", manifest).assertSucceeded();
+        String manifest =
+                store.curl("/shop" + name + "/manifest.json").assertSucceeded().out();
+        store.curl(
+                        "/paged" + name + "/manifest.json",
+                        "--request",
+                        "PUT",
+                        "--header",
+                        "Content-Type: text/plain",
+                        "--data-binary",
+                        manifest)
+                .assertSucceeded();
 
         Tool.Result restore = kv(store.port(), "restore --at=now " + SeaweedFs.BUCKET + "/paged");
         assertThat(restore.exitCode()).isEqualTo(ExitCode.FOUND_PROBLEMS);
-        assertThat(restore.err()).contains("paged" + name + "/db0-0001.jsonl.gz is missing", "nothing was written");
+        assertThat(restore.err())
+                .contains("paged" + name + "/db0-0001.jsonl.gz is missing", "nothing was written");
     }
 
     @Test
-    void wrong_credentials_and_a_missing_bucket_are_told_from_damage(@TempDir Path dir) throws IOException {
+    void wrong_credentials_and_a_missing_bucket_are_told_from_damage(@TempDir Path dir)
+            throws IOException {
         Map<String, String> environment = new HashMap<>(SeaweedFs.environment(store.port()));
         String id = environment.remove("AWS_ACCESS_KEY_ID");
         Path file = dir.resolve("credentials");

@@ -32,7 +32,10 @@ class ScheduledBackupTest {
     private Map<String, String> environment = Map.of();
 
     private Tool.Result kv(RealServer node, String words) {
-        return Tool.kv(environment, InputStream.nullInputStream(), List.of(("--timeout=30s --server=" + node.address() + " " + words).split(" ")));
+        return Tool.kv(
+                environment,
+                InputStream.nullInputStream(),
+                List.of(("--timeout=30s --server=" + node.address() + " " + words).split(" ")));
     }
 
     private static String call(RealServer node, String... lines) throws IOException {
@@ -46,7 +49,10 @@ class ScheduledBackupTest {
     }
 
     private List<String> completeBackups(RealServer node, String address) {
-        return kv(node, "backup list --output=csv " + address).assertSucceeded().out().lines()
+        return kv(node, "backup list --output=csv " + address)
+                .assertSucceeded()
+                .out()
+                .lines()
                 .filter(line -> line.contains(",true,"))
                 .map(line -> address + "/" + line.substring(0, line.indexOf(',')))
                 .toList();
@@ -54,7 +60,10 @@ class ScheduledBackupTest {
 
     /** Returns {@code INFO persistence} once a backup that starts from now on has ended. */
     private static String bgsave(RealServer node) throws IOException {
-        Await.until("a backup is requested", Tool.TIMEOUT, () -> call(node, "BGSAVE SCHEDULE").startsWith("+Background saving"));
+        Await.until(
+                "a backup is requested",
+                Tool.TIMEOUT,
+                () -> call(node, "BGSAVE SCHEDULE").startsWith("+Background saving"));
         return Await.result("the backup has ended", Tool.TIMEOUT, () -> {
             String info = call(node, "INFO persistence");
             if (!info.contains("rdb_bgsave_in_progress:0")) {
@@ -65,55 +74,79 @@ class ScheduledBackupTest {
     }
 
     @Test
-    void a_schedule_needs_a_permission_and_an_allowed_destination_and_undoes_a_flush() throws IOException {
+    void a_schedule_needs_a_permission_and_an_allowed_destination_and_undoes_a_flush()
+            throws IOException {
         Path backups = dir.resolve("backups");
-        RealCluster.Options options = new RealCluster.Options(Map.of(), List.of(), List.of("--backup-destinations=" + backups, "--shards=2"));
-        try (RealCluster cluster = RealCluster.start(1, options, RealCluster.embeddedExcept("n1"))) {
+        RealCluster.Options options = new RealCluster.Options(
+                Map.of(), List.of(), List.of("--backup-destinations=" + backups, "--shards=2"));
+        try (RealCluster cluster =
+                RealCluster.start(1, options, RealCluster.embeddedExcept("n1"))) {
             RealServer node = cluster.nodes().get(0);
             assertThat(call(node, "LASTSAVE")).isEqualTo(":0\r\n");
             assertThat(call(node, "BGSAVE")).contains("kv backup schedule");
             assertThat(kv(node, "backup schedule " + dir).err()).contains("is not allowed");
-            assertThat(call(node, "CONFIG SET backup-destination " + dir)).contains("is not allowed");
-            call(node, "ACL SETUSER app on >secret +@all -backup", "MSET user:1 a user:2 b other c");
-            assertThat(call(node, "AUTH app secret", "CONFIG SET backup-retention 60")).startsWith("-NOPERM");
-            try (Wire typed = node.wire(); Wire coordinator = cluster.coordinator().wire()) {
+            assertThat(call(node, "CONFIG SET backup-destination " + dir))
+                    .contains("is not allowed");
+            call(
+                    node,
+                    "ACL SETUSER app on >secret +@all -backup",
+                    "MSET user:1 a user:2 b other c");
+            assertThat(call(node, "AUTH app secret", "CONFIG SET backup-retention 60"))
+                    .startsWith("-NOPERM");
+            try (Wire typed = node.wire();
+                    Wire coordinator = cluster.coordinator().wire()) {
                 assertThat(typed.call("AUTH app secret").isOk()).isTrue();
-                assertThat(typed.call("SET_CONFIG timeout 0 backup-retention 60").text()).contains("+backup");
+                assertThat(typed.call("SET_CONFIG timeout 0 backup-retention 60")
+                                .text())
+                        .contains("+backup");
                 // A coordinator cannot know the nodes' options, so the node checks again.
-                assertThat(coordinator.call("SET_CONFIG backup-destination " + dir).isOk()).isTrue();
+                assertThat(coordinator
+                                .call("SET_CONFIG backup-destination " + dir)
+                                .isOk())
+                        .isTrue();
             }
             assertThat(bgsave(node)).contains("rdb_last_bgsave_status:err");
             assertThat(dir).isEmptyDirectory();
 
             kv(node, "backup schedule --every=off --wait " + backups).assertSucceeded();
             assertThat(call(node, "LASTSAVE")).matches(":[0-9]{10}\r\n");
-            assertThat(kv(node, "status").out()).contains("backup-age-s=", "the last good backup is");
+            assertThat(kv(node, "status").out())
+                    .contains("backup-age-s=", "the last good backup is");
             Instant beforeFlush = Instant.now();
             call(node, "FLUSHALL", "SET user:2 newer");
             assertThat(bgsave(node)).contains("rdb_last_bgsave_status:ok");
 
             kv(node, "backup restore --prefix=user: --yes --at=" + beforeFlush).assertSucceeded();
-            assertThat(call(node, "MGET user:1 user:2 other")).isEqualTo("*3\r\n$1\r\na\r\n$1\r\nb\r\n$-1\r\n");
+            assertThat(call(node, "MGET user:1 user:2 other"))
+                    .isEqualTo("*3\r\n$1\r\na\r\n$1\r\nb\r\n$-1\r\n");
         }
     }
 
     private static ProcessHandle awaitBackupProcess(RealServer runner) throws IOException {
         call(runner, "BGSAVE SCHEDULE");
         return Await.result(
-                "the node starts a backup", Tool.TIMEOUT, () -> runner.process().children().findAny().orElseThrow(IOException::new));
+                "the node starts a backup",
+                Tool.TIMEOUT,
+                () -> runner.process().children().findAny().orElseThrow(IOException::new));
     }
 
     private static void awaitWriting(SeaweedFs store, ProcessHandle backup) {
-        Await.until("the backup is being written", Tool.TIMEOUT, () -> !backup.isAlive() || store.curl("?prefix=bank").out().contains("/incomplete<"));
+        Await.until(
+                "the backup is being written",
+                Tool.TIMEOUT,
+                () -> !backup.isAlive()
+                        || store.curl("?prefix=bank").out().contains("/incomplete<"));
     }
 
     @Test
     @Tag("full")
-    void every_listed_backup_has_the_right_total_although_its_server_and_the_store_are_killed() throws Exception {
+    void every_listed_backup_has_the_right_total_although_its_server_and_the_store_are_killed()
+            throws Exception {
         String backups = SeaweedFs.BUCKET + "/bank";
         try (SeaweedFs store = new SeaweedFs()) {
             environment = SeaweedFs.environment(store.port());
-            RealCluster.Options options = new RealCluster.Options(environment, List.of(), List.of("--backup-destinations=" + SeaweedFs.BUCKET));
+            RealCluster.Options options = new RealCluster.Options(
+                    environment, List.of(), List.of("--backup-destinations=" + SeaweedFs.BUCKET));
             try (RealCluster cluster = RealCluster.start(3, options, RealCluster.Machines.LOCAL)) {
                 RealServer first = cluster.nodes().get(0);
                 RealServer second = cluster.nodes().get(1);
@@ -123,16 +156,21 @@ class ScheduledBackupTest {
                     kv(first, "backup schedule --every=1m --wait " + backups).assertSucceeded();
 
                     ProcessHandle process = awaitBackupProcess(first);
-                    assertThat(process.info().commandLine().orElseThrow()).doesNotContain(SeaweedFs.SECRET_KEY);
+                    assertThat(process.info().commandLine().orElseThrow())
+                            .doesNotContain(SeaweedFs.SECRET_KEY);
                     awaitWriting(store, process);
                     first.kill9();
                     process.destroyForcibly();
-                    Await.until("another node takes over", Tool.TIMEOUT, () -> second.logText().contains("saved the backup"));
+                    Await.until(
+                            "another node takes over",
+                            Tool.TIMEOUT,
+                            () -> second.logText().contains("saved the backup"));
 
                     awaitWriting(store, awaitBackupProcess(second));
                     store.kill9();
                     assertThat(bgsave(second)).contains("rdb_last_bgsave_status:err");
-                    assertThat(Http.send(second, "GET", "/metrics", "").body()).contains("ringkv_backup_failed 1");
+                    assertThat(Http.send(second, "GET", "/metrics", "").body())
+                            .contains("ringkv_backup_failed 1");
                     store.restart();
                     first.start();
                     cluster.awaitHealthy();
@@ -143,17 +181,22 @@ class ScheduledBackupTest {
                 kv(first, "backup schedule --every=off").assertSucceeded();
 
                 bank.audit(dir, first, List.of());
-                assertThat(completeBackups(first, backups)).hasSizeGreaterThanOrEqualTo(4).allSatisfy(backup -> {
-                    call(first, "FLUSHALL");
-                    kv(first, "backup restore " + backup).assertSucceeded();
-                    Bank.checkTotal(first);
-                });
-                cluster.all().forEach(server -> assertThat(server.logText()).doesNotContain(SeaweedFs.SECRET_KEY));
+                assertThat(completeBackups(first, backups))
+                        .hasSizeGreaterThanOrEqualTo(4)
+                        .allSatisfy(backup -> {
+                            call(first, "FLUSHALL");
+                            kv(first, "backup restore " + backup).assertSucceeded();
+                            Bank.checkTotal(first);
+                        });
+                cluster.all()
+                        .forEach(server ->
+                                assertThat(server.logText()).doesNotContain(SeaweedFs.SECRET_KEY));
             }
         }
     }
 
-    private void assertScheduleSurvivesRestart(RealCluster cluster, String backups) throws IOException {
+    private void assertScheduleSurvivesRestart(RealCluster cluster, String backups)
+            throws IOException {
         RealServer first = cluster.nodes().get(0);
         ProcessHandle orphan = awaitBackupProcess(first);
         cluster.killAll();
@@ -162,6 +205,9 @@ class ScheduledBackupTest {
         cluster.startAll();
         cluster.awaitHealthy();
         // The first of them answers the request that the kill has interrupted.
-        Await.until("the schedule goes on", Duration.ofMinutes(3), () -> completeBackups(first, backups).size() >= before + 2);
+        Await.until(
+                "the schedule goes on",
+                Duration.ofMinutes(3),
+                () -> completeBackups(first, backups).size() >= before + 2);
     }
 }

@@ -39,7 +39,8 @@ final class UnreliableHttpProxy implements AutoCloseable {
 
     private static final Pattern LENGTH = Pattern.compile("(?im)^content-length: *([0-9]+)");
 
-    private final ServerSocket listener = new ServerSocket(Tool.freePort(), 50, InetAddress.getLoopbackAddress());
+    private final ServerSocket listener =
+            new ServerSocket(Tool.freePort(), 50, InetAddress.getLoopbackAddress());
     private final int target;
     private final Function<String, Fault> faults;
     private final Future<?> serving;
@@ -58,7 +59,8 @@ final class UnreliableHttpProxy implements AutoCloseable {
     private void serve() {
         while (!listener.isClosed()) {
             try (Socket client = listener.accept()) {
-                exchange(new BufferedInputStream(client.getInputStream()), client.getOutputStream());
+                exchange(
+                        new BufferedInputStream(client.getInputStream()), client.getOutputStream());
             } catch (IOException e) {
                 if (!listener.isClosed()) {
                     throw new UncheckedIOException(e);
@@ -97,9 +99,10 @@ final class UnreliableHttpProxy implements AutoCloseable {
 
     private byte[] forward(CharSequence head, byte[] body) throws IOException {
         try (Socket store = new Socket(InetAddress.getLoopbackAddress(), target)) {
-            store.getOutputStream().write(ascii(head.toString()
-                    .replaceAll("(?im)^(expect|connection):.*\r\n", "")
-                    .replace("\r\n\r\n", "\r\nConnection: close\r\n\r\n")));
+            store.getOutputStream()
+                    .write(ascii(head.toString()
+                            .replaceAll("(?im)^(expect|connection):.*\r\n", "")
+                            .replace("\r\n\r\n", "\r\nConnection: close\r\n\r\n")));
             store.getOutputStream().write(body);
             return store.getInputStream().readAllBytes();
         }
@@ -107,7 +110,8 @@ final class UnreliableHttpProxy implements AutoCloseable {
 
     private static byte[] error(int status, String code) {
         String body = "<Error><Code>" + code + "</Code><Message>from the test</Message></Error>";
-        return ascii("HTTP/1.1 " + status + " " + code + "\r\nConnection: close\r\nContent-Length: " + body.length() + "\r\n\r\n" + body);
+        return ascii("HTTP/1.1 " + status + " " + code + "\r\nConnection: close\r\nContent-Length: "
+                + body.length() + "\r\n\r\n" + body);
     }
 
     private static byte[] ascii(String text) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -13,6 +14,9 @@ public final class SeaweedFs implements AutoCloseable {
     public static final String SECRET_KEY = "secret-key-of-this-test";
 
     private static final String ACCESS_KEY = "access-key-of-this-test";
+
+    public static final Map<String, String> CREDENTIALS =
+            Map.of("AWS_ACCESS_KEY_ID", ACCESS_KEY, "AWS_SECRET_ACCESS_KEY", SECRET_KEY);
 
     private final Path dir = Files.createTempDirectory("ringkv-seaweedfs");
     private final int port = Tool.freePort();
@@ -37,21 +41,25 @@ public final class SeaweedFs implements AutoCloseable {
                 "-s3.port.grpc=" + Tool.freePort(),
                 "-s3.port.iceberg=0"));
         for (String part : List.of("master", "volume", "filer")) {
-            command.addAll(List.of("-" + part + ".port=" + Tool.freePort(), "-" + part + ".port.grpc=" + Tool.freePort()));
+            command.addAll(List.of(
+                    "-" + part + ".port=" + Tool.freePort(),
+                    "-" + part + ".port.grpc=" + Tool.freePort()));
         }
         server = new RealServer("seaweedfs", port, dir, command);
         server.start();
-        Await.until("the bucket is created", Tool.TIMEOUT, () -> curl("", "--request", "PUT").exitCode() == 0);
+        Await.until(
+                "the bucket is created",
+                Tool.TIMEOUT,
+                () -> curl("", "--request", "PUT").exitCode() == 0);
         awaitWritable();
     }
 
     /** Returns the variables with which a client reaches the store through this port. */
     public static Map<String, String> environment(int endpointPort) {
-        return Map.of(
-                "AWS_ENDPOINT_URL", "http://127.0.0.1:" + endpointPort,
-                "AWS_REGION", "us-east-1",
-                "AWS_ACCESS_KEY_ID", ACCESS_KEY,
-                "AWS_SECRET_ACCESS_KEY", SECRET_KEY);
+        Map<String, String> variables = new HashMap<>(CREDENTIALS);
+        variables.put("AWS_ENDPOINT_URL", "http://127.0.0.1:" + endpointPort);
+        variables.put("AWS_REGION", "us-east-1");
+        return variables;
     }
 
     public int port() {
@@ -61,8 +69,16 @@ public final class SeaweedFs implements AutoCloseable {
     /** Sends a request for a path in the bucket, with a client that is independent of RingKV's. */
     public Tool.Result curl(String path, String... options) {
         List<String> command = new ArrayList<>(List.of(
-                "curl", "-fsS", "--max-time", "60", "--aws-sigv4", "aws:amz:us-east-1:s3", "--user", ACCESS_KEY + ":" + SECRET_KEY,
-                "--header", "x-amz-content-sha256: UNSIGNED-PAYLOAD"));
+                "curl",
+                "-fsS",
+                "--max-time",
+                "60",
+                "--aws-sigv4",
+                "aws:amz:us-east-1:s3",
+                "--user",
+                ACCESS_KEY + ":" + SECRET_KEY,
+                "--header",
+                "x-amz-content-sha256: UNSIGNED-PAYLOAD"));
         command.addAll(List.of(options));
         command.add("http://127.0.0.1:" + port + "/backups" + path);
         return Tool.run(dir, "", Tool.TIMEOUT, command);
@@ -72,7 +88,16 @@ public final class SeaweedFs implements AutoCloseable {
         Await.until(
                 "the store takes an object",
                 Tool.TIMEOUT,
-                () -> curl("/probe", "--request", "PUT", "--header", "Content-Type: text/plain", "--data-binary", "x".repeat(10_000)).exitCode() == 0);
+                () -> curl(
+                                        "/probe",
+                                        "--request",
+                                        "PUT",
+                                        "--header",
+                                        "Content-Type: text/plain",
+                                        "--data-binary",
+                                        "x".repeat(10_000))
+                                .exitCode()
+                        == 0);
     }
 
     public void kill9() {

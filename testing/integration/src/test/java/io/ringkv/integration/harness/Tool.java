@@ -101,7 +101,8 @@ public final class Tool {
         return kv(Map.of("HOME", home.toString()), input, words);
     }
 
-    public static Result kv(Map<String, String> environment, InputStream input, List<String> words) {
+    public static Result kv(
+            Map<String, String> environment, InputStream input, List<String> words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Streams streams = new Streams(

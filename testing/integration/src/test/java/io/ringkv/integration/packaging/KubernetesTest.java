@@ -6,175 +6,171 @@ import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.InjectedFaults;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
+import io.ringkv.integration.harness.SeaweedFs;
 import io.ringkv.integration.harness.Tool;
 import io.ringkv.integration.harness.Wire;
+import io.ringkv.options.ExitCode;
+import io.ringkv.runtime.process.Version;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * A real API server accepts the manifests, and servers with the options of its pods form a cluster. No containers run
- * here, so each pod is a process with its own address.
+ * A real API server accepts the manifest and the chart of an unpacked archive, and servers with the options of their pods form
+ * a cluster. No containers run here, so each pod is a process with its own address.
  */
 @Tag("machine")
 @Tag("packages")
 class KubernetesTest {
-    private static final Path MANIFESTS =
-            Tool.ROOT.resolve("distribution/src/package/kubernetes/ringkv.yaml");
-    private static final String TOKEN = "of-this-test";
-    private static final int PODS = 3;
+    private static final Path RESOURCES =
+            Tool.ROOT.resolve("testing/integration/src/test/resources/kubernetes");
+    private static final int SERVERS = 3;
     private static final String DOMAIN = ".ringkv.shop.svc";
     private static final String SHORT_DOMAIN = ".ringkv";
 
-    private final int port = Tool.freePort();
+    private static Path home;
+
     private final List<RealServer> processes = new ArrayList<>();
     private final InjectedFaults faults = new InjectedFaults();
-    private Path dir;
-    private String variables;
+
+    @TempDir
+    private Path dir = Path.of("");
+
+    @BeforeAll
+    static void unpack(@TempDir Path parent) throws IOException {
+        home = PackageTest.unpackInto(parent);
+    }
 
     @BeforeEach
-    void makeDirectory() throws IOException {
-        dir = Files.createTempDirectory("ringkv-kubernetes");
+    void writeSecret() throws IOException {
+        Files.writeString(
+                Files.createDirectories(dir.resolve("etc/ringkv")).resolve("secret"),
+                "of-this-test-alone");
     }
 
     @AfterEach
-    void end() throws IOException {
-        processes.stream().filter(RealServer::isRunning).forEach(RealServer::kill9);
-        Tool.delete(dir);
-    }
-
-    private RealServer start(String name, String host, int listenPort, List<String> command) {
-        RealServer process = new RealServer(name, host, listenPort, dir, command);
-        processes.add(process);
-        process.start();
-        return process;
-    }
-
-    private void startApiServer() throws IOException {
-        String etcd = "http://127.0.0.1:" + Tool.freePort();
-        String peers = "http://127.0.0.1:" + Tool.freePort();
-        start(
-                "etcd",
-                "127.0.0.1",
-                0,
-                List.of(
-                        "etcd",
-                        "--data-dir=" + dir.resolve("etcd"),
-                        "--listen-client-urls=" + etcd,
-                        "--advertise-client-urls=" + etcd,
-                        "--listen-peer-urls=" + peers,
-                        "--initial-advertise-peer-urls=" + peers,
-                        "--initial-cluster=default=" + peers));
-        Path key = dir.resolve("key.pem");
-        Path publicKey = dir.resolve("public.pem");
-        Tool.runOrFail(dir, "openssl", "genrsa", "-out", key.toString(), "2048");
-        Tool.runOrFail(dir, "openssl", "rsa", "-in", "" + key, "-pubout", "-out", "" + publicKey);
-        Path tokens = Files.writeString(
-                dir.resolve("tokens.csv"), TOKEN + ",admin,1,\"system:masters\"\n");
-        start(
-                "api",
-                "127.0.0.1",
-                port,
-                List.of(
-                        "kube-apiserver",
-                        "--etcd-servers=" + etcd,
-                        "--bind-address=127.0.0.1",
-                        "--advertise-address=127.0.0.1",
-                        "--secure-port=" + port,
-                        "--cert-dir=" + dir.resolve("certificates"),
-                        "--token-auth-file=" + tokens,
-                        "--service-account-issuer=https://ringkv.test",
-                        "--service-account-key-file=" + publicKey,
-                        "--service-account-signing-key-file=" + key,
-                        "--service-cluster-ip-range=10.0.0.0/24"));
-        Await.until(
-                "the API server answers",
-                Duration.ofSeconds(90),
-                () -> isListening() && kubectl("get", "namespace", "default").exitCode() == 0);
-    }
-
-    /** Cheaper than a run of kubectl. */
-    private boolean isListening() throws IOException {
-        try (Socket socket = new Socket("127.0.0.1", port)) {
-            return socket.isConnected();
-        }
-    }
-
-    private Tool.Result kubectl(String... arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                "kubectl",
-                "--server=https://127.0.0.1:" + port,
-                "--insecure-skip-tls-verify",
-                "--token=" + TOKEN));
-        command.addAll(Arrays.asList(arguments));
-        return Tool.run(dir, "", Tool.TIMEOUT, command);
-    }
-
-    /** Returns the variables of a pod, as its kubelet would fill them in. */
-    private List<String> variables(String pod) {
-        return variables
-                .replace("KV_ID=\n", "KV_ID=" + pod + "\n")
-                .replace("$(KV_ID)", pod)
-                .replace("$(DOMAIN)", "ringkv.$(NAMESPACE).svc")
-                .replace("$(NAMESPACE)", "shop")
-                .lines()
-                .toList();
+    void end() {
+        RealServer.abort(processes);
     }
 
     private static String address(int pod) {
         return "127.0.9." + (pod + 1);
     }
 
-    /** @param domain the DNS domain of the pods; in earlier manifests it lacks the namespace */
-    private RealServer startPod(int number, String domain, String javaOptions) {
-        String pod = "ringkv-" + number;
+    /** Returns a command's prefix that sets the variables as a kubelet would. The mounts are below the test's directory. */
+    private List<String> environment(List<String> variables, String pod, String javaOptions) {
+        Map<String, String> values = new LinkedHashMap<>();
+        for (String variable : variables) {
+            String[] nameAndValue = variable.split("=", 2);
+            String value = switch (nameAndValue[0]) {
+                case "KV_ID" -> pod;
+                case "NAMESPACE" -> "shop";
+                case "RINGKV_PASSWORD" -> "admin-password";
+                default ->
+                    Pattern.compile("\\$\\((\\w+)\\)")
+                            .matcher(nameAndValue[1])
+                            .replaceAll(name -> values.get(name.group(1)));
+            };
+            values.put(nameAndValue[0], value.startsWith("/") ? dir + value : value);
+        }
+        values.put("KV_JAVA_OPTS", Tool.SERVER_OPTIONS + " " + javaOptions);
+        values.put("PATH", home.resolve("bin") + ":" + System.getenv("PATH"));
         List<String> command = new ArrayList<>(List.of("env"));
-        variables(pod).forEach(variable -> command.add(variable.replace(DOMAIN, domain)));
-        // Without containers, the addresses and the mounted files differ.
+        values.forEach((name, value) -> command.add(name + "=" + value));
+        return command;
+    }
+
+    private RealServer startPod(String pod, int number, List<String> environment, String role) {
+        List<String> command = new ArrayList<>(environment);
+        // Without containers, the pods share the network and the file system.
         command.addAll(List.of(
                 "KV_HOST=" + address(number),
                 "KV_HTTP_HOST=" + address(number),
                 "KV_HTTP_PORT=7000",
-                "KV_SECRET_FILE=" + dir.resolve("secret"),
                 "KV_DATA_DIR=" + dir.resolve(pod),
-                "KV_JAVA_OPTS=" + Tool.SERVER_OPTIONS + " " + javaOptions,
-                Tool.KV,
-                "server"));
-        return faults.observe(start(pod, address(number), 5000, command));
+                "kv",
+                role));
+        RealServer process = new RealServer(pod, address(number), 5000, dir, command);
+        processes.add(process);
+        process.start();
+        return faults.observe(process);
+    }
+
+    /** @param domain the DNS domain of the pods; in earlier manifests it lacks the namespace */
+    private RealServer startServer(
+            List<String> variables, int number, String domain, String javaOptions) {
+        String pod = "ringkv-" + number;
+        return startPod(
+                pod,
+                number,
+                environment(variables, pod, javaOptions).stream()
+                        .map(word -> word.replace(DOMAIN, domain))
+                        .toList(),
+                "server");
     }
 
     @Test
-    void theManifestsAreValidAndTheirServersFormOneCluster() throws IOException {
-        startApiServer();
-        Tool.Result applied = kubectl("apply", "--validate=strict", "--filename=" + MANIFESTS);
-        assertThat(applied.err()).isEmpty();
-        assertThat(applied.out()).contains("statefulset.apps/ringkv created");
-        variables = kubectl(
-                        "get",
-                        "statefulset",
-                        "ringkv",
-                        "-o=jsonpath={range .spec.template.spec.containers[0].env[*]}{.name}={.value}{\"\\n\"}{end}")
+    void theManifestIsGeneratedFromTheChart() throws IOException {
+        String generated = Tool.run(
+                        dir,
+                        "",
+                        Tool.ROOT
+                                .resolve("distribution/src/package/helm/manifest.sh")
+                                .toString())
+                .assertSucceeded()
                 .out();
-        // An idle API server still takes CPU.
-        processes.forEach(RealServer::kill9);
+        assertThat(home.resolve("kubernetes/ringkv.yaml")).hasContent(generated);
+        assertThat(generated).contains("image: ringkv:" + Version.number());
+    }
 
-        Files.writeString(dir.resolve("secret"), "of-this-test-alone");
+    @Test
+    void aClusterOfTheEarlierManifestAcceptsTheNewOneAndTheChart() throws IOException {
+        List<String> variables;
+        try (ApiServer api = new ApiServer(dir)) {
+            api.start();
+            api.kubectl("apply", "--filename=" + RESOURCES.resolve("before-the-chart.yaml"))
+                    .assertSucceeded();
+            List<String> earlier = api.variables("statefulset/ringkv");
+            Tool.Result applied = api.kubectl(
+                    "apply",
+                    "--validate=strict",
+                    "--filename=" + home.resolve("kubernetes/ringkv.yaml"));
+            assertThat(applied.err()).isEmpty();
+            assertThat(applied.out())
+                    .contains("statefulset.apps/ringkv configured")
+                    .doesNotContain("created");
+            api.helm(
+                            "install",
+                            "ringkv",
+                            home.resolve("helm/ringkv").toString(),
+                            "--take-ownership",
+                            "--force-conflicts")
+                    .assertSucceeded();
+            variables = api.variables("statefulset/ringkv");
+            assertThat(variables).isEqualTo(earlier);
+        }
+
         String inside = hosts("inside", names(DOMAIN) + names(SHORT_DOMAIN));
         List<RealServer> pods = new ArrayList<>();
-        IntStream.range(0, PODS).forEach(pod -> pods.add(startPod(pod, SHORT_DOMAIN, inside)));
+        IntStream.range(0, SERVERS)
+                .forEach(pod -> pods.add(startServer(variables, pod, SHORT_DOMAIN, inside)));
         awaitHealthy(pods);
         try (Wire wire = pods.get(0).wire()) {
             assertThat(wire.call("PUT k v").field("acks")).endsWith("/3");
@@ -182,9 +178,9 @@ class KubernetesTest {
 
         // A majority restarts with the names from the manifests, while the metadata log still has
         // the short names.
-        for (int pod = 1; pod < PODS; pod++) {
+        for (int pod = 1; pod < SERVERS; pod++) {
             pods.get(pod).kill9();
-            pods.set(pod, startPod(pod, DOMAIN, inside));
+            pods.set(pod, startServer(variables, pod, DOMAIN, inside));
         }
         awaitHealthy(pods);
 
@@ -197,8 +193,110 @@ class KubernetesTest {
         assertThat(backup.exitCode()).as("%s", backup).isZero();
     }
 
+    @Test
+    void theChartSetsUpNodesTlsUsersSentinelsAndBackups() throws IOException {
+        try (ApiServer api = new ApiServer(dir);
+                SeaweedFs store = new SeaweedFs()) {
+            api.start();
+            String chart = home.resolve("helm/ringkv").toString();
+            String values = "--values=" + RESOURCES.resolve("values.yaml");
+            api.helm("lint", "--strict", chart, values).assertSucceeded();
+            assertThat(api.helm("template", chart, "--set=servers=2").err()).contains("servers");
+            api.kubectl("apply", "--filename=" + RESOURCES.resolve("prometheus-operator.yaml"))
+                    .assertSucceeded();
+            api.kubectl("wait", "--for=condition=established", "crd", "--all").assertSucceeded();
+            String endpoint = "--set=backups.endpoint=http://127.0.0.1:" + store.port();
+            Path rendered = Files.writeString(
+                    dir.resolve("rendered.yaml"),
+                    api.helm("template", "ringkv", chart, values, endpoint)
+                            .assertSucceeded()
+                            .out());
+            api.kubectl("apply", "--validate=strict", "--filename=" + rendered).assertSucceeded();
+            assertThat(api.kubectl("get", "prometheusrule", "ringkv", "-o=yaml").out())
+                    .contains("RingkvBackupOld");
+            List<String> ofServers = api.variables("statefulset/ringkv");
+            List<String> ofNodes = api.variables("statefulset/ringkv-node");
+            List<String> ofSetup = api.variables("job/ringkv-setup");
+            String script = api.container("job/ringkv-setup", "{@.command[2]}")
+                    .replace("/etc/", dir + "/etc/");
+            // An idle API server still takes CPU.
+            api.stop();
+
+            writeSecretsOfValues();
+            String names = hosts(
+                    "names",
+                    names(DOMAIN) + address(SERVERS) + " ringkv-node-0.ringkv-node.shop.svc\n"
+                            + address(1) + " ringkv-client.shop.svc\n");
+            for (int number = 0; number <= SERVERS; number++) {
+                boolean isServer = number < SERVERS;
+                String pod = isServer ? "ringkv-" + number : "ringkv-node-0";
+                List<String> environment = environment(isServer ? ofServers : ofNodes, pod, names);
+                SeaweedFs.CREDENTIALS.forEach((name, value) -> environment.add(name + "=" + value));
+                startPod(pod, number, environment, isServer ? "server" : "node");
+            }
+            // As after an installation, and after an upgrade.
+            for (int run = 0; run < 2; run++) {
+                shell(environment(ofSetup, "", names), script).assertSucceeded();
+            }
+            assertFeaturesWork(environment(ofServers, "ringkv-0", names));
+            assertThat(store.curl("?prefix=shop/").out()).contains("manifest.json");
+        }
+    }
+
+    private void writeSecretsOfValues() throws IOException {
+        Path users = Files.createDirectories(dir.resolve("etc/ringkv-users"));
+        Files.writeString(users.resolve("admin"), "admin-password");
+        Files.writeString(users.resolve("app"), "app-password");
+        Tool.runOrFail(Files.createDirectories(dir.resolve("etc/ringkv-tls")), "sh", "-ec", """
+                openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=ringkv -keyout tls.key -out tls.crt \\
+                    -addext 'subjectAltName=DNS:*.ringkv.shop.svc,DNS:*.ringkv-node.shop.svc,DNS:ringkv-client.shop.svc'
+                cp tls.crt ca.crt
+                """);
+    }
+
+    private Tool.Result shell(List<String> environment, String script) {
+        return Tool.run(
+                dir,
+                "",
+                Duration.ofMinutes(4),
+                Stream.concat(environment.stream(), Stream.of("sh", "-ec", script))
+                        .toList());
+    }
+
+    private void assertFeaturesWork(List<String> inPod) {
+        Await.until(
+                "the cluster has all nodes",
+                Tool.TIMEOUT,
+                () -> shell(inPod, "kv status")
+                        .out()
+                        .matches("(?s)health=HEALTHY.*nodes=4 .*backup-age-s.*"));
+        assertThat(shell(inPod, "kv backup schedule").out()).containsPattern("every +5m");
+        String asApp = "RINGKV_USER=app RINGKV_PASSWORD=app-password kv put ";
+        shell(inPod, asApp + "app:k v").assertSucceeded();
+        assertThat(shell(inPod, asApp + "other v").exitCode()).isEqualTo(ExitCode.NOT_ALLOWED);
+        assertThat(shell(inPod, "RINGKV_USER= RINGKV_PASSWORD= kv get app:k").exitCode())
+                .isEqualTo(ExitCode.NOT_ALLOWED);
+        Await.until(
+                "a server may stop",
+                Tool.TIMEOUT,
+                () -> shell(inPod, "kv safe-to-stop $KV_ID").exitCode() == 0);
+        assertThat(shell(
+                                inPod,
+                                "redis-cli --tls --insecure -h " + address(0)
+                                        + " -p 26379 sentinel get-master-addr-by-name shop")
+                        .out())
+                .contains(DOMAIN);
+        // The probes and the PodMonitor connect to the pod's address.
+        for (String target : List.of(
+                address(0) + ":7000/readyz",
+                address(0) + ":7000/metrics",
+                address(SERVERS) + ":7000/livez")) {
+            shell(inPod, "curl -fsSk https://" + target).assertSucceeded();
+        }
+    }
+
     private static String names(String domain) {
-        return IntStream.range(0, PODS)
+        return IntStream.range(0, SERVERS)
                 .mapToObj(pod -> address(pod) + " ringkv-" + pod + domain + "\n")
                 .collect(Collectors.joining());
     }
@@ -213,7 +311,7 @@ class KubernetesTest {
                 "env",
                 "KV_JAVA_OPTS=" + javaOptions,
                 "XDG_CACHE_HOME=" + dir.resolve("cache-" + words[0]),
-                Tool.KV,
+                home.resolve("bin/kv").toString(),
                 "--server=ringkv.shop:5000"));
         command.addAll(List.of(words));
         return Tool.run(dir, "", Tool.TIMEOUT, command);

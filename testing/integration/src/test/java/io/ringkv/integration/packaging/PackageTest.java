@@ -34,12 +34,16 @@ class PackageTest {
 
     @BeforeAll
     static void unpack(@TempDir Path parent) throws IOException {
-        Path place = Files.createDirectory(parent.resolve("some where"));
+        home = unpackInto(Files.createDirectory(parent.resolve("some where")));
+    }
+
+    /** Unpacks the archive for this machine, and returns its top folder. */
+    static Path unpackInto(Path place) throws IOException {
         String platform = System.getProperty("os.arch").equals("aarch64") ? "aarch64" : "x86_64";
         Path archive = singleFile(PACKAGES, "ringkv-", "-linux-" + platform + ".tar.gz");
         Tool.Result tar = Tool.run(place, "", "tar", "-xzf", archive.toString());
         assertThat(tar.exitCode()).as(tar.err()).isZero();
-        home = singleFile(place, "ringkv-", "");
+        return singleFile(place, "ringkv-", "");
     }
 
     @AfterAll

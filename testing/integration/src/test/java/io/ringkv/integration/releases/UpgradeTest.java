@@ -150,10 +150,15 @@ class UpgradeTest {
             assertThat(wire.call("INFO", "server")).contains("redis_version:7.2");
             for (int i = 0; i < 6; i++) {
                 String key = "new" + i;
-                for (String command : List.of("JSON.SET # $ 1", "BF.ADD # a", "HSETEX # EX 9 FIELDS 1 f v")) {
+                for (String command :
+                        List.of("JSON.SET # $ 1", "BF.ADD # a", "HSETEX # EX 9 FIELDS 1 f v")) {
                     String[] words = command.replace("#", key).split(" ");
                     assertThat(wire.call(words)).as(command).startsWith("-");
-                    assertThat(wire.call("EVAL", "return redis.call('" + String.join("','", words) + "')", "1", key))
+                    assertThat(wire.call(
+                                    "EVAL",
+                                    "return redis.call('" + String.join("','", words) + "')",
+                                    "1",
+                                    key))
                             .as(command)
                             .startsWith("-ERR");
                 }

@@ -165,7 +165,9 @@ public final class SimCollectionClient implements RequestSender.Outcome {
                     case 7 -> call.value(RespArray.encode(words("BITOP NOT " + copy + " bits")));
                     case 8 ->
                         call.value(RespArray.encode(words("HSETEX " + copy + " PX 700 FIELDS 40"
-                                + IntStream.range(0, 40).mapToObj(i -> " short" + i + " lived").collect(Collectors.joining()))));
+                                + IntStream.range(0, 40)
+                                        .mapToObj(i -> " short" + i + " lived")
+                                        .collect(Collectors.joining()))));
                     default ->
                         call.value(RespArray.encode(
                                 words("COPY " + source + " " + copy + " REPLACE")));

@@ -92,13 +92,7 @@ final class ConnectionEnd {
     /** Makes this the server's end of a Redis client's connection. */
     void useResp(CommandMonitor monitor) {
         client = new ClientState(
-                id,
-                other.owner.name(),
-                "",
-                false,
-                monitor,
-                new LastCommits(),
-                () -> 0);
+                id, other.owner.name(), "", false, monitor, new LastCommits(), () -> 0);
         resp = new RespCodec(
                 client,
                 Login.ofServer(),

@@ -24,7 +24,11 @@ class KvBackupTest extends ScriptedBackups {
         assertThat(files(folder))
                 .extracting(file -> String.valueOf(file.getFileName()))
                 .containsExactly(
-                        "db0-0001.jsonl.gz", "db3-0001.jsonl.gz", "index", "manifest.json", "users");
+                        "db0-0001.jsonl.gz",
+                        "db3-0001.jsonl.gz",
+                        "index",
+                        "manifest.json",
+                        "users");
         for (Path file : files(folder)) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                     .isEqualTo("rw-------");
@@ -34,8 +38,7 @@ class KvBackupTest extends ScriptedBackups {
         assertThat(run("backup", "list", dir.toString(), "--output=jsonl")).isZero();
         assertThat(out().lines())
                 .hasSize(2)
-                .anyMatch(
-                        line -> line.contains("\"keys\":3") && line.contains("\"complete\":true"))
+                .anyMatch(line -> line.contains("\"keys\":3") && line.contains("\"complete\":true"))
                 .anyMatch(line ->
                         line.contains("old.partial") && line.contains("\"complete\":false"));
     }

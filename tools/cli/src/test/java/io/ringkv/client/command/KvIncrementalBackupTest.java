@@ -30,7 +30,12 @@ import java.util.zip.GZIPInputStream;
 class KvIncrementalBackupTest extends ScriptedBackups {
     private void setStrings(String... pairs) {
         pages.clear();
-        pages.add(page(0, Stream.of(pairs).map(pair -> entry(pair.split("=", 2)[0], pair.split("=", 2)[1], Row.NEVER)).toArray(ListedKey[]::new))
+        pages.add(page(
+                        0,
+                        Stream.of(pairs)
+                                .map(pair -> entry(
+                                        pair.split("=", 2)[0], pair.split("=", 2)[1], Row.NEVER))
+                                .toArray(ListedKey[]::new))
                 .with("last", 1));
     }
 
@@ -51,14 +56,16 @@ class KvIncrementalBackupTest extends ScriptedBackups {
 
     private List<String> restored() {
         List<String> pairs = written.stream()
-                .map(put -> put.argument(0) + "=" + new String(put.requiredValue(), StandardCharsets.UTF_8))
+                .map(put -> put.argument(0) + "="
+                        + new String(put.requiredValue(), StandardCharsets.UTF_8))
                 .toList();
         written.clear();
         return pairs;
     }
 
     @Test
-    void each_backup_of_a_chain_stores_only_its_changes_and_restores_exactly_its_keys() throws IOException {
+    void each_backup_of_a_chain_stores_only_its_changes_and_restores_exactly_its_keys()
+            throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         Map<Path, List<String>> snapshots = new LinkedHashMap<>();
         List<String> previous = List.of();
@@ -76,7 +83,9 @@ class KvIncrementalBackupTest extends ScriptedBackups {
         }
         for (Map.Entry<Path, List<String>> snapshot : snapshots.entrySet()) {
             setStrings(snapshot.getValue().toArray(String[]::new));
-            assertThat(run("backup", "restore", snapshot.getKey().toString())).as(err()).isZero();
+            assertThat(run("backup", "restore", snapshot.getKey().toString()))
+                    .as(err())
+                    .isZero();
             assertThat(restored()).containsExactlyInAnyOrderElementsOf(snapshot.getValue());
         }
     }
@@ -85,8 +94,14 @@ class KvIncrementalBackupTest extends ScriptedBackups {
         pages.clear();
         for (int number = 1; number <= 2; number++) {
             CollectionPart part = new CollectionPart(
-                    bytes("list"), ValueType.LIST, Row.NEVER, number, number == 1, List.of(List.of(bytes("RPUSH"), bytes(number == 1 ? "first" : lastElement))));
-            pages.add(page(0).withItem(Item.of("PART").with("v", version).withBlock(part.encode())));
+                    bytes("list"),
+                    ValueType.LIST,
+                    Row.NEVER,
+                    number,
+                    number == 1,
+                    List.of(List.of(bytes("RPUSH"), bytes(number == 1 ? "first" : lastElement))));
+            pages.add(
+                    page(0).withItem(Item.of("PART").with("v", version).withBlock(part.encode())));
         }
         pages.add(page(0).with("last", 1));
         Path folder = createBackup("--incremental");
@@ -95,7 +110,8 @@ class KvIncrementalBackupTest extends ScriptedBackups {
     }
 
     @Test
-    void a_collection_of_several_parts_is_stored_again_only_if_its_version_has_changed() throws IOException {
+    void a_collection_of_several_parts_is_stored_again_only_if_its_version_has_changed()
+            throws IOException {
         assertThat(data(backUpList("1.1", "old"))).hasLineCount(2);
         assertThat(data(backUpList("1.1", "old"))).isEmpty();
         assertThat(data(backUpList("1.2", "new"))).hasLineCount(2).contains("new");
@@ -119,8 +135,11 @@ class KvIncrementalBackupTest extends ScriptedBackups {
     }
 
     private void assertRestoreNames(Path backup, Path file) throws IOException {
-        assertThat(run("backup", "restore", backup.toString())).as("%s", file).isEqualTo(ExitCode.FOUND_PROBLEMS);
-        assertThat(err()).contains(String.valueOf(file.getParent()), String.valueOf(file.getFileName()));
+        assertThat(run("backup", "restore", backup.toString()))
+                .as("%s", file)
+                .isEqualTo(ExitCode.FOUND_PROBLEMS);
+        assertThat(err())
+                .contains(String.valueOf(file.getParent()), String.valueOf(file.getFileName()));
         assertThat(written).isEmpty();
     }
 
@@ -142,25 +161,36 @@ class KvIncrementalBackupTest extends ScriptedBackups {
         Path second = backUp("a=2");
         String afterSecond = Instant.ofEpochMilli(nowMs.get() + 1).toString();
         unused = backUp();
-        assertThat(run("backup", "verify", dir.toString(), "--at", afterSecond)).as(err()).isZero();
+        assertThat(run("backup", "verify", dir.toString(), "--at", afterSecond))
+                .as(err())
+                .isZero();
         assertThat(out().strip()).isEqualTo(second.toString());
-        assertThat(run("backup", "restore", dir.toString(), "--at", beforeAll)).isEqualTo(ExitCode.NOT_FOUND);
-        assertThat(run("backup", "restore", dir.toString(), "--at", "yesterday")).isEqualTo(ExitCode.USAGE);
+        assertThat(run("backup", "restore", dir.toString(), "--at", beforeAll))
+                .isEqualTo(ExitCode.NOT_FOUND);
+        assertThat(run("backup", "restore", dir.toString(), "--at", "yesterday"))
+                .isEqualTo(ExitCode.USAGE);
     }
 
     @Test
     void some_keys_are_restored_only_after_the_overwritten_ones_were_shown() throws IOException {
         String backup = createBackup().toString();
         existingKeys = 2;
-        assertThat(run("backup", "restore", backup, "--prefix=a", "--output=csv")).isEqualTo(ExitCode.USAGE);
-        assertThat(out().lines()).containsExactly("database,keys,new,overwritten,such-as", "0,1,0,1,a", "3,1,0,1,a");
+        assertThat(run("backup", "restore", backup, "--prefix=a", "--output=csv"))
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(out().lines())
+                .containsExactly("database,keys,new,overwritten,such-as", "0,1,0,1,a", "3,1,0,1,a");
         assertThat(err()).contains("overwrites 2 keys", "--yes");
-        assertThat(run("backup", "restore", backup, "--database=3", "--dry-run", "--yes")).isZero();
+        assertThat(run("backup", "restore", backup, "--database=3", "--dry-run", "--yes"))
+                .isZero();
         assertThat(restored()).isEmpty();
 
-        assertThat(run("backup", "restore", backup, "--database=3", "--yes")).as(err()).isZero();
+        assertThat(run("backup", "restore", backup, "--database=3", "--yes"))
+                .as(err())
+                .isZero();
         assertThat(restored()).containsExactly("a=3");
-        assertThat(run("backup", "restore", backup, "--prefix=b")).as("nothing is overwritten").isZero();
+        assertThat(run("backup", "restore", backup, "--prefix=b"))
+                .as("nothing is overwritten")
+                .isZero();
         assertThat(restored()).hasSize(1);
     }
 
@@ -171,7 +201,13 @@ class KvIncrementalBackupTest extends ScriptedBackups {
         assertThat(kv("backup", "list", "s3://bucket")).isEqualTo(ExitCode.USAGE);
         assertThat(err()).contains("no credentials");
         assertThat(kv("backup", "list", "s3://id:hunter2@bucket")).isEqualTo(ExitCode.USAGE);
-        environment.putAll(Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "hunter2", "AWS_ENDPOINT_URL", "http://id:hunter2@127.0.0.1:1"));
+        environment.putAll(Map.of(
+                "AWS_ACCESS_KEY_ID",
+                "id",
+                "AWS_SECRET_ACCESS_KEY",
+                "hunter2",
+                "AWS_ENDPOINT_URL",
+                "http://id:hunter2@127.0.0.1:1"));
         assertThat(kv("backup", "list", "s3://bucket")).isEqualTo(ExitCode.USAGE);
         assertThat(err()).doesNotContain("hunter2");
     }

@@ -93,7 +93,11 @@ abstract class ScriptedBackups extends InProcessKv {
     }
 
     Path createBackup(String... options) throws IOException {
-        assertThat(run(Stream.concat(Stream.of("backup", "create", dir.toString()), Stream.of(options)).toArray(String[]::new))).as(err()).isZero();
+        assertThat(run(Stream.concat(
+                                Stream.of("backup", "create", dir.toString()), Stream.of(options))
+                        .toArray(String[]::new)))
+                .as(err())
+                .isZero();
         return Path.of(out().strip());
     }
 

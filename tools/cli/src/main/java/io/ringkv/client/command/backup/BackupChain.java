@@ -54,12 +54,16 @@ final class BackupChain implements AutoCloseable {
 
     static List<StoredBackup> linksOf(StoredBackup last) throws IOException {
         List<StoredBackup> links = new ArrayList<>(List.of(last));
-        for (Manifest.Parent parent = last.manifest().parent(); parent != null; parent = links.get(0).manifest().parent()) {
+        for (Manifest.Parent parent = last.manifest().parent();
+                parent != null;
+                parent = links.get(0).manifest().parent()) {
             StoredBackup found = StoredBackup.find(last.storage(), parent.folder());
             // The checksums also rule out a cycle.
             if (found == null || !found.sha256().equals(parent.sha256())) {
-                throw new IOException(last.storage().addressOf(parent.folder()) + "/" + Manifest.NAME
-                        + (found == null ? " is missing" : " belongs to another backup") + ", and " + last.folder() + " needs it");
+                throw new IOException(
+                        last.storage().addressOf(parent.folder()) + "/" + Manifest.NAME
+                                + (found == null ? " is missing" : " belongs to another backup")
+                                + ", and " + last.folder() + " needs it");
             }
             links.add(0, found);
         }
@@ -88,7 +92,10 @@ final class BackupChain implements AutoCloseable {
 
     private KeyTable lastLinks() throws IOException {
         if (lastLinks == null) {
-            KeyTable table = new KeyTable(links.stream().skip(1).mapToLong(link -> link.manifest().indexEntries()).sum());
+            KeyTable table = new KeyTable(links.stream()
+                    .skip(1)
+                    .mapToLong(link -> link.manifest().indexEntries())
+                    .sum());
             lastLinks = table;
             for (int i = 1; i < links.size(); i++) {
                 long position = i;
@@ -104,7 +111,8 @@ final class BackupChain implements AutoCloseable {
         for (int i = 0; i < links.size(); i++) {
             long position = i;
             for (Manifest.DataFile file : links.get(i).manifest().dataFiles()) {
-                Predicate<byte[]> isCurrent = key -> later == null || later.get(KeyId.of(sha256, file.database(), key)) <= position;
+                Predicate<byte[]> isCurrent = key -> later == null
+                        || later.get(KeyId.of(sha256, file.database(), key)) <= position;
                 if (databases.test(file.database())) {
                     links.get(i).read(file, in -> forEach(in, file.database(), isCurrent, entries));
                 }
@@ -112,8 +120,11 @@ final class BackupChain implements AutoCloseable {
         }
     }
 
-    private static void forEach(InputStream file, int database, Predicate<byte[]> isCurrent, Entries entries) throws IOException {
-        try (InputStream in = new BufferedInputStream(new GZIPInputStream(file, BUFFER_BYTES), BUFFER_BYTES)) {
+    private static void forEach(
+            InputStream file, int database, Predicate<byte[]> isCurrent, Entries entries)
+            throws IOException {
+        try (InputStream in =
+                new BufferedInputStream(new GZIPInputStream(file, BUFFER_BYTES), BUFFER_BYTES)) {
             EntryReader reader = EntryReader.ofBackup(in);
             for (Request next = reader.next(); next != null; next = reader.next()) {
                 CollectionPart part = reader.part();
@@ -131,7 +142,8 @@ final class BackupChain implements AutoCloseable {
      *
      * @param progress takes the number of entries so far
      */
-    Map<Integer, ContentDigest> digests(long atMs, long fieldsAtMs, LongConsumer progress) throws IOException {
+    Map<Integer, ContentDigest> digests(long atMs, long fieldsAtMs, LongConsumer progress)
+            throws IOException {
         Map<Integer, ContentDigest> digests = new TreeMap<>();
         forEach(any -> true, new Entries() {
             private long keys;
@@ -189,7 +201,10 @@ final class BackupChain implements AutoCloseable {
                 differing.add(database.number());
             }
         }
-        return differing.stream().map(number -> "the files have different keys for database " + number + " than were saved").toList();
+        return differing.stream()
+                .map(number ->
+                        "the files have different keys for database " + number + " than were saved")
+                .toList();
     }
 
     @Override

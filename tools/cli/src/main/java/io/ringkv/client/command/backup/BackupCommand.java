@@ -80,7 +80,10 @@ public final class BackupCommand extends InspectCommand {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "create|verify|restore|list|schedule", description = "What to do.")
+    @Parameters(
+            index = "0",
+            paramLabel = "create|verify|restore|list|schedule",
+            description = "What to do.")
     private Action action = Action.list;
 
     @Parameters(
@@ -90,28 +93,41 @@ public final class BackupCommand extends InspectCommand {
             description = "A directory or s3://bucket/prefix for backups, or one backup in it.")
     private @Nullable String path;
 
-    @Option(names = "--incremental", description = "Stores only the changes since the cluster's last backup in PATH.")
+    @Option(
+            names = "--incremental",
+            description = "Stores only the changes since the cluster's last backup in PATH.")
     private boolean incremental;
 
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "Uses the last backup in PATH before this time: 2026-12-23T14:05Z, 10m for ten minutes ago, or now.")
+            description =
+                    "Uses the last backup in PATH before this time: 2026-12-23T14:05Z, 10m for ten minutes ago, or now.")
     private @Nullable String at;
 
-    @Option(names = "--prefix", paramLabel = "PREFIX", description = "Restores only the keys with this prefix.")
+    @Option(
+            names = "--prefix",
+            paramLabel = "PREFIX",
+            description = "Restores only the keys with this prefix.")
     private @Nullable String prefix;
 
-    @Option(names = "--replace", description = "Restores into a cluster that has keys; those that the backup lacks stay.")
+    @Option(
+            names = "--replace",
+            description =
+                    "Restores into a cluster that has keys; those that the backup lacks stay.")
     private boolean replace;
 
     @Option(names = "--users", description = "Restores the users as well.")
     private boolean users;
 
-    @Option(names = "--dry-run", description = "Shows what a restore would overwrite, and writes nothing.")
+    @Option(
+            names = "--dry-run",
+            description = "Shows what a restore would overwrite, and writes nothing.")
     private boolean dryRun;
 
-    @Option(names = "--yes", description = "Overwrites the keys of --prefix or --database without asking.")
+    @Option(
+            names = "--yes",
+            description = "Overwrites the keys of --prefix or --database without asking.")
     private boolean yes;
 
     @Mixin
@@ -131,18 +147,24 @@ public final class BackupCommand extends InspectCommand {
         if (path == null && at == null && action != Action.list && action != Action.schedule) {
             throw usage("PATH is missing; write: kv backup " + action + " PATH");
         }
-        for (OptionSpec given : Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptions()) {
+        for (OptionSpec given :
+                Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptions()) {
             String name = given.longestName();
-            List<String> takers = Stream.of(Action.values()).filter(each -> each.takes(name)).map(Action::name).toList();
+            List<String> takers = Stream.of(Action.values())
+                    .filter(each -> each.takes(name))
+                    .map(Action::name)
+                    .toList();
             if (!takers.isEmpty() && !action.takes(name)) {
-                throw usage(name + " applies only to " + String.join(" and ", takers) + ", not to kv backup " + action + "; leave it out");
+                throw usage(name + " applies only to " + String.join(" and ", takers)
+                        + ", not to kv backup " + action + "; leave it out");
             }
         }
         if ("".equals(prefix)) {
             throw usage("--prefix is empty; leave it out for all keys");
         }
         if (users && !scope().isEverything()) {
-            throw usage("--users does not go with --prefix or --database, which restore only keys; leave it out");
+            throw usage(
+                    "--users does not go with --prefix or --database, which restore only keys; leave it out");
         }
         Instant unused = limit();
         var unusedToo = schedule.changes();
@@ -182,7 +204,8 @@ public final class BackupCommand extends InspectCommand {
         Map<String, String> environment = options().streams().env();
         boolean namesBackup = at == null && (action == Action.verify || action == Action.restore);
         Storage.Folder folder = namesBackup ? Storage.ofFolder(address, environment) : null;
-        try (Storage storage = folder == null ? Storage.at(address, environment) : folder.storage()) {
+        try (Storage storage =
+                folder == null ? Storage.at(address, environment) : folder.storage()) {
             switch (action) {
                 case create -> create(Objects.requireNonNull(cluster), storage);
                 case list -> list(storage);
@@ -200,15 +223,20 @@ public final class BackupCommand extends InspectCommand {
     private static String scheduledAddress(Cluster cluster) {
         BackupDestination destination = ScheduleOptions.fetch(cluster).destination();
         if (destination == null) {
-            throw usage("PATH is missing, and the cluster has no schedule; name a directory or s3://bucket/prefix");
+            throw usage(
+                    "PATH is missing, and the cluster has no schedule; name a directory or s3://bucket/prefix");
         }
         return destination.text();
     }
 
     private void create(Cluster cluster, Storage storage) {
         TransferProgress transfer = new TransferProgress(options(), "saved");
-        BackupCreator.Created created = new BackupCreator(storage, cluster.view().clusterId(), transfer::print)
-                .create(incremental ? ChronoUnit.FOREVER.getDuration() : Duration.ZERO, () -> BackupSnapshot.of(options()), transfer::show);
+        BackupCreator.Created created = new BackupCreator(
+                        storage, cluster.view().clusterId(), transfer::print)
+                .create(
+                        incremental ? ChronoUnit.FOREVER.getDuration() : Duration.ZERO,
+                        () -> BackupSnapshot.of(options()),
+                        transfer::show);
         transfer.end(created.manifest().keys());
         try {
             Reply unused = cluster.sendChecked(Request.builder(Verb.BACKUP)
@@ -216,7 +244,8 @@ public final class BackupCommand extends InspectCommand {
                     .argument(Long.toString(created.manifest().atMs()))
                     .build());
         } catch (KvException e) {
-            warn("the backup is complete, but the status and the metrics may not show it: " + e.getMessage());
+            warn("the backup is complete, but the status and the metrics may not show it: "
+                    + e.getMessage());
         }
         printSummary(storage.addressOf(created.name().toString()), created.manifest());
     }
@@ -254,7 +283,8 @@ public final class BackupCommand extends InspectCommand {
         if (backup == null) {
             throw new CommandException(
                     ExitCode.FOUND_PROBLEMS,
-                    folder.storage().addressOf(folder.name()) + " is not a complete backup: it has no " + Manifest.NAME
+                    folder.storage().addressOf(folder.name())
+                            + " is not a complete backup: it has no " + Manifest.NAME
                             + ". List the complete ones with kv backup list, or pick one with --at");
         }
         return backup;
@@ -269,13 +299,19 @@ public final class BackupCommand extends InspectCommand {
         } catch (IOException e) {
             throw unlistable(storage, e);
         }
-        StoredBackup own = cluster == null ? null : catalog.newest(limit, cluster.view().clusterId());
+        StoredBackup own =
+                cluster == null ? null : catalog.newest(limit, cluster.view().clusterId());
         StoredBackup backup = own == null ? catalog.newest(limit, null) : own;
         if (backup == null) {
-            throw new CommandException(ExitCode.NOT_FOUND, storage + " has no backup from before " + limit + "; see: kv backup list");
+            throw new CommandException(
+                    ExitCode.NOT_FOUND,
+                    storage + " has no backup from before " + limit + "; see: kv backup list");
         }
-        warn("using " + backup.address() + " of " + Instant.ofEpochMilli(backup.manifest().atMs())
-                + (cluster != null && own == null ? ", from the other cluster " + backup.manifest().cluster() : ""));
+        warn("using " + backup.address() + " of "
+                + Instant.ofEpochMilli(backup.manifest().atMs())
+                + (cluster != null && own == null
+                        ? ", from the other cluster " + backup.manifest().cluster()
+                        : ""));
         return backup;
     }
 
@@ -299,7 +335,9 @@ public final class BackupCommand extends InspectCommand {
                 printSummary(backup.address(), backup.manifest());
                 return ExitCode.OK;
             }
-            return scope().isEverything() && !dryRun ? restoreAll(chain, Objects.requireNonNull(cluster)) : restoreSome(chain);
+            return scope().isEverything() && !dryRun
+                    ? restoreAll(chain, Objects.requireNonNull(cluster))
+                    : restoreSome(chain);
         }
     }
 
@@ -308,11 +346,15 @@ public final class BackupCommand extends InspectCommand {
         write(preview.report());
         options().streams().out().flush();
         if (preview.selected() == 0) {
-            throw new CommandException(ExitCode.NOT_FOUND, "the backup has no such keys; nothing was written");
+            throw new CommandException(
+                    ExitCode.NOT_FOUND, "the backup has no such keys; nothing was written");
         }
         if (!dryRun) {
             new Confirmation(options().context().prompter())
-                    .require(yes || replace || preview.overwritten() == 0, "this overwrites " + preview.overwritten() + " keys", "nothing was written");
+                    .require(
+                            yes || replace || preview.overwritten() == 0,
+                            "this overwrites " + preview.overwritten() + " keys",
+                            "nothing was written");
             new Restorer(options(), backup, scope()).write();
         }
         return ExitCode.OK;
@@ -337,7 +379,8 @@ public final class BackupCommand extends InspectCommand {
             restorer.setUsers(cluster);
         }
         if (!isEqual) {
-            warn("the cluster and the backup differ. Either something else writes to the cluster, or it had keys that the backup lacks");
+            warn(
+                    "the cluster and the backup differ. Either something else writes to the cluster, or it had keys that the backup lacks");
             return ExitCode.FOUND_PROBLEMS;
         }
         return ExitCode.OK;

@@ -37,10 +37,13 @@ final class BackupCreator {
      * @param chainAgeMax the backup is incremental if the last full one is younger; zero for a full backup
      * @param progress takes the number of keys so far
      */
-    Created create(Duration chainAgeMax, Supplier<BackupSnapshot> snapshots, LongConsumer progress) {
+    Created create(
+            Duration chainAgeMax, Supplier<BackupSnapshot> snapshots, LongConsumer progress) {
         Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        List<StoredBackup> chain = chainAgeMax.isZero() ? List.of() : chainToExtend(now, chainAgeMax);
-        try (KeyTable previous = new KeyTable(chain.stream().mapToLong(link -> link.manifest().indexEntries()).sum())) {
+        List<StoredBackup> chain =
+                chainAgeMax.isZero() ? List.of() : chainToExtend(now, chainAgeMax);
+        try (KeyTable previous = new KeyTable(
+                chain.stream().mapToLong(link -> link.manifest().indexEntries()).sum())) {
             try {
                 KeyIndex.readFingerprints(chain, previous);
             } catch (IOException e) {
@@ -48,13 +51,15 @@ final class BackupCreator {
                 return create(Duration.ZERO, snapshots, progress);
             }
             StoredBackup parent = chain.isEmpty() ? null : chain.get(chain.size() - 1);
-            BackupName name = new BackupName(now, parent == null ? now : nameOf(parent).chain());
+            BackupName name =
+                    new BackupName(now, parent == null ? now : nameOf(parent).chain());
             // The folder comes first, so that writes are paused only if the backup can be stored.
             return write(name, begin(name, parent, previous), snapshots, progress);
         } catch (IOException e) {
             throw new CommandException(
                     ExitCode.REJECTED,
-                    "the backup cannot be written to " + storage + ": " + FileProblem.why(e) + "; it was aborted. Check the space there, and retry");
+                    "the backup cannot be written to " + storage + ": " + FileProblem.why(e)
+                            + "; it was aborted. Check the space there, and retry");
         }
     }
 
@@ -85,7 +90,8 @@ final class BackupCreator {
         return List.of();
     }
 
-    private static @Nullable String obstacle(List<StoredBackup> links, Instant now, Duration ageMax) throws IOException {
+    private static @Nullable String obstacle(List<StoredBackup> links, Instant now, Duration ageMax)
+            throws IOException {
         StoredBackup last = links.get(links.size() - 1);
         if (last.manifest().filesOf(Manifest.DataFile.INDEX).isEmpty()) {
             return last.folder() + " is from an older version";
@@ -113,7 +119,12 @@ final class BackupCreator {
         }
     }
 
-    private Created write(BackupName name, BackupWriter writer, Supplier<BackupSnapshot> snapshots, LongConsumer progress) throws IOException {
+    private Created write(
+            BackupName name,
+            BackupWriter writer,
+            Supplier<BackupSnapshot> snapshots,
+            LongConsumer progress)
+            throws IOException {
         try (writer;
                 InterruptHook interruption = new InterruptHook(() -> interrupted(writer));
                 BackupSnapshot snapshot = snapshots.get()) {

@@ -19,14 +19,17 @@ import java.util.Locale;
  */
 record BackupName(Instant started, Instant chain) {
     private static final String SEPARATOR = "_on_";
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
+                    "yyyy-MM-dd'T'HH-mm-ss.SSS'Z'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
 
     /** Returns null for any other name. A folder may have the suffix of an incomplete backup. */
     static @Nullable BackupName parse(String folder) {
         String[] times = folder.replace(Storage.UNPUBLISHED, "").split(SEPARATOR, 2);
         try {
-            return new BackupName(TIME.parse(times[0], Instant::from), TIME.parse(times[times.length - 1], Instant::from));
+            return new BackupName(
+                    TIME.parse(times[0], Instant::from),
+                    TIME.parse(times[times.length - 1], Instant::from));
         } catch (DateTimeParseException e) {
             return null;
         }

@@ -75,7 +75,9 @@ final class BackupSnapshot implements AutoCloseable {
         return new BackupSnapshot(format, new Nodes() {
             @Override
             public CompletableFuture<Reply> send(Request request, @Nullable HostAndPort node) {
-                return node == null ? client.request(request, options.requestTimeout()) : client.request(request, node, pageTimeout);
+                return node == null
+                        ? client.request(request, options.requestTimeout())
+                        : client.request(request, node, pageTimeout);
             }
 
             @Override
@@ -90,7 +92,8 @@ final class BackupSnapshot implements AutoCloseable {
         this.nodes = nodes;
         mayHaveCollections = format >= Formats.COLLECTIONS;
         try {
-            beginReply = await(nodes.send(Request.builder(Verb.BACKUP).argument("BEGIN").build(), null));
+            beginReply = await(
+                    nodes.send(Request.builder(Verb.BACKUP).argument("BEGIN").build(), null));
         } catch (RuntimeException e) {
             nodes.close();
             throw e;
@@ -124,8 +127,7 @@ final class BackupSnapshot implements AutoCloseable {
                         ? builder.option(Option.FORMAT, Formats.NEWEST)
                         : builder)
                 .build();
-        unsent.add(() ->
-                new PendingPage(node, address, nodes.send(read, address), page));
+        unsent.add(() -> new PendingPage(node, address, nodes.send(read, address), page));
         sendUnsent();
     }
 
@@ -164,7 +166,9 @@ final class BackupSnapshot implements AutoCloseable {
                 (int) page.longField("db", 0),
                 block == null ? List.of() : ListedKeys.decode(block),
                 page.items().stream()
-                        .map(part -> new Part(CollectionPart.decode(Objects.requireNonNull(part.block())), part.field("v")))
+                        .map(part -> new Part(
+                                CollectionPart.decode(Objects.requireNonNull(part.block())),
+                                part.field("v")))
                         .toList());
     }
 

@@ -57,7 +57,13 @@ final class BackupWriter implements AutoCloseable {
      * @param previous the fingerprints of the parent's keys
      * @param warn receives a message if a failed backup cannot be removed
      */
-    BackupWriter(Storage storage, BackupName name, String cluster, @Nullable StoredBackup parent, KeyTable previous, Consumer<String> warn)
+    BackupWriter(
+            Storage storage,
+            BackupName name,
+            String cluster,
+            @Nullable StoredBackup parent,
+            KeyTable previous,
+            Consumer<String> warn)
             throws IOException {
         this.storage = storage;
         this.name = name;
@@ -94,7 +100,11 @@ final class BackupWriter implements AutoCloseable {
         List<CollectionPart> parts = new ArrayList<>();
         for (BackupSnapshot.Part each : page.parts()) {
             digest.add(each.content());
-            format = Math.max(format, each.content().needsFormat4() ? Manifest.FORMAT_OF_REDIS_8_VALUES : Manifest.FORMAT_OF_COLLECTIONS);
+            format = Math.max(
+                    format,
+                    each.content().needsFormat4()
+                            ? Manifest.FORMAT_OF_REDIS_8_VALUES
+                            : Manifest.FORMAT_OF_COLLECTIONS);
             if (hasChanged(database, each)) {
                 parts.add(each.content());
             }
@@ -107,17 +117,23 @@ final class BackupWriter implements AutoCloseable {
     private boolean hasChanged(int database, BackupSnapshot.Part part) throws IOException {
         CollectionPart content = part.content();
         Map.Entry<Integer, ByteBuffer> key = Map.entry(database, ByteBuffer.wrap(content.key()));
-        boolean hasChanged = content.isFirst() ? index.add(database, content, part.version()) : !skipped.remove(key);
+        boolean hasChanged = content.isFirst()
+                ? index.add(database, content, part.version())
+                : !skipped.remove(key);
         if (!hasChanged && content.more()) {
             skipped.add(key);
         }
         return hasChanged;
     }
 
-    private void write(int database, List<ListedKey> strings, List<CollectionPart> parts) throws IOException {
+    private void write(int database, List<ListedKey> strings, List<CollectionPart> parts)
+            throws IOException {
         DataFileWriter file = openFiles.get(database);
         if (file == null) {
-            long number = 1 + files.stream().filter(earlier -> earlier.database() == database).count();
+            long number = 1
+                    + files.stream()
+                            .filter(earlier -> earlier.database() == database)
+                            .count();
             String fileName = String.format(Locale.ROOT, "db%d-%04d.jsonl.gz", database, number);
             file = new DataFileWriter(new ChecksummedFile(storage, folder, fileName), database);
             openFiles.put(database, file);
@@ -146,7 +162,8 @@ final class BackupWriter implements AutoCloseable {
         files.add(index.finish());
         requireAllStored();
         List<Manifest.Database> databases = new ArrayList<>();
-        digests.forEach((number, digest) -> databases.add(new Manifest.Database(number, digest.keys(), "" + digest)));
+        digests.forEach((number, digest) ->
+                databases.add(new Manifest.Database(number, digest.keys(), "" + digest)));
         Manifest manifest = new Manifest(
                 parent == null ? format : Manifest.FORMAT_OF_INCREMENTS,
                 Version.number(),
@@ -209,8 +226,11 @@ final class BackupWriter implements AutoCloseable {
         } catch (IOException | CommandException e) {
             warn.accept(
                     isComplete
-                            ? "the backup is complete, but its file named " + OWNER + " could not be removed: " + e.getMessage()
-                            : storage.addressOf(folder) + " is an incomplete backup that could not be removed: " + e.getMessage());
+                            ? "the backup is complete, but its file named " + OWNER
+                                    + " could not be removed: " + e.getMessage()
+                            : storage.addressOf(folder)
+                                    + " is an incomplete backup that could not be removed: "
+                                    + e.getMessage());
         }
     }
 }

@@ -46,13 +46,18 @@ final class Catalog {
         Set<Instant> foreignChains = new HashSet<>();
         for (String folder : folders) {
             BackupName name = BackupName.parse(folder);
-            if (name == null || name.started().minus(CLOCK_ERROR).isAfter(limit) || foreignChains.contains(name.chain())) {
+            if (name == null
+                    || name.started().minus(CLOCK_ERROR).isAfter(limit)
+                    || foreignChains.contains(name.chain())) {
                 continue;
             }
             StoredBackup backup = find(folder, name.started().isAfter(limit));
-            if (backup != null && cluster != null && !backup.manifest().cluster().equals(cluster)) {
+            if (backup != null
+                    && cluster != null
+                    && !backup.manifest().cluster().equals(cluster)) {
                 foreignChains.add(name.chain());
-            } else if (backup != null && !Instant.ofEpochMilli(backup.manifest().atMs()).isAfter(limit)) {
+            } else if (backup != null
+                    && !Instant.ofEpochMilli(backup.manifest().atMs()).isAfter(limit)) {
                 return backup;
             }
         }
@@ -73,14 +78,19 @@ final class Catalog {
 
     /** Lists all folders that look like backups. One is complete if its files and those of its chain have their sizes. */
     static Report list(Storage storage, Consumer<String> warn) throws IOException {
-        Report report = new Report("backups", List.of("backup", "at", "keys", "bytes", "complete", "type", "cluster"));
+        Report report = new Report(
+                "backups", List.of("backup", "at", "keys", "bytes", "complete", "type", "cluster"));
         Set<Manifest.Parent> complete = new HashSet<>();
         for (String folder : storage.folders()) {
             try {
-                StoredBackup backup = folder.endsWith(Storage.UNPUBLISHED) ? null : StoredBackup.find(storage, folder);
+                StoredBackup backup = folder.endsWith(Storage.UNPUBLISHED)
+                        ? null
+                        : StoredBackup.find(storage, folder);
                 if (backup != null) {
                     addRow(backup, complete, report, warn);
-                } else if (folder.endsWith(Storage.UNPUBLISHED) || BackupName.parse(folder) != null && !storage.files(folder).isEmpty()) {
+                } else if (folder.endsWith(Storage.UNPUBLISHED)
+                        || BackupName.parse(folder) != null
+                                && !storage.files(folder).isEmpty()) {
                     report.row(folder, "-", 0, 0, false, "-", "-");
                 }
             } catch (IOException e) {
@@ -91,12 +101,18 @@ final class Catalog {
         return report;
     }
 
-    private static void addRow(StoredBackup backup, Set<Manifest.Parent> complete, Report report, Consumer<String> warn) throws IOException {
+    private static void addRow(
+            StoredBackup backup,
+            Set<Manifest.Parent> complete,
+            Report report,
+            Consumer<String> warn)
+            throws IOException {
         Manifest manifest = backup.manifest();
         Manifest.Parent parent = manifest.parent();
         List<String> problems = new ArrayList<>(backup.missingFiles());
         if (parent != null && !complete.contains(parent)) {
-            problems.add(backup.folder() + " needs " + parent.folder() + ", which is missing or incomplete");
+            problems.add(backup.folder() + " needs " + parent.folder()
+                    + ", which is missing or incomplete");
         }
         problems.forEach(warn);
         if (problems.isEmpty()) {

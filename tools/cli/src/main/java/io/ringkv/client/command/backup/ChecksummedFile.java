@@ -55,7 +55,8 @@ final class ChecksummedFile extends OutputStream {
         throwIfFailed();
         file.finish();
         file.close();
-        return new Manifest.DataFile(name, database, keys, bytes, HexFormat.of().formatHex(digest.digest()));
+        return new Manifest.DataFile(
+                name, database, keys, bytes, HexFormat.of().formatHex(digest.digest()));
     }
 
     @Override

@@ -28,7 +28,8 @@ final class DataFileWriter implements Closeable {
         this.file = file;
         this.database = database;
         this.compressed = new GZIPOutputStream(file, BUFFER_BYTES);
-        this.out = new PrintStream(new BufferedOutputStream(compressed, BUFFER_BYTES), false, StandardCharsets.UTF_8);
+        this.out = new PrintStream(
+                new BufferedOutputStream(compressed, BUFFER_BYTES), false, StandardCharsets.UTF_8);
         this.entries = new EntryWriter(FileFormat.jsonl, out, true, false);
     }
 

@@ -97,9 +97,13 @@ final class KeyIndex implements Closeable {
      */
     boolean add(int database, CollectionPart first, @Nullable String version) throws IOException {
         if (first.more()) {
-            sha256.update((version == null ? UUID.randomUUID().toString() : version).getBytes(StandardCharsets.UTF_8));
+            sha256.update((version == null ? UUID.randomUUID().toString() : version)
+                    .getBytes(StandardCharsets.UTF_8));
         }
-        return add(database, first.key(), ByteBuffer.wrap(sha256.digest(first.encode())).getLong());
+        return add(
+                database,
+                first.key(),
+                ByteBuffer.wrap(sha256.digest(first.encode())).getLong());
     }
 
     private void write(KeyId key, long fingerprint) throws IOException {

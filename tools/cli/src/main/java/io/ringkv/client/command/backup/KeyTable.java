@@ -36,24 +36,30 @@ final class KeyTable implements AutoCloseable {
 
     KeyTable(long keysMax) {
         capacity = keysMax + keysMax / 2 + 1;
-        Path directory = Path.of(System.getProperty(BackupJob.SCRATCH_PROPERTY, System.getProperty("java.io.tmpdir")));
+        Path directory = Path.of(System.getProperty(
+                BackupJob.SCRATCH_PROPERTY, System.getProperty("java.io.tmpdir")));
         try {
             file = FileChannel.open(
                     Files.createTempFile(directory, "ringkv-keys", ".tmp"),
-                    StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+                    StandardOpenOption.READ,
+                    StandardOpenOption.WRITE,
+                    StandardOpenOption.DELETE_ON_CLOSE);
             // A full disk would crash a write to a mapped hole.
             for (long at = 0; at < capacity * ENTRY_BYTES; ) {
                 at += file.write(ByteBuffer.allocate(ZEROS_BYTES), at);
             }
             for (long first = 0; first < capacity; first += SEGMENT_ENTRIES) {
                 segments.add(file.map(
-                        FileChannel.MapMode.READ_WRITE, first * ENTRY_BYTES, Math.min(SEGMENT_ENTRIES, capacity - first) * ENTRY_BYTES));
+                        FileChannel.MapMode.READ_WRITE,
+                        first * ENTRY_BYTES,
+                        Math.min(SEGMENT_ENTRIES, capacity - first) * ENTRY_BYTES));
             }
         } catch (IOException e) {
             throw new CommandException(
                     ExitCode.REJECTED,
-                    "a temporary file of " + Sizes.text(capacity * ENTRY_BYTES) + " cannot be written to " + directory + ": "
-                            + FileProblem.why(e) + "; free some space, or set -Djava.io.tmpdir in KV_JAVA_OPTS");
+                    "a temporary file of " + Sizes.text(capacity * ENTRY_BYTES)
+                            + " cannot be written to " + directory + ": " + FileProblem.why(e)
+                            + "; free some space, or set -Djava.io.tmpdir in KV_JAVA_OPTS");
         }
     }
 
@@ -64,7 +70,10 @@ final class KeyTable implements AutoCloseable {
     void put(KeyId key, long value) {
         long entry = find(key);
         int at = offset(entry);
-        segment(entry).putLong(at, key.high()).putLong(at + Long.BYTES, key.low()).putLong(at + 2 * Long.BYTES, value);
+        segment(entry)
+                .putLong(at, key.high())
+                .putLong(at + Long.BYTES, key.low())
+                .putLong(at + 2 * Long.BYTES, value);
     }
 
     void forEach(Visitor visitor) throws IOException {
@@ -78,7 +87,8 @@ final class KeyTable implements AutoCloseable {
     /** Returns the entry of the key, or else the empty one where it belongs. */
     private long find(KeyId key) {
         long entry = Long.remainderUnsigned(key.high(), capacity);
-        while (word(entry, 2) != ABSENT && (word(entry, 0) != key.high() || word(entry, 1) != key.low())) {
+        while (word(entry, 2) != ABSENT
+                && (word(entry, 0) != key.high() || word(entry, 1) != key.low())) {
             entry = (entry + 1) % capacity;
         }
         return entry;

@@ -161,7 +161,9 @@ record Manifest(
                 number(document, "epoch"),
                 number(document, "at-ms"),
                 number(document, "held-us"),
-                document.containsKey("parent") ? new Parent(text(document, "parent"), text(document, "parent-sha256")) : null,
+                document.containsKey("parent")
+                        ? new Parent(text(document, "parent"), text(document, "parent-sha256"))
+                        : null,
                 databases,
                 files);
     }

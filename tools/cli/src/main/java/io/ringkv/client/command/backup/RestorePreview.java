@@ -37,7 +37,8 @@ final class RestorePreview implements RequestPipeline.ReplyHandler {
 
     private RestorePreview() {}
 
-    static RestorePreview of(CommonOptions options, BackupChain backup, RestoreScope scope) throws IOException {
+    static RestorePreview of(CommonOptions options, BackupChain backup, RestoreScope scope)
+            throws IOException {
         RestorePreview preview = new RestorePreview();
         RequestPipeline pipeline = new RequestPipeline(options.requestTimeout(), preview);
         long now = System.currentTimeMillis();
@@ -58,7 +59,8 @@ final class RestorePreview implements RequestPipeline.ReplyHandler {
                 private void ask(int database, byte[] key, long expiryMs) {
                     if (scope.hasKey(key) && BackupChain.isLive(expiryMs, now)) {
                         preview.inFlight.add(new Asked(database, KeyText.of(key)));
-                        pipeline.sendUnordered(client.database(database), Request.of(Verb.EXISTS, key, null));
+                        pipeline.sendUnordered(
+                                client.database(database), Request.of(Verb.EXISTS, key, null));
                     }
                 }
             });
@@ -84,7 +86,8 @@ final class RestorePreview implements RequestPipeline.ReplyHandler {
 
     @Override
     public void onFailure(KvException why) {
-        throw new CommandException(ExitCode.of(why), FailureMessage.text(why) + "; no key was restored");
+        throw new CommandException(
+                ExitCode.of(why), FailureMessage.text(why) + "; no key was restored");
     }
 
     long selected() {
@@ -96,7 +99,8 @@ final class RestorePreview implements RequestPipeline.ReplyHandler {
     }
 
     Report report() {
-        Report report = new Report("databases", List.of("database", "keys", "new", "overwritten", "such-as"));
+        Report report = new Report(
+                "databases", List.of("database", "keys", "new", "overwritten", "such-as"));
         for (int database = 0; database < Slots.DATABASES; database++) {
             int number = database;
             if (selected[number] > 0) {
@@ -105,7 +109,10 @@ final class RestorePreview implements RequestPipeline.ReplyHandler {
                         selected[number],
                         selected[number] - existing[number],
                         existing[number],
-                        named.stream().filter(key -> key.database == number).map(Asked::key).collect(Collectors.joining(" ")));
+                        named.stream()
+                                .filter(key -> key.database == number)
+                                .map(Asked::key)
+                                .collect(Collectors.joining(" ")));
             }
         }
         return report;

@@ -20,6 +20,7 @@ record RestoreScope(@Nullable Integer database, byte[] prefix) {
     }
 
     boolean hasKey(byte[] key) {
-        return key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
+        return key.length >= prefix.length
+                && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
     }
 }

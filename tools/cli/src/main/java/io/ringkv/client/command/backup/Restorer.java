@@ -100,7 +100,8 @@ final class Restorer {
             backup.forEach(scope::hasDatabase, new BackupChain.Entries() {
                 @Override
                 public void string(int database, Request put) {
-                    if (scope.hasKey(put.key()) && BackupChain.isLive(BackupChain.expiryMs(put), now)) {
+                    if (scope.hasKey(put.key())
+                            && BackupChain.isLive(BackupChain.expiryMs(put), now)) {
                         endsKey.add(true);
                         pipeline.send(client.database(database), put);
                     }
@@ -112,9 +113,12 @@ final class Restorer {
                         endsKey.add(!part.more());
                         pipeline.send(client.database(database), PartRequests.write(part));
                     } else if (scope.isEverything() && part.isFirst() && part.more()) {
-                        // An interrupted restore may have left the first parts, which have no expiry.
+                        // An interrupted restore may have left the first parts, which have no
+                        // expiry.
                         endsKey.add(false);
-                        pipeline.send(client.database(database), Request.of(Verb.DELETE, part.key(), null));
+                        pipeline.send(
+                                client.database(database),
+                                Request.of(Verb.DELETE, part.key(), null));
                     }
                 }
             });
@@ -138,7 +142,8 @@ final class Restorer {
         try (BackupSnapshot snapshot = BackupSnapshot.of(options)) {
             atMs = snapshot.beginReply().longField("at-ms", 0);
             for (BackupSnapshot.Page page = snapshot.next(); page != null; page = snapshot.next()) {
-                ContentDigest digest = found.computeIfAbsent(page.database(), any -> new ContentDigest());
+                ContentDigest digest =
+                        found.computeIfAbsent(page.database(), any -> new ContentDigest());
                 page.strings().forEach(digest::add);
                 page.parts().forEach(part -> digest.add(part.content(), atMs));
             }
@@ -191,10 +196,15 @@ final class Restorer {
     void setUsers(Cluster cluster) {
         byte[] file = usersFile();
         if (file == null) {
-            throw new CommandException(ExitCode.REJECTED, "the keys are restored, but the backup has no users; leave --users out");
+            throw new CommandException(
+                    ExitCode.REJECTED,
+                    "the keys are restored, but the backup has no users; leave --users out");
         }
-        List<String> users =
-                new String(file, StandardCharsets.UTF_8).lines().skip(1).filter(line -> !line.startsWith(" ")).toList();
+        List<String> users = new String(file, StandardCharsets.UTF_8)
+                .lines()
+                .skip(1)
+                .filter(line -> !line.startsWith(" "))
+                .toList();
         users.stream().filter(user -> !isDefault(user)).forEach(user -> set(cluster, user));
         users.stream().filter(Restorer::isDefault).forEach(user -> set(cluster, user));
         options.printMessage("restored " + users.size() + " users");

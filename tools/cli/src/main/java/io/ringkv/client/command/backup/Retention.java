@@ -59,20 +59,26 @@ final class Retention {
         for (String folder : folders) {
             StoredBackup backup;
             try {
-                backup = folder.endsWith(Storage.UNPUBLISHED) ? null : StoredBackup.find(storage, folder);
+                backup = folder.endsWith(Storage.UNPUBLISHED)
+                        ? null
+                        : StoredBackup.find(storage, folder);
             } catch (IOException e) {
                 log.accept(e.getMessage() + "; its owner is unknown, so delete its chain by hand");
                 return;
             }
-            String owner = backup == null ? ownerOfIncomplete(folder) : backup.manifest().cluster();
+            String owner = backup == null
+                    ? ownerOfIncomplete(folder)
+                    : backup.manifest().cluster();
             if (owner == null) {
                 continue;
             }
-            if (!owner.equals(cluster) || backup == null && isBeingWritten(folder, abandonedBefore)) {
+            if (!owner.equals(cluster)
+                    || backup == null && isBeingWritten(folder, abandonedBefore)) {
                 return;
             }
             if (backup != null) {
-                // It must be incomplete before it loses any data, and must keep its owner until the end.
+                // It must be incomplete before it loses any data, and must keep its owner until the
+                // end.
                 storage.delete(folder, BackupWriter.OWNER);
                 storage.write(folder, BackupWriter.OWNER, cluster.getBytes(StandardCharsets.UTF_8));
                 storage.delete(folder, Manifest.NAME);
@@ -84,13 +90,15 @@ final class Retention {
 
     private @Nullable String ownerOfIncomplete(String folder) throws IOException {
         try {
-            return new String(storage.read(folder, BackupWriter.OWNER, 1_024), StandardCharsets.UTF_8);
+            return new String(
+                    storage.read(folder, BackupWriter.OWNER, 1_024), StandardCharsets.UTF_8);
         } catch (NoSuchFileException e) {
             return null;
         }
     }
 
     private boolean isBeingWritten(String folder, Instant abandonedBefore) throws IOException {
-        return storage.files(folder).stream().anyMatch(file -> file.modified().isAfter(abandonedBefore));
+        return storage.files(folder).stream()
+                .anyMatch(file -> file.modified().isAfter(abandonedBefore));
     }
 }

@@ -35,16 +35,21 @@ final class ScheduleOptions {
     @Option(
             names = "--every",
             paramLabel = "PERIOD|off",
-            description = "Time between scheduled backups, from 1m (default: 1h); off leaves only BGSAVE.")
+            description =
+                    "Time between scheduled backups, from 1m (default: 1h); off leaves only BGSAVE.")
     private @Nullable String every;
 
-    @Option(names = "--keep", paramLabel = "PERIOD", description = "How long the schedule keeps backups (default: 7d).")
+    @Option(
+            names = "--keep",
+            paramLabel = "PERIOD",
+            description = "How long the schedule keeps backups (default: 7d).")
     private @Nullable String keep;
 
     @Option(
             names = "--full-every",
             paramLabel = "PERIOD",
-            description = "Time between the schedule's full backups; the others are incremental (default: 1d).")
+            description =
+                    "Time between the schedule's full backups; the others are incremental (default: 1d).")
     private @Nullable String fullEvery;
 
     @Option(names = "--wait", description = "Has the servers make a backup now, and waits for it.")
@@ -54,13 +59,17 @@ final class ScheduleOptions {
     Map<Setting, Object> changes() {
         Map<Setting, Object> changes = new EnumMap<>(Setting.class);
         if (every != null) {
-            changes.put(Setting.BACKUP_INTERVAL, every.equals("off") ? 0 : Times.period("--every", every).toSeconds());
+            changes.put(
+                    Setting.BACKUP_INTERVAL,
+                    every.equals("off") ? 0 : Times.period("--every", every).toSeconds());
         }
         if (keep != null) {
             changes.put(Setting.BACKUP_RETENTION, Times.period("--keep", keep).toSeconds());
         }
         if (fullEvery != null) {
-            changes.put(Setting.BACKUP_FULL_INTERVAL, Times.period("--full-every", fullEvery).toSeconds());
+            changes.put(
+                    Setting.BACKUP_FULL_INTERVAL,
+                    Times.period("--full-every", fullEvery).toSeconds());
         }
         return changes;
     }
@@ -74,7 +83,9 @@ final class ScheduleOptions {
         BackupSchedule before = fetch(cluster);
         Map<Setting, Object> changes = changes();
         if (destination == null && before.destination() == null && (waits || !changes.isEmpty())) {
-            throw new CommandException(ExitCode.USAGE, "backups have no destination yet; nothing was changed. Add a PATH");
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "backups have no destination yet; nothing was changed. Add a PATH");
         }
         if (destination != null) {
             requireAllowed(cluster, destination);
@@ -105,7 +116,8 @@ final class ScheduleOptions {
     static BackupSchedule fetch(Cluster cluster) {
         if (cluster.view().format() < Formats.SETTINGS) {
             throw new CommandException(
-                    ExitCode.LEVEL_NOT_REACHABLE, "schedules need a cluster whose members are all upgraded; see: kv status");
+                    ExitCode.LEVEL_NOT_REACHABLE,
+                    "schedules need a cluster whose members are all upgraded; see: kv status");
         }
         return scheduleOf(cluster.sendChecked(status()));
     }
@@ -123,14 +135,17 @@ final class ScheduleOptions {
     private static void requireAllowed(Cluster cluster, BackupDestination destination) {
         for (Member node : cluster.view().members()) {
             if (node.isUp()) {
-                String refusal = destination.refusal(Cluster.throwIfError(cluster.send(status(), new HostAndPort(node.host(), node.port())))
+                String refusal = destination.refusal(Cluster.throwIfError(
+                                cluster.send(status(), new HostAndPort(node.host(), node.port())))
                         .items()
                         .stream()
                         .filter(item -> item.word(0).equals("ALLOWED"))
                         .map(item -> new BackupDestination(item.word(1)))
                         .toList());
                 if (refusal != null) {
-                    throw new CommandException(ExitCode.NOT_ALLOWED, "on node " + node.id() + ", " + refusal + ". Nothing was changed");
+                    throw new CommandException(
+                            ExitCode.NOT_ALLOWED,
+                            "on node " + node.id() + ", " + refusal + ". Nothing was changed");
                 }
             }
         }
@@ -143,7 +158,9 @@ final class ScheduleOptions {
             schedule = scheduleOf(cluster.sendChecked(status()));
         } while (schedule.isPending(request));
         if (!schedule.error().isEmpty()) {
-            throw new CommandException(ExitCode.FOUND_PROBLEMS, "the schedule is set, but its backup has failed on " + schedule.error());
+            throw new CommandException(
+                    ExitCode.FOUND_PROBLEMS,
+                    "the schedule is set, but its backup has failed on " + schedule.error());
         }
     }
 
@@ -152,11 +169,17 @@ final class ScheduleOptions {
         BackupDestination destination = schedule.destination();
         return new Report("schedule", List.of("setting", "value"))
                 .row("destination", destination == null ? "-" : destination.text())
-                .row("every", schedule.interval().isZero() ? "off" : Times.text(schedule.interval()))
+                .row(
+                        "every",
+                        schedule.interval().isZero() ? "off" : Times.text(schedule.interval()))
                 .row("full-every", Times.text(schedule.fullInterval()))
                 .row("keep", Times.text(schedule.retention()))
                 .row("runner", String.valueOf(status.field("runner")))
-                .row("last-backup", schedule.savedAtMs() == 0 ? "-" : Instant.ofEpochMilli(schedule.savedAtMs()))
+                .row(
+                        "last-backup",
+                        schedule.savedAtMs() == 0
+                                ? "-"
+                                : Instant.ofEpochMilli(schedule.savedAtMs()))
                 .row("last-error", schedule.error().isEmpty() ? "-" : schedule.error());
     }
 }

@@ -32,7 +32,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** The process that a node starts for a {@link BackupJob}. It connects as a server, and so needs no user. */
 public final class ScheduledBackup {
-    private static final Duration TIMEOUT = LargeValues.timeout(Duration.ofSeconds(10), Limits.VALUE_BYTES_CEILING);
+    private static final Duration TIMEOUT =
+            LargeValues.timeout(Duration.ofSeconds(10), Limits.VALUE_BYTES_CEILING);
 
     private final BackupJob job;
     private final PrintStream out;
@@ -43,7 +44,8 @@ public final class ScheduledBackup {
     }
 
     public static void main(String[] args) throws IOException {
-        PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
+        PrintStream out = new PrintStream(
+                new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
         ScheduledBackup backup = new ScheduledBackup(BackupJob.readFrom(System.in), out);
         Thread watchdog = new Thread(ScheduledBackup::exitWithNode, "watchdog");
         watchdog.setDaemon(true);
@@ -76,23 +78,35 @@ public final class ScheduledBackup {
             // A chain can be deleted only when it has ended.
             Duration chainAgeMax = Collections.min(List.of(job.fullInterval(), job.retention()));
             BackupCreator.Created created = new BackupCreator(storage, job.cluster(), this::log)
-                    .create(chainAgeMax, () -> new BackupSnapshot(Formats.NEWEST, nodes(tls)), keys -> {});
-            log(BackupJob.SAVED + created.manifest().atMs() + " " + storage.addressOf(created.name().toString()));
+                    .create(
+                            chainAgeMax,
+                            () -> new BackupSnapshot(Formats.NEWEST, nodes(tls)),
+                            keys -> {});
+            log(BackupJob.SAVED + created.manifest().atMs() + " "
+                    + storage.addressOf(created.name().toString()));
             try {
-                new Retention(storage, job.cluster(), this::log).apply(created.name(), job.retention());
+                new Retention(storage, job.cluster(), this::log)
+                        .apply(created.name(), job.retention());
             } catch (CommandException | IOException e) {
-                throw new IOException("the backup is complete, but old ones cannot be deleted: " + e.getMessage(), e);
+                throw new IOException(
+                        "the backup is complete, but old ones cannot be deleted: " + e.getMessage(),
+                        e);
             }
         }
     }
 
     private BackupSnapshot.Nodes nodes(ServerTls tls) {
-        MemberClient client = new MemberClient(job.secret(), tls, Limits.DEFAULT.withValueBytesMax(Limits.BLOCK_BYTES_CEILING));
+        MemberClient client = new MemberClient(
+                job.secret(), tls, Limits.DEFAULT.withValueBytesMax(Limits.BLOCK_BYTES_CEILING));
         return new BackupSnapshot.Nodes() {
             @Override
             public CompletableFuture<Reply> send(Request request, @Nullable HostAndPort node) {
-                HostAndPort to = Objects.requireNonNullElseGet(node, () -> new HostAndPort(job.node().host(), job.node().port()));
-                return client.send(new MemberClient.Target(job.cluster(), to.host(), to.port(), TIMEOUT), request);
+                HostAndPort to = Objects.requireNonNullElseGet(
+                        node,
+                        () -> new HostAndPort(job.node().host(), job.node().port()));
+                return client.send(
+                        new MemberClient.Target(job.cluster(), to.host(), to.port(), TIMEOUT),
+                        request);
             }
 
             @Override

@@ -39,11 +39,18 @@ record StoredBackup(Storage storage, String folder, Manifest manifest, String sh
     static @Nullable StoredBackup find(Storage storage, String folder) throws IOException {
         try {
             byte[] text = storage.read(folder, Manifest.NAME, SMALL_FILE_BYTES_MAX);
-            return new StoredBackup(storage, folder, Manifest.decode(new String(text, StandardCharsets.UTF_8)), Sha256.of(text));
+            return new StoredBackup(
+                    storage,
+                    folder,
+                    Manifest.decode(new String(text, StandardCharsets.UTF_8)),
+                    Sha256.of(text));
         } catch (NoSuchFileException e) {
             return null;
         } catch (IOException e) {
-            throw new IOException(storage.addressOf(folder) + "/" + Manifest.NAME + " cannot be read: " + FileProblem.why(e), e);
+            throw new IOException(
+                    storage.addressOf(folder) + "/" + Manifest.NAME + " cannot be read: "
+                            + FileProblem.why(e),
+                    e);
         }
     }
 
@@ -56,7 +63,8 @@ record StoredBackup(Storage storage, String folder, Manifest manifest, String sh
         return missingFiles(storage, folder, manifest.files());
     }
 
-    static List<String> missingFiles(Storage storage, String folder, List<Manifest.DataFile> expected) throws IOException {
+    static List<String> missingFiles(
+            Storage storage, String folder, List<Manifest.DataFile> expected) throws IOException {
         Map<String, Long> sizes = new HashMap<>();
         storage.files(folder).forEach(file -> sizes.put(file.name(), file.bytes()));
         List<String> problems = new ArrayList<>();
@@ -64,7 +72,9 @@ record StoredBackup(Storage storage, String folder, Manifest manifest, String sh
             Long bytes = sizes.get(file.name());
             if (bytes == null || bytes != file.bytes()) {
                 problems.add(storage.addressOf(folder) + "/" + file.name()
-                        + (bytes == null ? " is missing" : " has " + bytes + " bytes instead of " + file.bytes()));
+                        + (bytes == null
+                                ? " is missing"
+                                : " has " + bytes + " bytes instead of " + file.bytes()));
             }
         }
         return problems;

@@ -50,9 +50,13 @@ record DirectoryStorage(Path root) implements Storage {
         if (Files.isDirectory(root.resolve(folder))) {
             try (DirectoryStream<Path> entries = Files.newDirectoryStream(root.resolve(folder))) {
                 for (Path path : entries) {
-                    // Unlike Files, this does not throw for a file that a running backup has just deleted.
+                    // Unlike Files, this does not throw for a file that a running backup has just
+                    // deleted.
                     File file = path.toFile();
-                    files.add(new StoredFile(file.getName(), file.length(), Instant.ofEpochMilli(file.lastModified())));
+                    files.add(new StoredFile(
+                            file.getName(),
+                            file.length(),
+                            Instant.ofEpochMilli(file.lastModified())));
                 }
             }
         }
@@ -79,7 +83,8 @@ record DirectoryStorage(Path root) implements Storage {
         return new NewFile() {
             @Override
             public void write(byte[] from, int offset, int length) throws IOException {
-                for (ByteBuffer rest = ByteBuffer.wrap(from, offset, length); rest.hasRemaining(); ) {
+                for (ByteBuffer rest = ByteBuffer.wrap(from, offset, length);
+                        rest.hasRemaining(); ) {
                     channel.write(rest);
                 }
             }

@@ -74,10 +74,12 @@ final class S3Clients {
         String endpoint = variable("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL");
         S3ClientBuilder client = S3Client.builder()
                 .credentialsProvider(credentials())
-                .region(Region.of(Objects.requireNonNullElse(variable("AWS_REGION", "AWS_DEFAULT_REGION"), "us-east-1")))
+                .region(Region.of(Objects.requireNonNullElse(
+                        variable("AWS_REGION", "AWS_DEFAULT_REGION"), "us-east-1")))
                 .defaultsMode(DefaultsMode.STANDARD)
                 .httpClientBuilder(http())
-                // Many compatible stores reject the newer checksums, and chunked uploads. Uploads have an MD5 instead.
+                // Many compatible stores reject the newer checksums, and chunked uploads. Uploads
+                // have an MD5 instead.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
@@ -85,8 +87,10 @@ final class S3Clients {
                         .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
                                 .maxAttempts(ATTEMPTS_MAX)
                                 .circuitBreakerEnabled(false)
-                                .backoffStrategy(BackoffStrategy.exponentialDelay(BACKOFF_MIN, BACKOFF_MAX))
-                                .throttlingBackoffStrategy(BackoffStrategy.exponentialDelay(THROTTLING_BACKOFF_MIN, BACKOFF_MAX))
+                                .backoffStrategy(
+                                        BackoffStrategy.exponentialDelay(BACKOFF_MIN, BACKOFF_MAX))
+                                .throttlingBackoffStrategy(BackoffStrategy.exponentialDelay(
+                                        THROTTLING_BACKOFF_MIN, BACKOFF_MAX))
                                 .build()));
         return (endpoint == null
                         ? client.crossRegionAccessEnabled(true)
@@ -104,28 +108,40 @@ final class S3Clients {
     }
 
     private static URI uri(String endpoint) {
-        if (!endpoint.matches("https?://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+])(:[0-9]{1,5})?(/[\\w./-]*)?")) {
-            throw usage("AWS_ENDPOINT_URL is not an address without credentials; write https://HOST:PORT");
+        if (!endpoint.matches(
+                "https?://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+])(:[0-9]{1,5})?(/[\\w./-]*)?")) {
+            throw usage(
+                    "AWS_ENDPOINT_URL is not an address without credentials; write https://HOST:PORT");
         }
         return URI.create(endpoint);
     }
 
     private AwsCredentialsProvider credentials() {
-        Optional<AwsCredentials> given =
-                credentials(variable("AWS_ACCESS_KEY_ID"), variable("AWS_SECRET_ACCESS_KEY"), variable("AWS_SESSION_TOKEN"));
+        Optional<AwsCredentials> given = credentials(
+                variable("AWS_ACCESS_KEY_ID"),
+                variable("AWS_SECRET_ACCESS_KEY"),
+                variable("AWS_SESSION_TOKEN"));
         if (given.isPresent()) {
             return StaticCredentialsProvider.create(given.get());
         }
         if ("true".equals(variable(INSTANCE_METADATA))) {
             return AwsCredentialsProviderChain.of(
-                    ContainerCredentialsProvider.create(), InstanceProfileCredentialsProvider.create());
+                    ContainerCredentialsProvider.create(),
+                    InstanceProfileCredentialsProvider.create());
         }
         String file = variable("AWS_SHARED_CREDENTIALS_FILE");
-        Path path = file == null ? Path.of(Objects.requireNonNullElse(variable("HOME", "USERPROFILE"), ""), ".aws", "credentials") : Path.of(file);
+        Path path = file == null
+                ? Path.of(
+                        Objects.requireNonNullElse(variable("HOME", "USERPROFILE"), ""),
+                        ".aws",
+                        "credentials")
+                : Path.of(file);
         String profile = Objects.requireNonNullElse(variable("AWS_PROFILE"), "default");
-        return StaticCredentialsProvider.create(fromFile(path, profile).orElseThrow(() -> usage(
-                "there are no credentials for S3; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, add them to the profile "
-                        + profile + " of " + path + ", or set " + INSTANCE_METADATA + "=true")));
+        return StaticCredentialsProvider.create(fromFile(path, profile)
+                .orElseThrow(() -> usage(
+                        "there are no credentials for S3; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, add them to the profile "
+                                + profile + " of " + path + ", or set " + INSTANCE_METADATA
+                                + "=true")));
     }
 
     private static Optional<AwsCredentials> fromFile(Path path, String name) {
@@ -134,8 +150,13 @@ final class S3Clients {
         }
         Map<String, String> profile;
         try {
-            profile = ProfileFile.builder().type(ProfileFile.Type.CREDENTIALS).content(path).build()
-                    .profile(name).map(Profile::properties).orElse(Map.of());
+            profile = ProfileFile.builder()
+                    .type(ProfileFile.Type.CREDENTIALS)
+                    .content(path)
+                    .build()
+                    .profile(name)
+                    .map(Profile::properties)
+                    .orElse(Map.of());
         } catch (IllegalArgumentException | UncheckedIOException e) {
             // The message may quote a secret.
             throw usage(path + " is not a file of AWS credentials; correct it");
@@ -145,16 +166,21 @@ final class S3Clients {
         return credentials(id, secret, profile.get("aws_session_token"));
     }
 
-    private static Optional<AwsCredentials> credentials(@Nullable String id, @Nullable String secret, @Nullable String token) {
+    private static Optional<AwsCredentials> credentials(
+            @Nullable String id, @Nullable String secret, @Nullable String token) {
         if (id == null || secret == null) {
             return Optional.empty();
         }
-        return Optional.of(token == null ? AwsBasicCredentials.create(id, secret) : AwsSessionCredentials.create(id, secret, token));
+        return Optional.of(
+                token == null
+                        ? AwsBasicCredentials.create(id, secret)
+                        : AwsSessionCredentials.create(id, secret, token));
     }
 
     private UrlConnectionHttpClient.Builder http() {
-        UrlConnectionHttpClient.Builder http =
-                UrlConnectionHttpClient.builder().connectionTimeout(Duration.ofSeconds(3)).socketTimeout(Duration.ofSeconds(20));
+        UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder()
+                .connectionTimeout(Duration.ofSeconds(3))
+                .socketTimeout(Duration.ofSeconds(20));
         String bundle = variable("AWS_CA_BUNDLE");
         if (bundle == null) {
             return http;
@@ -162,14 +188,17 @@ final class S3Clients {
         try (InputStream in = Files.newInputStream(Path.of(bundle))) {
             KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
             authorities.load(null, null);
-            for (Certificate authority : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+            for (Certificate authority :
+                    CertificateFactory.getInstance("X.509").generateCertificates(in)) {
                 authorities.setCertificateEntry("ca" + authorities.size(), authority);
             }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            TrustManagerFactory trust =
+                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(authorities);
             return http.tlsTrustManagersProvider(trust::getTrustManagers);
         } catch (IOException | GeneralSecurityException e) {
-            throw usage("AWS_CA_BUNDLE=" + bundle + " is not a readable PEM file of certificates; correct it");
+            throw usage("AWS_CA_BUNDLE=" + bundle
+                    + " is not a readable PEM file of certificates; correct it");
         }
     }
 

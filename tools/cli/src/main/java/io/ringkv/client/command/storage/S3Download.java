@@ -29,10 +29,13 @@ final class S3Download extends InputStream {
         length = body.response().contentLength();
     }
 
-    private static ResponseInputStream<GetObjectResponse> get(S3Storage storage, String key, long from) throws NoSuchFileException {
+    private static ResponseInputStream<GetObjectResponse> get(
+            S3Storage storage, String key, long from) throws NoSuchFileException {
         Optional<ResponseInputStream<GetObjectResponse>> found = storage.call(s3 -> {
             try {
-                return Optional.of(s3.getObject(get -> get.bucket(storage.bucket()).key(key).range(from == 0 ? null : "bytes=" + from + "-")));
+                return Optional.of(s3.getObject(get -> get.bucket(storage.bucket())
+                        .key(key)
+                        .range(from == 0 ? null : "bytes=" + from + "-")));
             } catch (NoSuchKeyException e) {
                 return Optional.empty();
             }

@@ -25,7 +25,8 @@ import java.util.regex.Pattern;
 
 /** Folders below a prefix in a bucket. They cannot be renamed, so they have their final names from the start. */
 final class S3Storage implements Storage {
-    private static final Pattern ADDRESS = Pattern.compile("s3://([A-Za-z0-9._-]+)((?:/[^/\\p{Cntrl}]+){0,64})/?");
+    private static final Pattern ADDRESS =
+            Pattern.compile("s3://([A-Za-z0-9._-]+)((?:/[^/\\p{Cntrl}]+){0,64})/?");
 
     private final S3Client client;
     private final String bucket;
@@ -38,7 +39,8 @@ final class S3Storage implements Storage {
         if (!parts.matches()) {
             // The address is not quoted, because it may have a password.
             throw new CommandException(
-                    ExitCode.USAGE, "the address is not s3://bucket/prefix; give the credentials and the endpoint as AWS_ variables");
+                    ExitCode.USAGE,
+                    "the address is not s3://bucket/prefix; give the credentials and the endpoint as AWS_ variables");
         }
         bucket = parts.group(1);
         prefix = (parts.group(2) + "/").substring(1);
@@ -52,14 +54,22 @@ final class S3Storage implements Storage {
         } catch (S3Exception e) {
             AwsErrorDetails error = e.awsErrorDetails();
             String what = "S3 answers " + e.statusCode() + " "
-                    + Objects.requireNonNullElse(error.errorCode(), "without a code") + " for " + this;
-            if (e.statusCode() == HttpStatusCode.FORBIDDEN || e.statusCode() == HttpStatusCode.UNAUTHORIZED) {
-                throw new CommandException(ExitCode.NOT_ALLOWED, what + "; check the credentials, their permissions and the clock");
+                    + Objects.requireNonNullElse(error.errorCode(), "without a code") + " for "
+                    + this;
+            if (e.statusCode() == HttpStatusCode.FORBIDDEN
+                    || e.statusCode() == HttpStatusCode.UNAUTHORIZED) {
+                throw new CommandException(
+                        ExitCode.NOT_ALLOWED,
+                        what + "; check the credentials, their permissions and the clock");
             }
-            boolean isTemporary = e.isThrottlingException() || e.statusCode() >= HttpStatusCode.INTERNAL_SERVER_ERROR;
+            boolean isTemporary = e.isThrottlingException()
+                    || e.statusCode() >= HttpStatusCode.INTERNAL_SERVER_ERROR;
             throw new CommandException(
                     isTemporary ? ExitCode.BUSY : ExitCode.REJECTED,
-                    what + (isTemporary ? "; try again later" : "; check the bucket, AWS_REGION and AWS_ENDPOINT_URL"));
+                    what
+                            + (isTemporary
+                                    ? "; try again later"
+                                    : "; check the bucket, AWS_REGION and AWS_ENDPOINT_URL"));
         } catch (SdkException | UncheckedIOException e) {
             throw unreachable(e);
         }
@@ -69,7 +79,8 @@ final class S3Storage implements Storage {
         Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
         return new CommandException(
                 ExitCode.CANNOT_CONNECT,
-                this + " cannot be reached: " + cause.getMessage() + "; check AWS_ENDPOINT_URL and the network");
+                this + " cannot be reached: " + cause.getMessage()
+                        + "; check AWS_ENDPOINT_URL and the network");
     }
 
     String bucket() {
@@ -87,10 +98,13 @@ final class S3Storage implements Storage {
 
     @Override
     public List<String> folders() {
-        return call(s3 -> s3.listObjectsV2Paginator(list -> list.bucket(bucket).prefix(prefix).delimiter("/"))
+        return call(s3 -> s3
+                .listObjectsV2Paginator(
+                        list -> list.bucket(bucket).prefix(prefix).delimiter("/"))
                 .commonPrefixes()
                 .stream()
-                .map(folder -> folder.prefix().substring(prefix.length(), folder.prefix().length() - 1))
+                .map(folder -> folder.prefix()
+                        .substring(prefix.length(), folder.prefix().length() - 1))
                 .sorted()
                 .toList());
     }
@@ -98,12 +112,17 @@ final class S3Storage implements Storage {
     @Override
     public List<StoredFile> files(String folder) {
         String start = key(folder, "");
-        return call(s3 -> s3.listObjectsV2Paginator(list -> list.bucket(bucket).prefix(start))
-                .contents()
-                .stream()
-                .filter(object -> !object.key().equals(start))
-                .map(object -> new StoredFile(object.key().substring(start.length()), object.size(), object.lastModified()))
-                .toList());
+        return call(s3 ->
+                s3
+                        .listObjectsV2Paginator(list -> list.bucket(bucket).prefix(start))
+                        .contents()
+                        .stream()
+                        .filter(object -> !object.key().equals(start))
+                        .map(object -> new StoredFile(
+                                object.key().substring(start.length()),
+                                object.size(),
+                                object.lastModified()))
+                        .toList());
     }
 
     @Override
@@ -128,27 +147,33 @@ final class S3Storage implements Storage {
 
     @Override
     public void delete(String folder, String name) {
-        var unused = call(s3 -> s3.deleteObject(delete -> delete.bucket(bucket).key(key(folder, name))));
+        var unused =
+                call(s3 -> s3.deleteObject(delete -> delete.bucket(bucket).key(key(folder, name))));
     }
 
     /** Also aborts the uploads that a killed process has left, because their parts are stored and billed. */
     @Override
     public void deleteFolder(String folder, String lastFile) {
-        List<MultipartUpload> uploads = call(s3 -> s3.listMultipartUploadsPaginator(list -> list.bucket(bucket).prefix(key(folder, "")))
+        List<MultipartUpload> uploads = call(s3 -> s3
+                .listMultipartUploadsPaginator(list -> list.bucket(bucket).prefix(key(folder, "")))
                 .uploads()
                 .stream()
                 .toList());
         uploads.stream()
                 .filter(upload -> upload.key().startsWith(key(folder, "")))
                 .forEach(upload -> abort(upload.key(), upload.uploadId()));
-        files(folder).stream().map(StoredFile::name).filter(name -> !name.equals(lastFile)).forEach(name -> delete(folder, name));
+        files(folder).stream()
+                .map(StoredFile::name)
+                .filter(name -> !name.equals(lastFile))
+                .forEach(name -> delete(folder, name));
         delete(folder, lastFile);
     }
 
     void abort(String key, String uploadId) {
         var unused = call(s3 -> {
             try {
-                return Optional.of(s3.abortMultipartUpload(abort -> abort.bucket(bucket).key(key).uploadId(uploadId)));
+                return Optional.of(s3.abortMultipartUpload(
+                        abort -> abort.bucket(bucket).key(key).uploadId(uploadId)));
             } catch (NoSuchUploadException endedAlready) {
                 return Optional.empty();
             }

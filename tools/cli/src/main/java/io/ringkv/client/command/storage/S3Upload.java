@@ -54,7 +54,10 @@ final class S3Upload extends Storage.NewFile {
     }
 
     private RequestBody body() {
-        return RequestBody.fromContentProvider(() -> new ByteArrayInputStream(buffer, 0, length), length, "application/octet-stream");
+        return RequestBody.fromContentProvider(
+                () -> new ByteArrayInputStream(buffer, 0, length),
+                length,
+                "application/octet-stream");
     }
 
     /** Lets the store reject bytes that were damaged on the way. A bucket with Object Lock requires it. */
@@ -64,11 +67,18 @@ final class S3Upload extends Storage.NewFile {
 
     private void uploadPart() {
         if (uploadId == null) {
-            uploadId = storage.call(s3 -> s3.createMultipartUpload(create -> create.bucket(storage.bucket()).key(key))).uploadId();
+            uploadId = storage.call(s3 -> s3.createMultipartUpload(
+                            create -> create.bucket(storage.bucket()).key(key)))
+                    .uploadId();
         }
         int number = parts.size() + 1;
         UploadPartRequest part = UploadPartRequest.builder()
-                .bucket(storage.bucket()).key(key).uploadId(uploadId).partNumber(number).contentMD5(md5()).build();
+                .bucket(storage.bucket())
+                .key(key)
+                .uploadId(uploadId)
+                .partNumber(number)
+                .contentMD5(md5())
+                .build();
         String tag = storage.call(s3 -> s3.uploadPart(part, body())).eTag();
         parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
         uploadedBytes += length;
@@ -78,7 +88,8 @@ final class S3Upload extends Storage.NewFile {
     @Override
     public void finish() {
         if (uploadId == null) {
-            var unused = storage.call(s3 -> s3.putObject(put -> put.bucket(storage.bucket()).key(key).contentMD5(md5()), body()));
+            var unused = storage.call(s3 -> s3.putObject(
+                    put -> put.bucket(storage.bucket()).key(key).contentMD5(md5()), body()));
             return;
         }
         uploadPart();
@@ -88,14 +99,17 @@ final class S3Upload extends Storage.NewFile {
 
     private S3Response complete(S3Client s3) {
         try {
-            return s3.completeMultipartUpload(complete ->
-                    complete.bucket(storage.bucket()).key(key).uploadId(uploadId).multipartUpload(all -> all.parts(parts)));
+            return s3.completeMultipartUpload(complete -> complete.bucket(storage.bucket())
+                    .key(key)
+                    .uploadId(uploadId)
+                    .multipartUpload(all -> all.parts(parts)));
         } catch (S3Exception e) {
             // A retry finds no upload if the reply to an earlier attempt was lost.
             if (!"NoSuchUpload".equals(e.awsErrorDetails().errorCode())) {
                 throw e;
             }
-            HeadObjectResponse stored = s3.headObject(head -> head.bucket(storage.bucket()).key(key));
+            HeadObjectResponse stored =
+                    s3.headObject(head -> head.bucket(storage.bucket()).key(key));
             if (stored.contentLength() != uploadedBytes) {
                 throw e;
             }

@@ -47,7 +47,8 @@ public interface Storage extends AutoCloseable {
         if (address.matches("(?s)[A-Za-z][A-Za-z0-9+]+://.*")) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    address.substring(0, address.indexOf(':')) + ":// is not supported; name a directory, or s3://bucket/prefix");
+                    address.substring(0, address.indexOf(':'))
+                            + ":// is not supported; name a directory, or s3://bucket/prefix");
         }
         return new DirectoryStorage(Path.of(address));
     }
@@ -61,9 +62,11 @@ public interface Storage extends AutoCloseable {
         int slash = trimmed.lastIndexOf('/');
         if (slash <= address.indexOf("://") + 2) {
             throw new CommandException(
-                    ExitCode.USAGE, "the address names no backup; add its name, which kv backup list shows, or --at");
+                    ExitCode.USAGE,
+                    "the address names no backup; add its name, which kv backup list shows, or --at");
         }
-        return new Folder(at(trimmed.substring(0, slash), environment), trimmed.substring(slash + 1));
+        return new Folder(
+                at(trimmed.substring(0, slash), environment), trimmed.substring(slash + 1));
     }
 
     /** Returns the address of a folder, as users type it. */

@@ -24,17 +24,22 @@ class RetentionTest {
     private Path dir = Path.of("");
 
     private static BackupName name(int daysAgo, int chainDaysAgo) {
-        return new BackupName(NOW.minus(Duration.ofDays(daysAgo)), NOW.minus(Duration.ofDays(chainDaysAgo)));
+        return new BackupName(
+                NOW.minus(Duration.ofDays(daysAgo)), NOW.minus(Duration.ofDays(chainDaysAgo)));
     }
 
     private String add(int daysAgo, int chainDaysAgo, String cluster) throws IOException {
-        Path folder = Files.createDirectory(dir.resolve(name(daysAgo, chainDaysAgo).toString()));
-        Files.write(folder.resolve(Manifest.NAME), new Manifest(1, "0", cluster, 1, 1, 1, null, List.of(), List.of()).encode());
+        Path folder =
+                Files.createDirectory(dir.resolve(name(daysAgo, chainDaysAgo).toString()));
+        Files.write(
+                folder.resolve(Manifest.NAME),
+                new Manifest(1, "0", cluster, 1, 1, 1, null, List.of(), List.of()).encode());
         Files.writeString(folder.resolve("data"), "keys");
         return String.valueOf(folder.getFileName());
     }
 
-    private String addIncomplete(int daysAgo, int chainDaysAgo, String cluster, Instant written) throws IOException {
+    private String addIncomplete(int daysAgo, int chainDaysAgo, String cluster, Instant written)
+            throws IOException {
         String name = name(daysAgo, chainDaysAgo) + Storage.UNPUBLISHED;
         Path owner = Files.createDirectory(dir.resolve(name)).resolve(BackupWriter.OWNER);
         Files.setLastModifiedTime(Files.writeString(owner, cluster), FileTime.from(written));
@@ -52,13 +57,16 @@ class RetentionTest {
     void a_chain_is_deleted_only_when_all_its_backups_are_old() throws IOException {
         add(12, 12, "own");
         add(11, 12, "own");
-        List<String> kept = List.of(add(10, 10, "own"), add(9, 10, "own"), add(7, 10, "own"), add(0, 0, "own"));
+        List<String> kept =
+                List.of(add(10, 10, "own"), add(9, 10, "own"), add(7, 10, "own"), add(0, 0, "own"));
         assertThat(foldersAfter(name(0, 0))).isEqualTo(kept);
     }
 
     @Test
-    void neither_the_good_backup_nor_a_later_one_is_deleted_however_old_they_are() throws IOException {
-        List<String> kept = List.of(add(900, 900, "own"), add(800, 900, "own"), add(700, 700, "own"));
+    void neither_the_good_backup_nor_a_later_one_is_deleted_however_old_they_are()
+            throws IOException {
+        List<String> kept =
+                List.of(add(900, 900, "own"), add(800, 900, "own"), add(700, 700, "own"));
         assertThat(foldersAfter(name(800, 900))).isEqualTo(kept);
     }
 
@@ -67,7 +75,11 @@ class RetentionTest {
         String damaged = add(13, 13, "own");
         Files.writeString(dir.resolve(damaged).resolve(Manifest.NAME), "{");
         Files.move(dir.resolve(add(14, 14, "own")), dir.resolve("before-the-upgrade"));
-        List<String> kept = List.of(damaged, add(12, 12, "other"), addIncomplete(11, 11, "other", Instant.EPOCH), "before-the-upgrade");
+        List<String> kept = List.of(
+                damaged,
+                add(12, 12, "other"),
+                addIncomplete(11, 11, "other", Instant.EPOCH),
+                "before-the-upgrade");
         assertThat(foldersAfter(name(0, 0))).isEqualTo(kept);
     }
 

@@ -1,0 +1,67 @@
+# The release's name is the name of all objects. It cannot change later.
+
+image:
+  repository: ringkv
+  # The chart's version by default.
+  tag: ""
+  pullSecrets: []
+
+# Servers have a coordinator and a node. Their number is 1, 3 or 5, and cannot change after the first start.
+servers: 3
+# Further nodes without coordinators. Drain a node with kv drain before you lower this.
+nodes: 0
+# Whether each server, and each node, needs a machine of its own. Turn it off only for trials.
+separateMachines: true
+nodeSelector: {}
+tolerations: []
+serviceAccountName: ""
+
+# For each pod. The limits of the JVM are derived from the memory.
+cpu: "1"
+memoryMi: 2048
+
+# Kubernetes refuses a later change of these. Resize the volume claims instead.
+storage:
+  size: 20Gi
+  className: ""
+
+# The Secret whose key "secret" is the cluster secret; the release's name by default.
+clusterSecret: ""
+
+# More options of the servers and nodes, such as "durability: fsync".
+options: {}
+
+tls:
+  # A Secret with tls.crt, tls.key (PKCS #8) and ca.crt. Plaintext connections are then refused.
+  secret: ""
+
+users:
+  # A Secret with the password of each account under its name, and one for "admin". Anonymous access is then turned off.
+  secret: ""
+  # The rules of each account, such as app: "~app:* +@all -@admin -@dangerous".
+  accounts: {}
+
+sentinel:
+  enabled: false
+  name: mymaster
+
+backups:
+  # s3://bucket/prefix
+  destination: ""
+  # Write "off" with the quotes.
+  every: 1h
+  fullEvery: 1d
+  keep: 7d
+  region: us-east-1
+  # For a store other than Amazon's.
+  endpoint: ""
+  # A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+  secret: ""
+  # Takes the credentials from EKS Pod Identity or the machine's role instead.
+  instanceMetadata: false
+
+prometheus:
+  # A PodMonitor and the alerts, for the Prometheus Operator.
+  enabled: false
+  # The labels by which your Prometheus selects them.
+  labels: {}

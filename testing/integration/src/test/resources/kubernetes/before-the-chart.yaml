@@ -1,0 +1,135 @@
+# A cluster of three servers, each on its own machine. Before the first start:
+#   kubectl create secret generic ringkv --from-literal=secret="$(head -c 24 /dev/urandom | base64)"
+# Programs in the Kubernetes cluster connect to ringkv-client.NAMESPACE.svc:5000. Without users, each of them can read and
+# change everything.
+apiVersion: v1
+kind: Service
+metadata:
+  name: ringkv-client
+  labels: { app: ringkv }
+spec:
+  selector: { app: ringkv }
+  ports:
+    - { name: clients, port: 5000 }
+    - { name: redis-cluster, port: 15000 }
+    - { name: http, port: 7000 }
+---
+# Gives each server its name.
+apiVersion: v1
+kind: Service
+metadata:
+  name: ringkv
+  labels: { app: ringkv }
+spec:
+  clusterIP: None
+  # The servers wait for each other before any is ready, so they must be found earlier.
+  publishNotReadyAddresses: true
+  selector: { app: ringkv }
+  ports:
+    - { name: clients, port: 5000 }
+    - { name: http, port: 7000 }
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: ringkv
+spec:
+  # Two of three copies are a majority.
+  maxUnavailable: 1
+  selector:
+    matchLabels: { app: ringkv }
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: ringkv
+spec:
+  serviceName: ringkv
+  replicas: 3
+  podManagementPolicy: Parallel
+  # The cluster's DNS may give out a pod's old address for 30 s. An update waits that long before the next pod.
+  minReadySeconds: 35
+  selector:
+    matchLabels: { app: ringkv }
+  template:
+    metadata:
+      labels: { app: ringkv }
+    spec:
+      terminationGracePeriodSeconds: 90
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        seccompProfile: { type: RuntimeDefault }
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: { app: ringkv }
+      containers:
+        - name: ringkv
+          image: ringkv:0.4.0
+          args: [server]
+          # Each variable is an option of kv server: KV_DATA_DIR is --data-dir.
+          env:
+            - name: KV_ID
+              valueFrom: { fieldRef: { fieldPath: metadata.name } }
+            - name: NAMESPACE
+              valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
+            # An older JVM misses the container's memory limit on some kernels. Change these together with that limit.
+            - { name: KV_JAVA_OPTS, value: "-Xmx512m -XX:MaxDirectMemorySize=1152m" }
+            # Clients are sent to these names, so they must resolve in every namespace.
+            - { name: DOMAIN, value: "ringkv.$(NAMESPACE).svc" }
+            - { name: KV_PEERS, value: "ringkv-0=ringkv-0.$(DOMAIN):5000,ringkv-1=ringkv-1.$(DOMAIN):5000,ringkv-2=ringkv-2.$(DOMAIN):5000" }
+            - { name: KV_ADVERTISE, value: "$(KV_ID).$(DOMAIN):5000" }
+            - { name: KV_HOST, value: 0.0.0.0 }
+            - { name: KV_HTTP_HOST, value: 0.0.0.0 }
+            - { name: KV_SECRET_FILE, value: /etc/ringkv/secret }
+            - { name: KV_DATA_DIR, value: /var/lib/ringkv/server }
+            - { name: KV_LOG_FORMAT, value: json }
+          ports:
+            - { name: clients, containerPort: 5000 }
+            - { name: redis-cluster, containerPort: 15000 }
+            - { name: http, containerPort: 7000 }
+            - { name: http-coord, containerPort: 7100 }
+          startupProbe:
+            httpGet: { path: /livez, port: http }
+            failureThreshold: 60
+            periodSeconds: 2
+          livenessProbe:
+            httpGet: { path: /livez, port: http }
+            periodSeconds: 10
+            timeoutSeconds: 5
+          readinessProbe:
+            httpGet: { path: /readyz, port: http }
+            periodSeconds: 5
+            timeoutSeconds: 5
+          lifecycle:
+            preStop:
+              # An update stops the next server only once the others can do without it, or after a minute.
+              exec:
+                command:
+                  - sh
+                  - -c
+                  - for i in $(seq 30); do kv safe-to-stop "$KV_ID" && break; sleep 1; done
+          resources:
+            requests: { cpu: "1", memory: 2Gi }
+            limits: { memory: 2Gi }
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: { drop: [ALL] }
+          volumeMounts:
+            - { name: data, mountPath: /var/lib/ringkv }
+            - { name: secret, mountPath: /etc/ringkv, readOnly: true }
+      volumes:
+        - name: secret
+          secret: { secretName: ringkv, defaultMode: 0440 }
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: { storage: 20Gi }
