@@ -133,7 +133,7 @@ spec:
             - { name: secret, mountPath: /etc/ringkv, readOnly: true }
       volumes:
         - name: secret
-          secret: { secretName: ringkv, defaultMode: 0440 }
+          secret: { secretName: "ringkv", defaultMode: 0440 }
   volumeClaimTemplates:
     - metadata:
         name: data

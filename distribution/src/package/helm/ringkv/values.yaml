@@ -52,6 +52,8 @@ backups:
   every: 1h
   fullEvery: 1d
   keep: 7d
+  # The part of memoryMi that is left for the process of a backup. Values of many megabytes need 1200.
+  memoryMi: 400
   region: us-east-1
   # For a store other than Amazon's.
   endpoint: ""

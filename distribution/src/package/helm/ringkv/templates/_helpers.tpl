@@ -17,7 +17,7 @@ securityContext:
   fsGroup: 10001
   seccompProfile: { type: RuntimeDefault }
 {{- with .Values.serviceAccountName }}
-serviceAccountName: {{ . }}
+serviceAccountName: {{ quote . }}
 {{- end }}
 {{- with .Values.image.pullSecrets }}
 imagePullSecrets: {{ toJson . }}
@@ -43,9 +43,11 @@ tolerations: {{ toJson . }}
 {{- end }}
 {{- end }}
 
-{{/* A quarter of the memory is heap. The JVM itself needs 384 MiB, and so does the process of a backup. */}}
+{{/* A quarter of the memory is heap. The JVM itself needs 384 MiB. */}}
 {{- define "ringkv.javaOptions" -}}
 {{- $heap := div .Values.memoryMi 4 -}}
-{{- $others := ternary 384 768 (empty .Values.backups.destination) -}}
--Xmx{{ $heap }}m -XX:MaxDirectMemorySize={{ sub (sub .Values.memoryMi $heap) $others }}m
+{{- $backup := ternary 0 .Values.backups.memoryMi (empty .Values.backups.destination) -}}
+{{- $direct := sub .Values.memoryMi (add $heap 384 $backup) -}}
+{{- if lt $direct 128 }}{{ fail "backups.memoryMi leaves the server too little: raise memoryMi" }}{{ end -}}
+-Xmx{{ $heap }}m -XX:MaxDirectMemorySize={{ $direct }}m
 {{- end }}

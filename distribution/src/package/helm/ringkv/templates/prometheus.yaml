@@ -15,7 +15,7 @@ spec:
       {{- with $.Values.tls.secret }}
       scheme: https
       tlsConfig:
-        ca: { secret: { name: {{ . }}, key: ca.crt } }
+        ca: { secret: { name: {{ quote . }}, key: ca.crt } }
         serverName: {{ $.Release.Name }}-client.{{ $.Release.Namespace }}.svc
       {{- end }}
     {{- end }}

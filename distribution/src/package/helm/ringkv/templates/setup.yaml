@@ -68,12 +68,12 @@ spec:
       volumes:
         {{- with .Values.users.secret }}
         - name: users
-          secret: { secretName: {{ . }}, defaultMode: 0440 }
+          secret: { secretName: {{ quote . }}, defaultMode: 0440 }
         {{- end }}
         {{- with .Values.tls.secret }}
         - name: tls
           secret:
-            secretName: {{ . }}
+            secretName: {{ quote . }}
             items: [{ key: ca.crt, path: ca.crt }]
         {{- end }}
 {{- end }}

@@ -83,7 +83,7 @@ spec:
             {{- with $.Values.users.secret }}
             - { name: RINGKV_USER, value: admin }
             - name: RINGKV_PASSWORD
-              valueFrom: { secretKeyRef: { name: {{ . }}, key: admin } }
+              valueFrom: { secretKeyRef: { name: {{ quote . }}, key: admin } }
             {{- end }}
             {{- if and $isServer $.Values.sentinel.enabled }}
             - { name: KV_SENTINEL_PORT, value: "26379" }
@@ -94,9 +94,13 @@ spec:
             {{- if not (or .secret .instanceMetadata) }}
             {{- fail "backups need credentials: set backups.secret or backups.instanceMetadata" }}
             {{- end }}
+            {{- if not (hasKey $.Values.options "backup-destinations") }}
             - { name: KV_BACKUP_DESTINATIONS, value: {{ quote .destination }} }
+            {{- end }}
             - { name: AWS_REGION, value: {{ quote .region }} }
-            - { name: AWS_ENDPOINT_URL, value: {{ quote .endpoint }} }
+            {{- with .endpoint }}
+            - { name: AWS_ENDPOINT_URL, value: {{ quote . }} }
+            {{- end }}
             - { name: RINGKV_S3_INSTANCE_METADATA, value: {{ quote .instanceMetadata }} }
             {{- end }}
             {{- end }}
@@ -105,7 +109,7 @@ spec:
             {{- end }}
           {{- with $.Values.backups.secret }}
           envFrom:
-            - secretRef: { name: {{ . }} }
+            - secretRef: { name: {{ quote . }} }
           {{- end }}
           ports:
             - { name: clients, containerPort: 5000 }
@@ -151,10 +155,10 @@ spec:
             {{- end }}
       volumes:
         - name: secret
-          secret: { secretName: {{ $.Values.clusterSecret | default $.Release.Name }}, defaultMode: 0440 }
+          secret: { secretName: {{ $.Values.clusterSecret | default $.Release.Name | quote }}, defaultMode: 0440 }
         {{- with $.Values.tls.secret }}
         - name: tls
-          secret: { secretName: {{ . }}, defaultMode: 0440 }
+          secret: { secretName: {{ quote . }}, defaultMode: 0440 }
         {{- end }}
   volumeClaimTemplates:
     - metadata:
@@ -162,7 +166,7 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         {{- with $.Values.storage.className }}
-        storageClassName: {{ . }}
+        storageClassName: {{ quote . }}
         {{- end }}
         resources:
           requests: { storage: {{ $.Values.storage.size }} }

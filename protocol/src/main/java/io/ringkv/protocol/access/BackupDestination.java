@@ -2,6 +2,7 @@ package io.ringkv.protocol.access;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -25,9 +26,17 @@ public record BackupDestination(String text) {
         }
     }
 
+    /** Returns the innermost of these destinations that this one is in; null if there is none. */
+    public @Nullable BackupDestination parentAmong(List<BackupDestination> allowed) {
+        return allowed.stream()
+                .filter(parent -> (text + "/").startsWith(parent.text + "/"))
+                .max(Comparator.comparing(parent -> parent.text.length()))
+                .orElse(null);
+    }
+
     /** Returns why a node with these {@code --backup-destinations} may not write here; null if it may. */
     public @Nullable String refusal(List<BackupDestination> allowed) {
-        return allowed.stream().anyMatch(parent -> (text + "/").startsWith(parent.text + "/"))
+        return parentAmong(allowed) != null
                 ? null
                 : text + " is not allowed; start every node with --backup-destinations=" + text;
     }

@@ -54,7 +54,10 @@ public record BackupSchedule(Settings settings) {
 
     /** Returns the number of the newest request for a backup. */
     public long requested() {
-        return settings.number(Setting.BACKUP_REQUESTED);
+        // Resetting the setting must not make new requests look answered.
+        return Math.max(
+                settings.number(Setting.BACKUP_REQUESTED),
+                settings.number(Setting.BACKUP_ANSWERED));
     }
 
     /** Whether the request of this number has not yet ended in a backup or an error. */

@@ -47,6 +47,13 @@ class BackupScheduleTest {
     }
 
     @Test
+    void a_request_is_pending_also_after_its_counter_was_reset() {
+        settings = settings.with(Setting.BACKUP_ANSWERED, "7");
+        BackupSchedule schedule = after(settings.backups().request().build());
+        assertThat(schedule.isPending(schedule.requested())).isTrue();
+    }
+
+    @Test
     void only_an_allowed_destination_and_those_below_it_are_accepted() {
         List<BackupDestination> allowed =
                 List.of(new BackupDestination("/backups/"), new BackupDestination("s3://bucket"));

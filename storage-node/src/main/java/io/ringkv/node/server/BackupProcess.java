@@ -9,9 +9,13 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs one {@link BackupJob} in a process of its own. Compression, large values and the S3 library then take nothing from the
@@ -19,6 +23,10 @@ import java.util.Set;
  */
 final class BackupProcess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BackupProcess.class);
+
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration SILENCE_MAX = Duration.ofMinutes(15);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     /** It is part of the command line, which every package has beside the server. */
     private static final String MAIN_CLASS = "io.ringkv.client.command.backup.ScheduledBackup";
@@ -44,6 +52,8 @@ final class BackupProcess implements AutoCloseable {
     record Outcome(long savedAtMs, String error) {}
 
     private final Process process;
+    private long savedAtMs;
+    private String lastMessage = "";
 
     /** @param scratch the directory for temporary files */
     BackupProcess(Path scratch) throws IOException {
@@ -63,23 +73,27 @@ final class BackupProcess implements AutoCloseable {
         process = builder.start();
     }
 
-    Outcome run(BackupJob job) throws IOException, InterruptedException {
+    /** @param isWanted the process is stopped when this returns false */
+    Outcome run(BackupJob job, BooleanSupplier isWanted) throws IOException, InterruptedException {
         job.writeTo(process.getOutputStream());
-        long savedAtMs = 0;
-        String lastMessage = "";
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                if (line.startsWith(BackupJob.SAVED)) {
-                    String[] words = line.split(" ", 3);
-                    savedAtMs = Long.parseLong(words[1]);
-                    LOG.info("saved the backup {}", words[2]);
-                } else {
-                    LOG.info("backup: {}", line);
-                    lastMessage = line;
+            long heardAt = System.nanoTime();
+            for (boolean hasEnded = false; !hasEnded; ) {
+                hasEnded = process.waitFor(POLL.toMillis(), TimeUnit.MILLISECONDS);
+                while (lines.ready()) {
+                    take(Objects.requireNonNullElse(lines.readLine(), BackupJob.PROGRESS));
+                    heardAt = System.nanoTime();
+                }
+                if (!isWanted.getAsBoolean()) {
+                    return stop("the backup was cancelled, because the destination has changed");
+                }
+                if (System.nanoTime() - heardAt > SILENCE_MAX.toNanos()) {
+                    return stop("the backup has made no progress for " + SILENCE_MAX.toMinutes()
+                            + " minutes, and was stopped; check " + job.destination());
                 }
             }
         }
-        int exitCode = process.waitFor();
+        int exitCode = process.exitValue();
         if (exitCode == 0) {
             return new Outcome(savedAtMs, "");
         }
@@ -89,6 +103,26 @@ final class BackupProcess implements AutoCloseable {
                         ? lastMessage
                         : "the backup process has ended with the code " + exitCode
                                 + "; see the node's log, and check its memory");
+    }
+
+    private void take(String line) {
+        if (line.startsWith(BackupJob.SAVED)) {
+            String[] words = line.split(" ", 3);
+            savedAtMs = Long.parseLong(words[1]);
+            LOG.info("saved the backup {}", words[2]);
+        } else if (!line.equals(BackupJob.PROGRESS)) {
+            LOG.info("backup: {}", line);
+            lastMessage = line;
+        }
+    }
+
+    private Outcome stop(String why) throws InterruptedException {
+        close();
+        // On a stuck file system, it cannot remove its incomplete backup either.
+        if (!process.waitFor(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            process.destroyForcibly();
+        }
+        return new Outcome(0, why);
     }
 
     /** The process removes an incomplete backup before it ends. */

@@ -125,11 +125,12 @@ final class BackupRunner implements AutoCloseable {
                 listen.secret(),
                 tls != null && tls.required(),
                 destination.text(),
+                String.valueOf(destination.parentAmong(settings.backupDestinations())),
                 schedule.fullInterval(),
                 schedule.retention());
         try (BackupProcess started = new BackupProcess(listen.dataDir())) {
             process = started;
-            return started.run(job);
+            return started.run(job, () -> destination.equals(schedule().destination()));
         } catch (IOException e) {
             return new BackupProcess.Outcome(
                     0, "the backup process cannot run: " + FileProblem.why(e));

@@ -101,7 +101,7 @@ public final class ConfigCommands {
         for (int i = 2; i < call.count(); i += 2) {
             Setting setting = Setting.named(call.text(i));
             try {
-                if (setting == null) {
+                if (setting == null || !setting.isListed()) {
                     requireUnchanged(call, i);
                 } else if (changes.put(setting, setting.parse(call.text(i + 1))) != null) {
                     throw new IllegalArgumentException("duplicate parameter");

@@ -12,6 +12,7 @@ import java.time.Duration;
  * The process ends when that is closed, so that it does not outlive its node.
  *
  * @param node where the node listens
+ * @param allowedParent the one of the node's {@code --backup-destinations} that the destination is in
  */
 public record BackupJob(
         Address node,
@@ -19,10 +20,14 @@ public record BackupJob(
         String secret,
         boolean requiresTls,
         String destination,
+        String allowedParent,
         Duration fullInterval,
         Duration retention) {
     /** Begins the line with which the process reports a complete backup. Its time in milliseconds and its address follow. */
     public static final String SAVED = "saved ";
+
+    /** The line with which the process shows that it is not stuck. */
+    public static final String PROGRESS = "progress";
 
     /** The exit code after a failure that the last line describes. */
     public static final int FAILED = 4;
@@ -40,6 +45,7 @@ public record BackupJob(
         out.writeUTF(secret);
         out.writeBoolean(requiresTls);
         out.writeUTF(destination);
+        out.writeUTF(allowedParent);
         out.writeLong(fullInterval.toSeconds());
         out.writeLong(retention.toSeconds());
         for (String name : System.getProperties().stringPropertyNames()) {
@@ -60,6 +66,7 @@ public record BackupJob(
                 in.readUTF(),
                 in.readUTF(),
                 in.readBoolean(),
+                in.readUTF(),
                 in.readUTF(),
                 Duration.ofSeconds(in.readLong()),
                 Duration.ofSeconds(in.readLong()));

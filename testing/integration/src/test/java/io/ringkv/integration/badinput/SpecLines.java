@@ -58,7 +58,8 @@ final class SpecLines {
             lines.add(BadLine.derived(
                     name,
                     BadLine.Kind.MISSING,
-                    words.subList(0, words.size() - requiredParameters.size() + supplied),
+                    words.subList(
+                            0, words.size() - command.positionalParameters().size() + supplied),
                     requiredParameters.get(supplied).paramLabel(),
                     "missing",
                     "write: " + qualifiedName + " "));

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,6 +121,43 @@ class ScheduledBackupTest {
             assertThat(call(node, "MGET user:1 user:2 other"))
                     .isEqualTo("*3\r\n$1\r\na\r\n$1\r\nb\r\n$-1\r\n");
         }
+    }
+
+    @Test
+    @Tag("full")
+    void a_schedule_gets_past_a_stuck_destination_and_a_damaged_chain_but_follows_no_link()
+            throws IOException {
+        Path allowed = dir.resolve("allowed");
+        Path stuck = Files.createDirectories(allowed.resolve("stuck/2020-01-01T00-00-00.000Z"));
+        Tool.run(stuck, "", "mkfifo", "manifest.json").assertSucceeded();
+        Path outside = Files.createDirectory(dir.resolve("outside"));
+        Path link = Files.createSymbolicLink(allowed.resolve("link"), outside);
+        RealCluster.Options options = new RealCluster.Options(
+                Map.of(), List.of(), List.of("--backup-destinations=" + allowed));
+        try (RealCluster cluster =
+                RealCluster.start(1, options, RealCluster.embeddedExcept("n1"))) {
+            RealServer node = cluster.nodes().get(0);
+            call(node, "SET key value");
+            kv(node, "backup schedule --every=off " + stuck.getParent()).assertSucceeded();
+            ProcessHandle process = awaitBackupProcess(node);
+            assertThat(kv(node, "backup schedule --wait " + link).err()).contains("symbolic link");
+            assertThat(process.onExit()).succeedsWithin(Tool.TIMEOUT);
+            assertThat(outside).isEmptyDirectory();
+
+            Path backups = allowed.resolve("backups");
+            Path old = backups.resolve("2020-01-01T00-00-00.000Z");
+            Files.move(create(node, backups), old);
+            Path data = create(node, backups).resolve("db0-0001.jsonl.gz");
+            Files.write(data, new byte[(int) Files.size(data)]);
+            kv(node, "backup schedule --wait " + backups).assertSucceeded();
+            kv(node, "backup verify --at=now").assertSucceeded();
+            assertThat(old).doesNotExist();
+        }
+    }
+
+    private Path create(RealServer node, Path backups) {
+        return Path.of(
+                kv(node, "backup create " + backups).assertSucceeded().out().strip());
     }
 
     private static ProcessHandle awaitBackupProcess(RealServer runner) throws IOException {

@@ -5,6 +5,7 @@ import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.Tool;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ final class ApiServer implements AutoCloseable {
 
     /** Cheaper than a run of kubectl. */
     private boolean isListening() throws IOException {
-        try (Socket socket = new Socket("127.0.0.1", port)) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             return socket.isConnected();
         }
     }

@@ -256,7 +256,8 @@ public final class KvCommands implements Commands {
         String name = command.commandSpec().name();
         boolean given = parsed.hasMatchedOption(CommonOptions.DATABASE)
                 || command.hasMatchedOption(CommonOptions.DATABASE);
-        if (given && !acceptsDatabase(name)) {
+        // A restore takes it only if it is given, and not from the shell's SELECT.
+        if (given && !acceptsDatabase(name) && !name.equals("backup")) {
             throw new ParameterException(
                     command.commandSpec().commandLine(),
                     CommonOptions.DATABASE + " applies only to key commands, but kv " + name

@@ -181,6 +181,7 @@ class KvIncrementalBackupTest extends ScriptedBackups {
                 .containsExactly("database,keys,new,overwritten,such-as", "0,1,0,1,a", "3,1,0,1,a");
         assertThat(err()).contains("overwrites 2 keys", "--yes");
         assertThat(run("backup", "restore", backup, "--database=3", "--dry-run", "--yes"))
+                .as(err())
                 .isZero();
         assertThat(restored()).isEmpty();
 
@@ -210,5 +211,10 @@ class KvIncrementalBackupTest extends ScriptedBackups {
                 "http://id:hunter2@127.0.0.1:1"));
         assertThat(kv("backup", "list", "s3://bucket")).isEqualTo(ExitCode.USAGE);
         assertThat(err()).doesNotContain("hunter2");
+        environment.put("AWS_ENDPOINT_URL", "http://127.0.0.1:1");
+        assertThat(kv("backup", "list", "s3://bucket/a/../b")).isEqualTo(ExitCode.USAGE);
+        environment.put("AWS_SESSION_TOKEN", "hunter2\nwrapped");
+        assertThat(kv("backup", "list", "s3://bucket")).isEqualTo(ExitCode.USAGE);
+        assertThat(err()).contains("line break").doesNotContain("hunter2");
     }
 }

@@ -67,6 +67,11 @@ public final class ConfigCommand extends InspectCommand {
         if (action.equalsIgnoreCase("list")) {
             return show(cluster, words);
         }
+        if (!action.matches("(?i)reset|set|get|resetstat|rewrite|help")) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "'" + action + "' is none of list, set, reset; see: kv config --help");
+        }
         if (!action.equalsIgnoreCase("reset")) {
             List<byte[]> command = Stream.concat(Stream.of("CONFIG", action), words.stream())
                     .map(ConfigCommand::bytes)

@@ -113,8 +113,7 @@ public final class BackupCommand extends InspectCommand {
 
     @Option(
             names = "--replace",
-            description =
-                    "Restores into a cluster that has keys; those that the backup lacks stay.")
+            description = "Overwrites keys without asking; those that the backup lacks stay.")
     private boolean replace;
 
     @Option(names = "--users", description = "Restores the users as well.")
@@ -158,6 +157,10 @@ public final class BackupCommand extends InspectCommand {
                 throw usage(name + " applies only to " + String.join(" and ", takers)
                         + ", not to kv backup " + action + "; leave it out");
             }
+        }
+        if (options().namesDatabase() && action != Action.restore) {
+            throw usage(
+                    "--database applies only to restore, because a backup has all databases; leave it out");
         }
         if ("".equals(prefix)) {
             throw usage("--prefix is empty; leave it out for all keys");

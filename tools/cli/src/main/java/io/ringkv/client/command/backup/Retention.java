@@ -10,8 +10,10 @@ import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,6 +27,13 @@ final class Retention {
     /** An incomplete backup without a new file for so long has no writer any more. */
     private static final Duration ABANDONED = Duration.ofHours(1);
 
+    @FunctionalInterface
+    interface Check {
+        boolean run() throws IOException;
+    }
+
+    private record Folder(String name, boolean isComplete) {}
+
     private final Storage storage;
     private final String cluster;
     private final Consumer<String> log;
@@ -35,8 +44,13 @@ final class Retention {
         this.log = log;
     }
 
-    /** Deletes the chains whose backups are all more than this period older than the good one. */
-    void apply(BackupName good, Duration period) throws IOException {
+    /**
+     * Deletes the chains whose backups are all more than this period older than the good one.
+     *
+     * @param isIntact reads the good backup with its whole chain; it is called once, and only if a complete backup is to go
+     * @return false if that has found damage; all complete backups are then kept
+     */
+    boolean apply(BackupName good, Duration period, Check isIntact) throws IOException {
         Map<Instant, Deque<String>> chains = new TreeMap<>();
         Set<Instant> kept = new HashSet<>(Set.of(good.chain()));
         for (String folder : storage.folders()) {
@@ -49,14 +63,30 @@ final class Retention {
             }
         }
         chains.keySet().removeAll(kept);
+        boolean isChecked = false;
         for (Deque<String> chain : chains.values()) {
-            deleteChain(chain, good.started().minus(ABANDONED));
+            List<Folder> deletable = deletable(chain, good.started().minus(ABANDONED));
+            if (!isChecked && deletable.stream().anyMatch(Folder::isComplete)) {
+                if (!isIntact.run()) {
+                    return false;
+                }
+                isChecked = true;
+            }
+            for (Folder folder : deletable) {
+                delete(folder);
+            }
         }
+        return true;
     }
 
     /** Starts with the newest, so that those which an interruption leaves can still be restored. */
-    private void deleteChain(Deque<String> folders, Instant abandonedBefore) throws IOException {
-        for (String folder : folders) {
+    private List<Folder> deletable(Deque<String> chain, Instant abandonedBefore)
+            throws IOException {
+        List<Folder> deletable = new ArrayList<>();
+        for (String folder : chain) {
+            if (storage.isLink(folder)) {
+                break;
+            }
             StoredBackup backup;
             try {
                 backup = folder.endsWith(Storage.UNPUBLISHED)
@@ -64,7 +94,7 @@ final class Retention {
                         : StoredBackup.find(storage, folder);
             } catch (IOException e) {
                 log.accept(e.getMessage() + "; its owner is unknown, so delete its chain by hand");
-                return;
+                break;
             }
             String owner = backup == null
                     ? ownerOfIncomplete(folder)
@@ -74,18 +104,24 @@ final class Retention {
             }
             if (!owner.equals(cluster)
                     || backup == null && isBeingWritten(folder, abandonedBefore)) {
-                return;
+                break;
             }
-            if (backup != null) {
-                // It must be incomplete before it loses any data, and must keep its owner until the
-                // end.
-                storage.delete(folder, BackupWriter.OWNER);
-                storage.write(folder, BackupWriter.OWNER, cluster.getBytes(StandardCharsets.UTF_8));
-                storage.delete(folder, Manifest.NAME);
-            }
-            storage.deleteFolder(folder, BackupWriter.OWNER);
-            log.accept("deleted " + storage.addressOf(folder));
+            deletable.add(new Folder(folder, backup != null));
         }
+        return deletable;
+    }
+
+    private void delete(Folder folder) throws IOException {
+        String name = folder.name();
+        if (folder.isComplete()) {
+            // It must be incomplete before it loses any data, and must keep its owner until the
+            // end.
+            storage.delete(name, BackupWriter.OWNER);
+            storage.write(name, BackupWriter.OWNER, cluster.getBytes(StandardCharsets.UTF_8));
+            storage.delete(name, Manifest.NAME);
+        }
+        storage.deleteFolder(name, BackupWriter.OWNER);
+        log.accept("deleted " + storage.addressOf(name));
     }
 
     private @Nullable String ownerOfIncomplete(String folder) throws IOException {

@@ -11,6 +11,7 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.BackupDestination;
 import io.ringkv.runtime.MemberClient;
 import io.ringkv.runtime.process.BackupJob;
 import io.ringkv.runtime.tls.ServerTls;
@@ -24,6 +25,8 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -35,8 +38,11 @@ public final class ScheduledBackup {
     private static final Duration TIMEOUT =
             LargeValues.timeout(Duration.ofSeconds(10), Limits.VALUE_BYTES_CEILING);
 
+    private static final Duration PROGRESS_PERIOD = Duration.ofSeconds(10);
+
     private final BackupJob job;
     private final PrintStream out;
+    private long progressShownAt = System.nanoTime();
 
     private ScheduledBackup(BackupJob job, PrintStream out) {
         this.job = job;
@@ -75,23 +81,71 @@ public final class ScheduledBackup {
     private void run() throws IOException {
         try (Storage storage = Storage.at(job.destination(), System.getenv());
                 ServerTls tls = ServerTls.forDialing(job.requiresTls(), job.secret())) {
+            refuseLinks();
             // A chain can be deleted only when it has ended.
             Duration chainAgeMax = Collections.min(List.of(job.fullInterval(), job.retention()));
-            BackupCreator.Created created = new BackupCreator(storage, job.cluster(), this::log)
-                    .create(
-                            chainAgeMax,
-                            () -> new BackupSnapshot(Formats.NEWEST, nodes(tls)),
-                            keys -> {});
-            log(BackupJob.SAVED + created.manifest().atMs() + " "
-                    + storage.addressOf(created.name().toString()));
-            try {
-                new Retention(storage, job.cluster(), this::log)
-                        .apply(created.name(), job.retention());
-            } catch (CommandException | IOException e) {
+            // If the chain turns out to be damaged, a full backup starts a new one.
+            if (!backUp(storage, tls, chainAgeMax) && !backUp(storage, tls, Duration.ZERO)) {
                 throw new IOException(
-                        "the backup is complete, but old ones cannot be deleted: " + e.getMessage(),
-                        e);
+                        "a new full backup is damaged already; no old one was deleted. Check "
+                                + storage);
             }
+        }
+    }
+
+    /** A link below the allowed directory could lead anywhere. */
+    private void refuseLinks() throws IOException {
+        if (job.destination().startsWith(BackupDestination.S3)) {
+            return;
+        }
+        Path allowed = Path.of(job.allowedParent());
+        for (Path path = Path.of(job.destination());
+                path != null && !path.equals(allowed);
+                path = path.getParent()) {
+            if (Files.isSymbolicLink(path)) {
+                throw new IOException(
+                        path
+                                + " is a symbolic link; name its target, or add it to --backup-destinations");
+            }
+        }
+    }
+
+    /** Makes a backup, and deletes old ones. Returns false if they must stay, because the new one cannot be restored. */
+    private boolean backUp(Storage storage, ServerTls tls, Duration chainAgeMax)
+            throws IOException {
+        BackupCreator.Created created = new BackupCreator(storage, job.cluster(), this::log)
+                .create(
+                        chainAgeMax,
+                        () -> new BackupSnapshot(Formats.NEWEST, nodes(tls)),
+                        this::showProgress);
+        String folder = created.name().toString();
+        log(BackupJob.SAVED + created.manifest().atMs() + " " + storage.addressOf(folder));
+        try {
+            return new Retention(storage, job.cluster(), this::log)
+                    .apply(created.name(), job.retention(), () -> isIntact(storage, folder));
+        } catch (CommandException | IOException e) {
+            throw new IOException(
+                    "the backup is complete, but old ones cannot be deleted: " + e.getMessage(), e);
+        }
+    }
+
+    private boolean isIntact(Storage storage, String folder) throws IOException {
+        StoredBackup backup = StoredBackup.find(storage, folder);
+        if (backup == null) {
+            return false;
+        }
+        try (BackupChain chain = new BackupChain(backup)) {
+            List<String> problems = chain.problems(this::showProgress);
+            problems.forEach(this::log);
+            return problems.isEmpty();
+        }
+    }
+
+    private void showProgress(long keys) {
+        long now = System.nanoTime();
+        if (now - progressShownAt > PROGRESS_PERIOD.toNanos()) {
+            progressShownAt = now;
+            log(BackupJob.PROGRESS);
         }
     }
 

@@ -41,7 +41,7 @@ final class Times {
         Duration period = parse(text);
         if (period == null
                 || period.toSeconds() < BackupSchedule.INTERVAL_SECONDS_MIN
-                || period.toSeconds() > Integer.MAX_VALUE) {
+                || period.toDays() > 24_000) {
             throw new CommandException(
                     ExitCode.USAGE,
                     option + "=" + text

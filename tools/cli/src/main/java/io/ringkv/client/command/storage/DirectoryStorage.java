@@ -45,6 +45,11 @@ record DirectoryStorage(Path root) implements Storage {
     }
 
     @Override
+    public boolean isLink(String folder) {
+        return Files.isSymbolicLink(root.resolve(folder));
+    }
+
+    @Override
     public List<StoredFile> files(String folder) throws IOException {
         List<StoredFile> files = new ArrayList<>();
         if (Files.isDirectory(root.resolve(folder))) {

@@ -171,6 +171,11 @@ final class S3Clients {
         if (id == null || secret == null) {
             return Optional.empty();
         }
+        // The HTTP client would quote the header in its error.
+        if (!(id + Objects.requireNonNullElse(token, "")).matches("\\p{Graph}*")) {
+            throw usage(
+                    "the access key or the session token has a line break or another invalid character; correct it");
+        }
         return Optional.of(
                 token == null
                         ? AwsBasicCredentials.create(id, secret)

@@ -44,6 +44,11 @@ final class S3Storage implements Storage {
         }
         bucket = parts.group(1);
         prefix = (parts.group(2) + "/").substring(1);
+        // Some stores resolve these in an object's name, but not in a listing.
+        if (("/" + prefix).matches("(?s).*/\\.\\.?/.*")) {
+            throw new CommandException(
+                    ExitCode.USAGE, "a prefix cannot have \".\" or \"..\"; leave that out");
+        }
         client = S3Clients.of(environment);
     }
 
@@ -107,6 +112,11 @@ final class S3Storage implements Storage {
                         .substring(prefix.length(), folder.prefix().length() - 1))
                 .sorted()
                 .toList());
+    }
+
+    @Override
+    public boolean isLink(String folder) {
+        return false;
     }
 
     @Override

@@ -75,6 +75,9 @@ public interface Storage extends AutoCloseable {
     /** Returns the names of the folders, sorted. */
     List<String> folders() throws IOException;
 
+    /** Whether the folder is a symbolic link, so that its files are elsewhere. */
+    boolean isLink(String folder);
+
     /** Returns nothing for a folder that does not exist. */
     List<StoredFile> files(String folder) throws IOException;
 

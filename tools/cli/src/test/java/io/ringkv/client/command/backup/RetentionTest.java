@@ -23,6 +23,8 @@ class RetentionTest {
     @TempDir
     private Path dir = Path.of("");
 
+    private boolean isGoodIntact = true;
+
     private static BackupName name(int daysAgo, int chainDaysAgo) {
         return new BackupName(
                 NOW.minus(Duration.ofDays(daysAgo)), NOW.minus(Duration.ofDays(chainDaysAgo)));
@@ -48,7 +50,9 @@ class RetentionTest {
 
     private List<String> foldersAfter(BackupName good) throws IOException {
         try (Storage storage = Storage.at(dir.toString(), Map.of())) {
-            new Retention(storage, "own", line -> {}).apply(good, KEEP);
+            assertThat(new Retention(storage, "own", line -> {})
+                            .apply(good, KEEP, () -> isGoodIntact))
+                    .isEqualTo(isGoodIntact);
             return storage.folders();
         }
     }
@@ -68,6 +72,22 @@ class RetentionTest {
         List<String> kept =
                 List.of(add(900, 900, "own"), add(800, 900, "own"), add(700, 700, "own"));
         assertThat(foldersAfter(name(800, 900))).isEqualTo(kept);
+    }
+
+    @Test
+    void old_backups_stay_if_the_new_one_cannot_be_restored() throws IOException {
+        List<String> kept = List.of(add(12, 12, "own"), add(0, 0, "own"));
+        isGoodIntact = false;
+        assertThat(foldersAfter(name(0, 0))).isEqualTo(kept);
+    }
+
+    @Test
+    void a_link_to_a_backup_elsewhere_is_not_followed(@TempDir Path archive) throws IOException {
+        String name = add(12, 12, "own");
+        Path archived = Files.move(dir.resolve(name), archive.resolve(name));
+        Files.createSymbolicLink(dir.resolve(name), archived);
+        assertThat(foldersAfter(name(0, 0))).containsExactly(name);
+        assertThat(archived.resolve(Manifest.NAME)).exists();
     }
 
     @Test
