@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -139,8 +138,7 @@ public final class InfoCommand {
             case "errorstats" ->
                 client.server()
                         .errors()
-                        .forEach((code, count) ->
-                                field("errorstat_" + code, "count=" + count.sum()));
+                        .forEach((code, count) -> field("errorstat_" + code, "count=" + count));
             case "cluster" -> field("cluster_enabled", client.clusterMode() ? 1 : 0);
             case "keyspace" -> keyspace();
             default -> {
@@ -226,7 +224,7 @@ public final class InfoCommand {
         field(
                 "total_error_replies",
                 client.server().errors().values().stream()
-                        .mapToLong(LongAdder::sum)
+                        .mapToLong(Long::longValue)
                         .sum());
         AclLog denied = client.server().aclLog();
         field("acl_access_denied_auth", denied.count("auth"));
@@ -244,10 +242,7 @@ public final class InfoCommand {
     private void commandStats(String command) {
         long calls = node.since(atReset, command, "calls");
         long micros = node.since(atReset, command, "took-us");
-        long rejected = client.server()
-                .rejections()
-                .getOrDefault(command, new LongAdder())
-                .sum();
+        long rejected = client.server().rejections().getOrDefault(command, 0L);
         if (calls + rejected > 0) {
             field(
                     "cmdstat_" + command,

@@ -6,15 +6,14 @@ import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.access.Settings;
 
 import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.TreeMap;
 
 /** What the connections of one server process share besides the data. Thread-safe. */
 public final class ServerState {
     private static final int ERROR_CODES_MAX = 128;
 
-    private final Map<String, LongAdder> errors = new ConcurrentSkipListMap<>();
-    private final Map<String, LongAdder> rejections = new ConcurrentSkipListMap<>();
+    private final Map<String, Long> errors = new TreeMap<>();
+    private final Map<String, Long> rejections = new TreeMap<>();
     private final AclLog aclLog = new AclLog();
     private final LatencyMonitor latency = new LatencyMonitor();
     private volatile NodeReport atReset = NodeReport.EMPTY;
@@ -39,24 +38,22 @@ public final class ServerState {
     }
 
     /** Counts an error reply by its first word. Scripts can make up any number of those. */
-    void countError(String code) {
-        errors.computeIfAbsent(
-                        errors.size() < ERROR_CODES_MAX || errors.containsKey(code) ? code : "ERR",
-                        any -> new LongAdder())
-                .increment();
+    synchronized void countError(String code) {
+        boolean fits = errors.size() < ERROR_CODES_MAX || errors.containsKey(code);
+        errors.merge(fits ? code : "ERR", 1L, Long::sum);
     }
 
     /** Counts a command that was refused before it ran. */
-    void countRejection(String command) {
-        rejections.computeIfAbsent(command, any -> new LongAdder()).increment();
+    synchronized void countRejection(String command) {
+        rejections.merge(command, 1L, Long::sum);
     }
 
-    Map<String, LongAdder> rejections() {
-        return rejections;
+    synchronized Map<String, Long> rejections() {
+        return new TreeMap<>(rejections);
     }
 
-    Map<String, LongAdder> errors() {
-        return errors;
+    synchronized Map<String, Long> errors() {
+        return new TreeMap<>(errors);
     }
 
     /** Returns the newest Redis version whose data commands are all available. Clients choose their commands by it. */
@@ -77,7 +74,7 @@ public final class ServerState {
         return atReset;
     }
 
-    public void resetStatistics(NodeReport current) {
+    public synchronized void resetStatistics(NodeReport current) {
         atReset = current;
         aclLog.resetCounts();
         errors.clear();

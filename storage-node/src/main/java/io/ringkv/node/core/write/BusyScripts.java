@@ -12,10 +12,10 @@ import io.ringkv.protocol.actor.BusyScript;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.redis.command.ScriptCall;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Tells all nodes in which databases a script has run for longer than {@code busy-reply-threshold}. The primary
@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class BusyScripts {
     private static final String SUBCOMMAND = "BUSY";
-    private static final long LIFE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long LIFE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final Network network;
     private final Peers peers;
@@ -51,8 +51,8 @@ public final class BusyScripts {
 
     public void tick(long now) {
         if (thresholdMs > 0) {
-            longOperations.forEachRunning((operation, startedAt) ->
-                    announceIfBusy(now, operation, TimeUnit.NANOSECONDS.toMillis(now - startedAt)));
+            longOperations.forEachRunning((operation, startedAt) -> announceIfBusy(
+                    now, operation, Duration.ofNanos(now - startedAt).toMillis()));
         }
         announcedAt.entrySet().stream()
                 .filter(entry -> now - entry.getValue() > LIFE_NANOS)

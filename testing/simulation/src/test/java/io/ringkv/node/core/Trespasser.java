@@ -9,5 +9,7 @@ public interface Trespasser {
 
     void sees(org.jline.terminal.Terminal terminal);
 
+    void sees(software.amazon.awssdk.services.s3.S3Client client);
+
     void sees(io.prometheus.metrics.model.snapshots.Labels labels);
 }

@@ -80,7 +80,8 @@ public final class ConfigCommand extends InspectCommand {
         }
         if (words.size() != 1) {
             throw new CommandException(
-                    ExitCode.USAGE, "nothing was changed; write: kv config reset NAME");
+                    ExitCode.USAGE,
+                    "reset takes one name; nothing was changed; write: kv config reset NAME");
         }
         Reply unused = cluster.sendChecked(
                 Request.builder(Verb.SET_CONFIG).argument(words.get(0)).build());
