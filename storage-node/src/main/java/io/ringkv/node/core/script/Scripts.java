@@ -204,8 +204,11 @@ public final class Scripts {
                     request.has(Option.READ_ONLY) || script.flags().contains("no-writes");
             ScriptExecutor commands = new ScriptExecutor(
                     RedisCommands.TABLE, executor, node.store(), readOnly, user, node);
-            // The flags of a function are not known here, so it is judged by what it writes.
-            if (function == null
+            // Only Redis clients ask for a report. The others expect DISK_FULL, which comes when
+            // the
+            // writes are stored. So it does for a function, whose flags are not known here.
+            if (request.has(Option.REPORT)
+                    && function == null
                     && !readOnly
                     && !script.flags().contains("allow-oom")
                     && node.isStoreFull()) {

@@ -198,10 +198,6 @@ public final class SimCollectionClient implements RequestSender.Outcome {
             return;
         }
         RespValue before = RespValue.parse(Objects.requireNonNull(reply.block()));
-        if (before.type() == RespValue.Type.ERROR && before.text().startsWith("OOM ")) {
-            failed();
-            return;
-        }
         long last = before.type() == RespValue.Type.INTEGER ? Long.parseLong(before.text()) : -1;
         if (last < lastAtLeast || last + adding > lastAtMost) {
             throw new SafetyViolation("the collections are damaged: a move found " + before.text()

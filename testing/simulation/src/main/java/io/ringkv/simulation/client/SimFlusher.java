@@ -95,7 +95,7 @@ public final class SimFlusher {
 
     private void received(RespValue value) {
         if (value.type() == RespValue.Type.ERROR) {
-            if (value.text().contains("user_script")) {
+            if (value.text().contains("user_script") && !value.text().startsWith("OOM ")) {
                 throw new SafetyViolation("a write after a flush has failed: " + value.text());
             }
             connection.close();
