@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.access.AclNames;
 import io.ringkv.protocol.access.BadRuleException;
+import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.access.User;
+import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.command.Flag;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -132,14 +135,37 @@ class RedisCommandsTest {
     @Test
     void a_script_needs_the_permission_for_the_command_that_it_calls()
             throws BadRuleException, RespException {
+        List<String> reported = new ArrayList<>();
+        ScriptExecutor.Node node = new ScriptExecutor.Node() {
+            @Override
+            public void onCall(int database, Args args) {
+                reported.add("called " + args.name());
+            }
+
+            @Override
+            public void onDenial(Denial denial) {
+                reported.add("denied " + denial.name());
+            }
+
+            @Override
+            public void onRejection(Command command, String error) {
+                reported.add("rejected " + command.name());
+            }
+
+            @Override
+            public byte[] query(Args args, boolean resp3) {
+                throw new UnsupportedOperationException();
+            }
+        };
         ScriptExecutor script = new ScriptExecutor(
-                RedisCommands.TABLE, executor, keys, false, User.forScript("~* +msetnx"), null);
+                RedisCommands.TABLE, executor, keys, false, User.forScript("~* +msetnx"), node);
         assertThat(script.call(MapKeyStore.words("MSETNX a 1 a 2"), false))
                 .asString()
                 .isEqualTo(":1\r\n");
         assertThat(script.call(MapKeyStore.words("MSET a 3"), false))
                 .asString()
                 .contains("can't run this command");
+        assertThat(reported).containsExactly("called msetnx", "denied mset", "rejected mset");
         assertThat(run("get a")).isEqualTo("$1\r\n2\r\n");
     }
 
