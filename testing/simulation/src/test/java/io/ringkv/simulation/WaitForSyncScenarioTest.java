@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreHealth;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,17 @@ class WaitForSyncScenarioTest extends Scenario {
 
     @Test
     void a_write_is_on_every_disk_when_waitaof_says_so() {
-        for (int round = 0; round < 3; round++) {
+        cutPowerAfterWaits(3);
+    }
+
+    @Test
+    @Tag("slow")
+    void that_holds_through_many_power_cuts() {
+        cutPowerAfterWaits(20);
+    }
+
+    private void cutPowerAfterWaits(int rounds) {
+        for (int round = 0; round < rounds; round++) {
             String value = "v" + round;
             assertThat(writeAndWait(value, 0).received()).containsExactly("OK", "[1, 2]");
             List<StoreHealth> stores =

@@ -239,7 +239,8 @@ class KubernetesTest {
                 shell(environment(ofSetup, "", names), script).assertSucceeded();
             }
             assertFeaturesWork(environment(ofServers, "ringkv-0", names));
-            assertThat(store.curl("?prefix=shop").assertSucceeded().out()).contains("manifest.json");
+            assertThat(store.curl("?prefix=shop").assertSucceeded().out())
+                    .contains("manifest.json");
         }
     }
 

@@ -22,6 +22,7 @@ final class RedisSource implements CommandServer, KeySource, AutoCloseable {
 
     private static final String START_CURSOR = "0";
     private static final String WRONG_TYPE = "WRONGTYPE";
+    private static final String KVROCKS_WRONG_TYPE = "ERR Invalid argument: WRONGTYPE";
     private static final Pattern DATABASE = Pattern.compile("(?m)^db([0-9]{1,9}):");
 
     private final RedisShards shards;
@@ -117,12 +118,13 @@ final class RedisSource implements CommandServer, KeySource, AutoCloseable {
     CompletableFuture<RedisKeyInfo> keyInfo(byte[] key) {
         RedisServer server = shards.of(key);
         return server.send(KeyCalls.words("STRLEN", key))
-                .thenCompose(length -> length.isError(WRONG_TYPE)
-                        ? type(key).thenApply(type -> new RedisKeyInfo(type, 0))
-                        : CompletableFuture.completedFuture(new RedisKeyInfo(
-                                RedisKeyInfo.STRING,
-                                server.require(ReplyType.NUMBER, "STRLEN", length)
-                                        .number())));
+                .thenCompose(length ->
+                        length.isError(WRONG_TYPE) || length.isError(KVROCKS_WRONG_TYPE)
+                                ? type(key).thenApply(type -> new RedisKeyInfo(type, 0))
+                                : CompletableFuture.completedFuture(new RedisKeyInfo(
+                                        RedisKeyInfo.STRING,
+                                        server.require(ReplyType.NUMBER, "STRLEN", length)
+                                                .number())));
     }
 
     /** Completes with whether Redis has the key, with a type that RingKV has too. */
