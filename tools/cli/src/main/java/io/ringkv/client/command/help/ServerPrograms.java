@@ -68,7 +68,8 @@ public final class ServerPrograms {
         "--sentinel-auth",
         "--sweep-interval=TIME",
         "--gossip-interval=TIME",
-        "--gossip-fanout=N"
+        "--gossip-fanout=N",
+        "--backup-destinations=PATH[,...]"
     };
 
     /** The programs by name. */
