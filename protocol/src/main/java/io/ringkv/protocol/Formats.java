@@ -105,7 +105,9 @@ public final class Formats {
         }
         if (request.verb() == Verb.WAIT_SYNC
                 || request.optionCount() > 0
-                        && (request.has(Option.NO_TOUCH) || request.has(Option.REPORT))) {
+                        && (request.has(Option.NO_TOUCH)
+                                || request.has(Option.REPORT)
+                                || request.has(Option.CHECK_OOM))) {
             return CLIENT_CONTROL;
         }
         Invocation command = request.invocation();

@@ -68,6 +68,8 @@ public enum Option {
     READ_KEYS(OptionKind.FLAG),
     /** A script reports its {@code refusals}, or {@code all}: also its commands. */
     REPORT(OptionKind.TEXT),
+    /** A full store refuses a script as Redis does, with {@code OOM}, instead of with {@code DISK_FULL} when it has run. */
+    CHECK_OOM(OptionKind.FLAG),
     /** Between nodes: the id of a client that wants no invalidations for its own writes. */
     WRITER(OptionKind.NUMBER),
     /** The version of the user list that the sender enforces. */

@@ -110,6 +110,7 @@ final class OptionSet {
             Option.PINNED,
             Option.READ_KEYS,
             Option.REPORT,
+            Option.CHECK_OOM,
             Option.WRITER,
             REQUEST_ID,
             SETTLED);

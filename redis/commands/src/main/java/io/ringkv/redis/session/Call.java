@@ -1,5 +1,6 @@
 package io.ringkv.redis.session;
 
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -98,10 +99,17 @@ public final class Call {
      * @param name the script's source or digest, or the name of the function
      */
     public void sendScript(Request eval, byte[] name) throws RespException {
-        Tracking tracking = client().tracking();
-        boolean isTracked = tracking != null && tracking.coversCommand() && client().isInServer();
-        Request tracked = isTracked ? eval.toBuilder().option(Option.READ_KEYS).build() : eval;
-        session.scriptRoutes().send(this, ScriptReport.requestedBy(session, tracked), name);
+        ClientState client = client();
+        Request.Builder request = eval.toBuilder();
+        Tracking tracking = client.tracking();
+        if (client.isInServer() && tracking != null && tracking.coversCommand()) {
+            request.option(Option.READ_KEYS);
+        }
+        if (client.isInServer() && client.server().format() >= Formats.CLIENT_CONTROL) {
+            request.option(Option.CHECK_OOM)
+                    .option(Option.REPORT, ScriptReport.scope(client.monitor()));
+        }
+        session.scriptRoutes().send(this, request.build(), name);
     }
 
     /** Returns the request with which this node, and not a primary, executes the command. */

@@ -67,7 +67,7 @@ public final class CommandMonitor {
         return receiver != null;
     }
 
-    /** Sends a description with the current time, if somebody monitors. */
+    /** Sends a description with the current time, if a client runs {@code MONITOR}. */
     void send(String description) {
         long millis = clock.millis();
         if (receiver != null) {

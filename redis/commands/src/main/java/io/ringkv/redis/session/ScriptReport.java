@@ -1,6 +1,5 @@
 package io.ringkv.redis.session;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -46,15 +45,9 @@ public final class ScriptReport {
         this.hasCalls = hasCalls;
     }
 
-    /** Asks for a report, which has the calls only if somebody monitors. */
-    static Request requestedBy(Session session, Request eval) {
-        ClientState client = session.client();
-        boolean isMonitored = client.monitor().isActive();
-        return client.isInServer() && client.server().format() >= Formats.CLIENT_CONTROL
-                ? eval.toBuilder()
-                        .option(Option.REPORT, isMonitored ? ALL : "refusals")
-                        .build()
-                : eval;
+    /** Returns the value of {@link Option#REPORT}. The calls are needed only while a client runs {@code MONITOR}. */
+    static String scope(CommandMonitor monitor) {
+        return monitor.isActive() ? ALL : "refusals";
     }
 
     /** Returns an empty report; null if the request asks for none. */

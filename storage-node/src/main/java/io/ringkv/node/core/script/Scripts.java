@@ -204,10 +204,8 @@ public final class Scripts {
                     request.has(Option.READ_ONLY) || script.flags().contains("no-writes");
             ScriptExecutor commands = new ScriptExecutor(
                     RedisCommands.TABLE, executor, node.store(), readOnly, user, node);
-            // Only Redis clients ask for a report. The others expect DISK_FULL, which comes when
-            // the
-            // writes are stored. So it does for a function, whose flags are not known here.
-            if (request.has(Option.REPORT)
+            // The flags of a function are not known here, so it is refused only when it has run.
+            if (request.has(Option.CHECK_OOM)
                     && function == null
                     && !readOnly
                     && !script.flags().contains("allow-oom")

@@ -37,6 +37,7 @@ public final class Vocabulary {
             Option.PINNED,
             Option.READ_KEYS,
             Option.REPORT,
+            Option.CHECK_OOM,
             Option.WRITER,
             Option.PER_PRIMARY,
             Option.LAST_COMMIT);
