@@ -47,7 +47,7 @@ public record BackupSchedule(Settings settings) {
         return Duration.ofSeconds(settings.number(Setting.BACKUP_RETENTION));
     }
 
-    /** Returns the time of the newest complete backup, whoever has made it; 0 if there is none. */
+    /** Returns the time of the newest complete backup, scheduled or manual; 0 if there is none. */
     public long savedAtMs() {
         return settings.number(Setting.BACKUP_SAVED_AT);
     }
@@ -63,6 +63,10 @@ public record BackupSchedule(Settings settings) {
     /** Whether the request of this number has not yet ended in a backup or an error. */
     public boolean isPending(long request) {
         return destination() != null && settings.number(Setting.BACKUP_ANSWERED) < request;
+    }
+
+    public boolean hasPendingRequest() {
+        return isPending(requested());
     }
 
     /** Returns why the servers' last attempt has failed; empty if it has not. */

@@ -50,7 +50,7 @@ class BackupScheduleTest {
     void a_request_is_pending_also_after_its_counter_was_reset() {
         settings = settings.with(Setting.BACKUP_ANSWERED, "7");
         BackupSchedule schedule = after(settings.backups().request().build());
-        assertThat(schedule.isPending(schedule.requested())).isTrue();
+        assertThat(schedule.hasPendingRequest()).isTrue();
     }
 
     @Test

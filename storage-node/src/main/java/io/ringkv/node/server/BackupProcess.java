@@ -52,11 +52,18 @@ final class BackupProcess implements AutoCloseable {
     record Outcome(long savedAtMs, String error) {}
 
     private final Process process;
+    private final Duration silenceMax;
     private long savedAtMs;
     private String lastMessage = "";
 
     /** @param scratch the directory for temporary files */
     BackupProcess(Path scratch) throws IOException {
+        this(MAIN_CLASS, scratch, SILENCE_MAX);
+    }
+
+    /** @param silenceMax the process is stopped when it has reported no progress for this long */
+    BackupProcess(String mainClass, Path scratch, Duration silenceMax) throws IOException {
+        this.silenceMax = silenceMax;
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JVM_OPTIONS);
@@ -64,7 +71,7 @@ final class BackupProcess implements AutoCloseable {
                 "-D" + BackupJob.SCRATCH_PROPERTY + "=" + scratch,
                 "-cp",
                 System.getProperty("java.class.path"),
-                MAIN_CLASS));
+                mainClass));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         // These may start an agent on a port that the node has already.
         builder.environment()
@@ -87,8 +94,8 @@ final class BackupProcess implements AutoCloseable {
                 if (!isWanted.getAsBoolean()) {
                     return stop("the backup was cancelled, because the destination has changed");
                 }
-                if (System.nanoTime() - heardAt > SILENCE_MAX.toNanos()) {
-                    return stop("the backup has made no progress for " + SILENCE_MAX.toMinutes()
+                if (System.nanoTime() - heardAt > silenceMax.toNanos()) {
+                    return stop("the backup has made no progress for " + silenceMax.toMinutes()
                             + " minutes, and was stopped; check " + job.destination());
                 }
             }

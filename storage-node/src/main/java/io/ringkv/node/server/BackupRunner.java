@@ -83,7 +83,7 @@ final class BackupRunner implements AutoCloseable {
     }
 
     private boolean mustStart(BackupSchedule schedule) {
-        return schedule.isPending(schedule.requested())
+        return schedule.hasPendingRequest()
                 || schedule.isDue(System.currentTimeMillis())
                         && System.nanoTime() - attemptEndedAt >= backoff.toNanos();
     }

@@ -13,7 +13,6 @@ import static io.ringkv.redis.session.SessionHandler.session;
 
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.BackupSchedule;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
@@ -68,8 +67,7 @@ public final class ServerCommands {
         if (call.count() > 2 || call.count() == 2 && !call.option(1).equals("schedule")) {
             throw RespException.syntax();
         }
-        BackupSchedule backups = call.client().server().backups();
-        boolean isRunning = backups.isPending(backups.requested());
+        boolean isRunning = call.client().server().backups().hasPendingRequest();
         if (isRunning && call.count() == 1) {
             throw new RespException("ERR Background save already in progress");
         }

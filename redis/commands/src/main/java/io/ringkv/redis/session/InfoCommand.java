@@ -197,7 +197,7 @@ public final class InfoCommand {
         field("async_loading", 0);
         field("rdb_changes_since_last_save", node.number("writes"));
         BackupSchedule backups = client.server().backups();
-        field("rdb_bgsave_in_progress", backups.isPending(backups.requested()) ? 1 : 0);
+        field("rdb_bgsave_in_progress", backups.hasPendingRequest() ? 1 : 0);
         field("rdb_last_save_time", backups.savedAtMs() / 1000);
         field("rdb_last_bgsave_status", backups.error().isEmpty() ? "ok" : "err");
         field("aof_rewrite_in_progress", 0);

@@ -193,7 +193,7 @@ final class BackupWriter implements AutoCloseable {
         }
     }
 
-    /** Somebody may have deleted files meanwhile, or a store may have lost them in a crash. */
+    /** A user may have deleted files meanwhile, or a store may have lost them in a crash. */
     private void requireAllStored() throws IOException {
         List<String> missing = new ArrayList<>(StoredBackup.missingFiles(storage, folder, files));
         if (parent != null && StoredBackup.find(storage, parent.folder()) == null) {
