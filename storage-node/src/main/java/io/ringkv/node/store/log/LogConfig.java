@@ -15,6 +15,7 @@ import java.util.function.IntSupplier;
  * @param segmentsMin compaction starts only at this number of segments
  * @param indexBytesMax direct memory up to which puts may grow the index; deletes may grow it to twice that
  * @param indexBytes the memory of the indexes of all open stores that share that limit
+ * @param snapshotBytes the part of that memory that snapshots use; it does not count toward the limit
  * @param zeroFillBytes how many zeros are written ahead of small batches; 0 for none
  * @param storesOnDisk how many shards of a node divide the space that one small store may take
  */
@@ -24,10 +25,13 @@ public record LogConfig(
         int segmentsMin,
         long indexBytesMax,
         AtomicLong indexBytes,
+        AtomicLong snapshotBytes,
         int zeroFillBytes,
         IntSupplier storesOnDisk) {
     /** The shards of a node have one limit, because their indexes differ in size while slots move between them. */
     private static final AtomicLong INDEX_BYTES_OF_PROCESS = new AtomicLong();
+
+    private static final AtomicLong SNAPSHOT_BYTES_OF_PROCESS = new AtomicLong();
 
     private static final int ZERO_FILL_BYTES = 256 << 10;
 
@@ -61,6 +65,7 @@ public record LogConfig(
                 segmentsMin,
                 indexBytesMax,
                 new AtomicLong(),
+                new AtomicLong(),
                 0,
                 () -> 1);
     }
@@ -73,6 +78,7 @@ public record LogConfig(
                 segmentsMin,
                 indexBytesMax,
                 indexBytes,
+                snapshotBytes,
                 ZERO_FILL_BYTES,
                 storesOnDisk);
     }
@@ -94,6 +100,7 @@ public record LogConfig(
                 SEGMENTS_MIN,
                 Math.min(index, INDEX_BYTES_PER_HEAP_BYTE * Runtime.getRuntime().maxMemory()),
                 INDEX_BYTES_OF_PROCESS,
+                SNAPSHOT_BYTES_OF_PROCESS,
                 0,
                 shards);
     }
@@ -106,12 +113,17 @@ public record LogConfig(
         return configured > 0 ? configured : Runtime.getRuntime().maxMemory();
     }
 
+    /** Returns how far puts may still grow the indexes. */
+    long indexBytesLeft() {
+        return indexBytesMax - (indexBytes.get() - snapshotBytes.get());
+    }
+
     /**
-     * Returns the memory for the old locations of rows that change while a backup is read, enough for a million of
-     * them.
+     * Snapshots may borrow half of the memory that is reserved for deletes. They need about half as much for a key as
+     * the index does, so that suffices even if all keys of a full store change during a backup.
      */
-    long snapshotBytesMax() {
-        return Math.min(indexBytesMax / 16, OTHER_MEMORY_BYTES / 2);
+    boolean hasMemoryForSnapshots() {
+        return indexBytes.get() <= indexBytesMax + indexBytesMax / 2;
     }
 
     /**

@@ -176,7 +176,7 @@ public final class LogStore implements KeyValueStore {
 
     @Override
     public RowSnapshot snapshot(SlotSet slots) {
-        return scans.snapshot(slots, config.snapshotBytesMax());
+        return scans.snapshot(slots, memory, config);
     }
 
     @Override
@@ -199,7 +199,7 @@ public final class LogStore implements KeyValueStore {
     /** Returns the free index memory when it gets scarce. Disk space is monitored elsewhere. */
     @Override
     public long bytesLeft() {
-        long left = config.indexBytesMax() - config.indexBytes().get();
+        long left = config.indexBytesLeft();
         long reserved = config.indexBytesMax() / RESERVE_DIVISOR;
         return left > 2 * reserved ? Long.MAX_VALUE : left - reserved;
     }
@@ -207,6 +207,7 @@ public final class LogStore implements KeyValueStore {
     @Override
     public void close() {
         if (guard.close()) {
+            scans.closeSnapshots();
             memory.abandon();
             background.awaitAll();
             syncs.close();

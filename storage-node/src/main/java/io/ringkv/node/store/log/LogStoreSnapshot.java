@@ -33,9 +33,9 @@ final class LogStoreSnapshot implements RowSnapshot, SlotOrders.Watcher {
 
     private final Scans scans;
     private final BitSet slots = new BitSet(SlotSet.SLOTS);
-    private final PageMemory memory = new PageMemory();
+    private final PageMemory memory;
+    private final LogConfig config;
     private final SlotIndex oldLocations;
-    private final long oldLocationsBytesMax;
     private final KeyRef key;
     private final Deque<Found> found = new ArrayDeque<>();
     private @Nullable Found current;
@@ -51,10 +51,15 @@ final class LogStoreSnapshot implements RowSnapshot, SlotOrders.Watcher {
 
     private boolean invalidated;
 
-    LogStoreSnapshot(Scans scans, SlotSet slots, long seed, long oldLocationsBytesMax) {
+    /**
+     * @param memory that of the live index, which reuses the pages afterwards. Memory of the snapshot's own would be
+     *     freed only by a collection of the old generation, and so would pile up from backup to backup.
+     */
+    LogStoreSnapshot(Scans scans, SlotSet slots, long seed, PageMemory memory, LogConfig config) {
         this.scans = scans;
+        this.memory = memory;
+        this.config = config;
         this.oldLocations = new SlotIndex(memory, seed);
-        this.oldLocationsBytesMax = oldLocationsBytesMax;
         this.key = new KeyRef(seed);
         slots.addTo(this.slots);
         seekSlot(0);
@@ -74,12 +79,27 @@ final class LogStoreSnapshot implements RowSnapshot, SlotOrders.Watcher {
                 && changed.space == SPACE
                 && slots.get(changed.slot)
                 && oldLocations.get(changed) == RowLocation.NONE) {
+            long usedBytes = memory.usedBytes();
             oldLocations.put(changed, old == RowLocation.NONE ? ABSENT : old);
-            if (memory.usedBytes() > oldLocationsBytesMax) {
-                invalidated = true;
-                end();
-            }
+            countChangeFrom(usedBytes);
         }
+        if (slot < SlotSet.SLOTS && !config.hasMemoryForSnapshots()) {
+            invalidated = true;
+            end();
+        }
+    }
+
+    private void countChangeFrom(long usedBytes) {
+        if (memory.usedBytes() != usedBytes) {
+            config.snapshotBytes().addAndGet(memory.usedBytes() - usedBytes);
+        }
+    }
+
+    private void leaveSlot() {
+        long usedBytes = memory.usedBytes();
+        oldLocations.clear(slot);
+        countChangeFrom(usedBytes);
+        seekSlot(slot + 1);
     }
 
     @Override
@@ -92,8 +112,7 @@ final class LogStoreSnapshot implements RowSnapshot, SlotOrders.Watcher {
         requireValid();
         while (found.isEmpty() && slot < SlotSet.SLOTS) {
             if (slotExhausted) {
-                oldLocations.clear(slot);
-                seekSlot(slot + 1);
+                leaveSlot();
             } else {
                 readHashRange();
             }
@@ -191,7 +210,9 @@ final class LogStoreSnapshot implements RowSnapshot, SlotOrders.Watcher {
     }
 
     private void end() {
-        slot = SlotSet.SLOTS;
+        while (slot < SlotSet.SLOTS) {
+            leaveSlot();
+        }
         found.clear();
         current = null;
     }

@@ -4,6 +4,7 @@ import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.OrderedKeys;
+import io.ringkv.node.store.log.index.PageMemory;
 import io.ringkv.node.store.log.index.SlotIndex;
 import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.protocol.view.SlotSet;
@@ -45,13 +46,19 @@ final class Scans {
         return cursor;
     }
 
-    /** @param snapshotBytesMax memory for the old locations of rows that change before they are read */
-    RowSnapshot snapshot(SlotSet slots, long snapshotBytesMax) {
+    RowSnapshot snapshot(SlotSet slots, PageMemory memory, LogConfig config) {
         guard.check();
-        LogStoreSnapshot snapshot = new LogStoreSnapshot(this, slots, seed, snapshotBytesMax);
+        LogStoreSnapshot snapshot = new LogStoreSnapshot(this, slots, seed, memory, config);
         open.put(snapshot, ++opened);
         logState.orders.opened(snapshot);
         return snapshot;
+    }
+
+    void closeSnapshots() {
+        open.keySet().stream()
+                .filter(LogStoreSnapshot.class::isInstance)
+                .toList()
+                .forEach(RowCursor::close);
     }
 
     void closed(RowCursor cursor) {

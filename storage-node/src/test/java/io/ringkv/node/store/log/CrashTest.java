@@ -36,8 +36,8 @@ import java.util.concurrent.atomic.AtomicLong;
 @Tag("thorough")
 class CrashTest {
     private static final LogConfig TINY = new LogConfig(2_000, 8_000, 2, 64 << 20);
-    private static final LogConfig ZERO_FILLED =
-            new LogConfig(2_000, 8_000, 2, 64 << 20, new AtomicLong(), 4_096, () -> 1);
+    private static final LogConfig ZERO_FILLED = new LogConfig(
+            2_000, 8_000, 2, 64 << 20, new AtomicLong(), new AtomicLong(), 4_096, () -> 1);
     private static final int WRITES = 700;
     private static final int KEYS = 60;
     private static final int SLOTS = 10;

@@ -57,17 +57,68 @@ class LogStoreTest extends KeyValueStoreContract {
     }
 
     @Test
-    void a_snapshot_is_aborted_when_its_old_row_locations_need_too_much_memory() {
-        LogConfig smallIndexConfig = new LogConfig(16 << 10, 1 << 20, 2, 4 << 20);
-        try (KeyValueStore small = LogStore.open(temp.resolve("small"), smallIndexConfig);
+    void a_snapshot_of_a_nearly_full_store_survives_a_change_of_every_key_and_refuses_no_write() {
+        LogConfig config = new LogConfig(16 << 10, 1 << 20, 2, 1 << 20);
+        try (KeyValueStore small = LogStore.open(temp.resolve("small"), config)) {
+            int keys = 0;
+            for (; small.bytesLeft() == Long.MAX_VALUE; keys += 100) {
+                change(
+                        small,
+                        keys,
+                        1,
+                        keys + 100,
+                        (batch, key) -> batch.put(RowSpace.DATA, 1, key, Rows.bytes("old")));
+            }
+            long bytesLeft = small.bytesLeft();
+            long indexBytes = config.indexBytes().get();
+
+            try (RowSnapshot snapshot = small.snapshot(SlotSet.ALL)) {
+                change(
+                        small,
+                        0,
+                        1,
+                        keys,
+                        (batch, key) -> batch.put(RowSpace.DATA, 1, key, Rows.bytes("new")));
+
+                assertThat(small.bytesLeft()).isEqualTo(bytesLeft);
+                int read = 0;
+                for (; snapshot.next(); read++) {
+                    assertThat(snapshot.row()).isEqualTo(Rows.bytes("old"));
+                }
+                assertThat(read).isEqualTo(keys);
+            }
+            assertThat(config.indexBytes()).hasValue(indexBytes);
+        }
+    }
+
+    @Test
+    void a_snapshot_is_aborted_and_returns_its_memory_when_the_index_needs_that() {
+        LogConfig config = new LogConfig(16 << 10, 1 << 20, 2, 512 << 10);
+        try (KeyValueStore small = LogStore.open(temp.resolve("small"), config);
                 RowSnapshot snapshot = small.snapshot(SlotSet.ALL)) {
             fill(small, 1, 0, 1_000);
             assertThat(snapshot.isInvalidated()).isFalse();
             fill(small, 1, 1_000, 20_000);
             assertThat(snapshot.isInvalidated()).isTrue();
+            assertThat(config.snapshotBytes()).hasValue(0);
             assertThatThrownBy(snapshot::next).isInstanceOf(IllegalStateException.class);
             assertThat(scan(small, 1)).hasSize(20_000);
         }
+    }
+
+    @Test
+    void a_store_that_is_closed_before_its_snapshot_leaves_the_shared_limit_free() {
+        LogConfig config = new LogConfig(16 << 10, 1 << 20, 2, 1 << 20);
+        KeyValueStore small = LogStore.open(temp.resolve("small"), config);
+        RowSnapshot snapshot = small.snapshot(SlotSet.ALL);
+        fill(small, 1, 0, 1_000);
+        assertThat(config.snapshotBytes()).hasPositiveValue();
+
+        small.close();
+        snapshot.close();
+
+        assertThat(config.indexBytes()).hasValue(0);
+        assertThat(config.snapshotBytes()).hasValue(0);
     }
 
     private static void change(KeyValueStore store, int from, int step, int to, Change change) {
