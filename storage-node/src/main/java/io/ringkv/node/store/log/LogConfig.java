@@ -120,10 +120,12 @@ public record LogConfig(
 
     /**
      * Snapshots may borrow half of the memory that is reserved for deletes. They need about half as much for a key as
-     * the index does, so that suffices even if all keys of a full store change during a backup.
+     * the index does, so nearly all keys of a full store may change during a backup. A store whose index has
+     * taken that memory itself can still be backed up under a light load.
      */
     boolean hasMemoryForSnapshots() {
-        return indexBytes.get() <= indexBytesMax + indexBytesMax / 2;
+        return indexBytes.get() <= indexBytesMax + indexBytesMax / 2
+                || snapshotBytes.get() <= Math.min(indexBytesMax / 16, OTHER_MEMORY_BYTES / 2);
     }
 
     /**

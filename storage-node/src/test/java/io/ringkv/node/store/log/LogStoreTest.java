@@ -107,6 +107,20 @@ class LogStoreTest extends KeyValueStoreContract {
     }
 
     @Test
+    void a_snapshot_of_a_store_far_above_its_index_limit_survives_a_few_changes() {
+        LogConfig config = new LogConfig(16 << 10, 1 << 20, 2, 128 << 10);
+        try (KeyValueStore small = LogStore.open(temp.resolve("small"), config)) {
+            fill(small, 1, 0, 20_000);
+            assertThat(config.indexBytes()).hasValueGreaterThan(2 * config.indexBytesMax());
+
+            try (RowSnapshot snapshot = small.snapshot(SlotSet.ALL)) {
+                fill(small, 1, 0, 10);
+                assertThat(snapshot.isInvalidated()).isFalse();
+            }
+        }
+    }
+
+    @Test
     void a_store_that_is_closed_before_its_snapshot_leaves_the_shared_limit_free() {
         LogConfig config = new LogConfig(16 << 10, 1 << 20, 2, 1 << 20);
         KeyValueStore small = LogStore.open(temp.resolve("small"), config);
