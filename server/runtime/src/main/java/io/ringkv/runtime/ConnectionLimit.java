@@ -32,7 +32,8 @@ final class ConnectionLimit {
 
     static final Reply EXCEEDED = Reply.error(
                     ErrorCode.OVERLOADED,
-                    "max number of clients reached; close some connections, share them, or raise maxclients")
+                    "max number of clients reached; close some connections, share them, or raise maxclients, which allows at most "
+                            + MAX + " connections")
             .with("retry-after", "1s");
 
     /** Redis clients recognize this text. */

@@ -271,7 +271,7 @@ class ServerOptionsTest {
                     new InputStreamReader(last.getInputStream(), StandardCharsets.UTF_8));
             assertThat(response.readLine())
                     .startsWith("ERR BUSY OVERLOADED retry-after=1s")
-                    .contains("max number of clients reached", "close some");
+                    .contains("max number of clients reached", "close some", "10240 connections");
             assertThat(response.readLine()).isNull();
             Socket first = all.get(0);
             first.getOutputStream().write("GET absent\n".getBytes(StandardCharsets.US_ASCII));
