@@ -78,7 +78,7 @@ spec:
                   - { key: app, operator: In, values: [ringkv, ringkv-node] }
       containers:
         - name: ringkv
-          image: ringkv:0.4.0
+          image: ringkv:0.5.0
           args: [server]
           # Each variable is an option of kv server: KV_DATA_DIR is --data-dir.
           env:

@@ -2,5 +2,5 @@ apiVersion: v2
 name: ringkv
 description: A distributed key-value store that speaks the Redis protocol
 type: application
-version: 0.4.0
-appVersion: 0.4.0
+version: 0.5.0
+appVersion: 0.5.0
