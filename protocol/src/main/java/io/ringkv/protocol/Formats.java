@@ -90,6 +90,9 @@ public final class Formats {
     /** The first format whose members can store deadlines of hash fields, JSON documents and Bloom filters. */
     public static final int REDIS_8_VALUES = 4;
 
+    /** The first format whose members can lower the highest deleted id of a stream, as a restore may have to. */
+    public static final int FORCED_STREAM_IDS = 5;
+
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 
     private Formats() {}

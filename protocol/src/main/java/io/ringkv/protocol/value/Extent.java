@@ -55,20 +55,36 @@ public record Extent(int offset, byte[] bytes) {
         int start = skipZeros(0);
         while (start < bytes.length) {
             int limit = Math.min(bytes.length, start + blockBytes - (offset + start) % blockBytes);
-            int end = start + 1;
-            // Searching backwards from the end of a possible hole skips most bytes of dense data.
-            int probe = Math.min(limit, end + holeBytesMin);
-            while (probe > end) {
-                if (bytes[probe - 1] == 0) {
-                    probe--;
-                } else {
-                    end = probe;
-                    probe = Math.min(limit, end + holeBytesMin);
-                }
-            }
+            int end = endOfPiece(start, limit, holeBytesMin);
             pieces.accept(within(offset + start, offset + end));
             start = skipZeros(end);
         }
+    }
+
+    /** Whether more than half of the bytes are in holes of at least this many zeros. */
+    public boolean isSparse(int holeBytesMin) {
+        long stored = 0;
+        for (int start = skipZeros(0); start < bytes.length; ) {
+            int end = endOfPiece(start, bytes.length, holeBytesMin);
+            stored += end - start;
+            start = skipZeros(end);
+        }
+        return 2 * stored < bytes.length;
+    }
+
+    private int endOfPiece(int start, int limit, int holeBytesMin) {
+        int end = start + 1;
+        // Searching backwards from the end of a possible hole skips most bytes of dense data.
+        int probe = Math.min(limit, end + holeBytesMin);
+        while (probe > end) {
+            if (bytes[probe - 1] == 0) {
+                probe--;
+            } else {
+                end = probe;
+                probe = Math.min(limit, end + holeBytesMin);
+            }
+        }
+        return end;
     }
 
     private int skipZeros(int from) {

@@ -48,6 +48,22 @@ class PagedStringsTest {
     }
 
     @Test
+    void a_string_that_is_written_whole_is_paged_if_it_is_mostly_zeros() throws RespException {
+        store.setLimits(new StringLimits(Limits.DEFAULT, 1_024, true));
+        byte[] value = new byte[1_000_000];
+        for (int i = 0; i < value.length; i += 1_000) {
+            value[i] = 1;
+        }
+        run("SET k", value);
+        assertThat(number("MEMORY USAGE k")).isLessThan(50_000);
+        assertThat(run("GET k").bytes()).isEqualTo(value);
+
+        Arrays.fill(value, 0, value.length / 2, (byte) 1);
+        run("SET k", value);
+        assertThat(isPaged()).isFalse();
+    }
+
+    @Test
     void memory_usage_counts_extents_of_unequal_sizes_and_no_zeros() throws RespException {
         store.setLimits(new StringLimits(Limits.DEFAULT, 1_024, true));
         run("SETRANGE k 500000", "x".repeat(20_000));

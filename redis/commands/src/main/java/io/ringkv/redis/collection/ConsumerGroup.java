@@ -108,7 +108,9 @@ public final class ConsumerGroup {
         boolean isCounted = entriesRead != StreamValue.UNKNOWN
                 && !stream.firstId().isAfter(lastDelivered)
                 && !stream.hasGapFrom(lastDelivered);
-        setPosition(id, isCounted ? entriesRead + 1 : stream.entriesAddedThrough(id));
+        setPosition(
+                id,
+                isCounted ? StreamValue.increment(entriesRead) : stream.entriesAddedThrough(id));
     }
 
     /** Returns the number of entries that the group has yet to read; null if deletions have made that unknown. */

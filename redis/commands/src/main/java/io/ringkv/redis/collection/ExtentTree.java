@@ -20,6 +20,11 @@ record ExtentTree(Tree tree, PageBuffer pages) {
     /** A large write leaves large extents, so that the string has few rows. */
     private static final int LARGE_EXTENT_PAGES = 32;
 
+    /** Returns how many zeros in a row are left out. */
+    static int holeBytesMin(int pageBytes) {
+        return pageBytes / 4;
+    }
+
     static byte[] key(int offset) {
         return ByteBuffer.allocate(Integer.BYTES).putInt(offset).array();
     }
@@ -51,7 +56,7 @@ record ExtentTree(Tree tree, PageBuffer pages) {
 
     /** Merges the bytes with the extents that they overlap or nearly touch, and splits the result again. */
     void write(Extent written) {
-        int holeBytes = pages.pageBytes() / 4;
+        int holeBytes = holeBytesMin(pages.pageBytes());
         int smallBytes = SMALL_EXTENT_PAGES * pages.pageBytes();
         int from = written.offset() - Math.min(holeBytes, written.offset() % smallBytes);
         int to = written.end() + Math.min(holeBytes, Math.floorMod(-written.end(), smallBytes));

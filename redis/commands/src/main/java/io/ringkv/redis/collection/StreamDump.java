@@ -12,7 +12,8 @@ import java.util.Objects;
 
 /**
  * The commands that rebuild a stream. A pending entry can only be claimed while its entry exists, so one whose entry was
- * deleted gets a placeholder, which is deleted again at the end.
+ * deleted gets a placeholder, which is deleted again at the end. That can raise the highest deleted id, so a restore adds
+ * {@code FORCE} to the final {@code XSETID}.
  */
 final class StreamDump implements Iterator<List<byte[]>> {
     private final byte[] key;
@@ -88,7 +89,9 @@ final class StreamDump implements Iterator<List<byte[]>> {
         if (stream.get(id) != null) {
             return List.of();
         }
-        return id.isAfter(stream.maxDeletedId()) && stream.countBefore(id) == 0
+        return id.isAfter(stream.maxDeletedId())
+                        && stream.countBefore(id) == 0
+                        && !id.equals(StreamId.MAX)
                 ? words("XTRIM", key, "MINID", id.next())
                 : words("XDEL", key, id);
     }

@@ -86,6 +86,11 @@ public final class StreamValue {
         return maxDeletedId;
     }
 
+    /** Commands can set a stream's counters to the maximum, and no command would take a negative one back in a restore. */
+    public static long increment(long counter) {
+        return Math.max(counter, counter + 1);
+    }
+
     public long entriesAdded() {
         return entriesAdded;
     }
@@ -104,7 +109,7 @@ public final class StreamValue {
             at += field.length;
         }
         entries.put(key(id), value);
-        setCounters(id, maxDeletedId, Math.max(entriesAdded, entriesAdded + 1));
+        setCounters(id, maxDeletedId, increment(entriesAdded));
     }
 
     /** Returns whether the entry existed. */

@@ -1,6 +1,7 @@
 package io.ringkv.redis.collection;
 
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.value.Extent;
 
 /**
  * How long a string may be, and from which length on it is stored in pages.
@@ -17,9 +18,11 @@ public record StringLimits(Limits protocol, int pageBytes, boolean mayPage) {
         return mayPage ? protocol.stringBytesMax() : protocol.valueBytesMax();
     }
 
-    /** Whether a string of this length is paged when it is written whole. */
-    public boolean pagesWhole(int length) {
-        return mayPage && length > WHOLE_FLAT_PAGES_MAX * pageBytes;
+    /** Whether a string is paged when it is written whole. A sparse one then takes no more space than where it was copied from. */
+    public boolean pagesWhole(byte[] value) {
+        return pagesEdited(value.length)
+                && (value.length > WHOLE_FLAT_PAGES_MAX * pageBytes
+                        || new Extent(0, value).isSparse(ExtentTree.holeBytesMin(pageBytes)));
     }
 
     /** Whether a string of this length is paged when a part of it is written. */

@@ -292,7 +292,7 @@ public final class Keyspace {
 
     /** Returns what the key's row holds for a new string. Its pages, if any, are written by {@link #commit}. */
     public StoredValue encode(byte[] key, byte[] value) {
-        if (!stringLimits().pagesWhole(value.length)) {
+        if (!stringLimits().pagesWhole(value)) {
             return StoredValue.ofString(value);
         }
         StringValue paged = newString(key, value.length);

@@ -125,7 +125,8 @@ final class Claim {
         if (pending == null ? !forces : pending.idleMs(keys.nowMs()) < idleMin) {
             return;
         }
-        long counted = (pending == null ? 1 : pending.deliveries()) + (onlyIds ? 0 : 1);
+        long before = pending == null ? 1 : pending.deliveries();
+        long counted = onlyIds ? before : StreamValue.increment(before);
         group.assign(
                 id,
                 group.touch(args.bytes(3), keys.nowMs(), true),

@@ -267,7 +267,11 @@ public final class ReadCommands {
                     pending.idleMs(keys.nowMs()),
                     pending.deliveries(),
                     out);
-            group.assign(pending.id(), consumer, keys.nowMs(), pending.deliveries() + 1);
+            group.assign(
+                    pending.id(),
+                    consumer,
+                    keys.nowMs(),
+                    StreamValue.increment(pending.deliveries()));
         }
         for (StreamEntry entry : source.stream.range(range.from(), range.to(), false)) {
             writeDelivered(entry, 0, 0, out);
@@ -312,7 +316,11 @@ public final class ReadCommands {
                 out.nilArray();
             } else {
                 Streams.write(entry, out);
-                group.assign(pending.id(), consumer, keys.nowMs(), pending.deliveries() + 1);
+                group.assign(
+                        pending.id(),
+                        consumer,
+                        keys.nowMs(),
+                        StreamValue.increment(pending.deliveries()));
             }
         }
     }

@@ -9,6 +9,7 @@ import static io.ringkv.redis.command.KeySpec.Access.METADATA;
 import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;
@@ -78,7 +79,7 @@ public final class StreamCommands {
                     .key(1, WRITE)
                     .summary("Deletes the oldest entries; fewer with ~ before the threshold."),
             write(
-                            "XSETID key last-id [ENTRIESADDED count] [MAXDELETEDID id]",
+                            "XSETID key last-id [ENTRIESADDED count] [MAXDELETEDID id] [FORCE]",
                             -3,
                             StreamCommands::xsetid)
                     .key(1, WRITE)
@@ -197,8 +198,13 @@ public final class StreamCommands {
         StreamId id = Streams.id(args, 2);
         long added = -1;
         StreamId maxDeleted = StreamId.MIN;
+        boolean isForced = false;
         for (int i = 3; i < args.count(); i += 2) {
-            if (args.is(i, "entriesadded", 1)) {
+            if (i == args.count() - 1
+                    && args.is(i, "force", 0)
+                    && keys.format() >= Formats.FORCED_STREAM_IDS) {
+                isForced = true;
+            } else if (args.is(i, "entriesadded", 1)) {
                 args.integer(i + 1);
                 added = args.integer(i + 1, 0, Long.MAX_VALUE, "entries_added must be positive");
             } else if (args.is(i, "maxdeletedid", 1)) {
@@ -212,7 +218,8 @@ public final class StreamCommands {
         if (!stream.exists()) {
             throw RespException.noSuchKey();
         }
-        requireNotSmaller(id, stream.maxDeletedId(), "current max_deleted_entry_id");
+        StreamId deleted = isForced ? StreamId.MIN : stream.maxDeletedId();
+        requireNotSmaller(id, deleted, "current max_deleted_entry_id");
         for (StreamEntry top : stream.range(Math.max(0, stream.size() - 1), stream.size(), false)) {
             requireNotSmaller(id, top.id(), "the target stream top item");
         }
@@ -222,7 +229,7 @@ public final class StreamCommands {
         }
         stream.setCounters(
                 id,
-                maxDeleted.equals(StreamId.MIN) ? stream.maxDeletedId() : maxDeleted,
+                maxDeleted.equals(StreamId.MIN) ? deleted : maxDeleted,
                 added < 0 ? stream.entriesAdded() : added);
         out.ok();
     }

@@ -96,7 +96,7 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
         boolean isPaged = row != null && row.holdsPagedString();
         return isPaged && request.has(Option.GET)
                 || switch (request.verb()) {
-                    case PUT -> limits.pagesWhole(request.requiredValue().length);
+                    case PUT -> limits.pagesWhole(request.requiredValue());
                     case APPEND -> isPaged || limits.pagesEdited(lengthAfterAppend(request, row));
                     default -> false;
                 };

@@ -53,7 +53,7 @@ public final class RandomCommands {
         if (random.nextInt(25) == 0
                 && words.size() > 2
                 && !template.matches(
-                        ".*(RAND|SCAN|SPOP|NAMES|ASCENDING|EXPIREAT|SETBIT|BITFIELD|SETID|SORT_RO|BITCOUNT|BITPOS|JSON|BF).*")) {
+                        ".*(RAND|SCAN|SPOP|NAMES|ASCENDING|EXPIREAT|SETBIT|BITFIELD|SETID|SORT_RO|BITCOUNT|BITPOS|JSON|BF|0\\.001).*")) {
             int at = 2 + random.nextInt(words.size() - 2);
             switch (random.nextInt(3)) {
                 case 0 -> words.remove(at);

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
 
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +87,49 @@ class KvBackupTest extends ScriptedBackups {
         assertThat(written)
                 .extracting(Request::toString)
                 .anyMatch(put -> put.contains("--until=" + Long.MAX_VALUE));
+    }
+
+    private static Reply partOfList(int number) {
+        CollectionPart part = new CollectionPart(
+                bytes("list"),
+                ValueType.LIST,
+                Row.NEVER,
+                number,
+                number < 3,
+                List.of(List.of(bytes("RPUSH"), bytes("element" + number))));
+        return page(0).withItem(Item.of("PART").with("v", "1.1").withBlock(part.encode()));
+    }
+
+    @Test
+    void a_key_that_the_cluster_refuses_is_named_and_the_others_are_restored() throws IOException {
+        pages.addAll(1, List.of(partOfList(1), partOfList(2), partOfList(3)));
+        Path folder = createBackup();
+        writeReply = write -> write.database() == 3
+                        || write.verb() == Verb.BATCH && write.parts().size() == 2
+                ? Reply.error(ErrorCode.TOO_LARGE, "it is too large")
+                : Reply.ok();
+
+        assertThat(run("backup", "restore", folder.toString())).isEqualTo(ExitCode.REJECTED);
+
+        assertThat(err())
+                .contains("cannot restore list: it is too large")
+                .contains("cannot restore a in database 3: it is too large")
+                .contains("restored 2 keys", "the 2 key(s) named above are not restored");
+        assertThat(written)
+                .as("the list is not left incomplete")
+                .filteredOn(write -> Arrays.equals(write.key(), bytes("list")))
+                .extracting(Request::verb)
+                .containsExactly(Verb.BATCH, Verb.BATCH, Verb.DELETE);
+    }
+
+    @Test
+    void an_error_that_is_not_about_its_key_ends_the_restore() throws IOException {
+        Path folder = createBackup();
+        writeReply = write -> Reply.error(ErrorCode.NOT_AUTHORIZED, "this user may not write");
+
+        assertThat(run("backup", "restore", folder.toString())).isEqualTo(ExitCode.NOT_ALLOWED);
+
+        assertThat(err()).containsOnlyOnce("cannot restore").contains("--replace starts over");
     }
 
     @Test

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Runs {@code kv backup} against a one-node cluster with scripted replies. Only its key {@code a} exists. */
@@ -37,6 +38,10 @@ abstract class ScriptedBackups extends InProcessKv {
     final List<Reply> pages = new ArrayList<>();
     final ConcurrentLinkedQueue<Request> written = new ConcurrentLinkedQueue<>();
     long existingKeys;
+
+    /** Returns the reply to a write, which may be a batch. */
+    Function<Request, Reply> writeReply = write -> Reply.ok();
+
     final AtomicLong nowMs = new AtomicLong(System.currentTimeMillis());
 
     @BeforeEach
@@ -62,9 +67,9 @@ abstract class ScriptedBackups extends InProcessKv {
         if (request.verb() == Verb.COUNT) {
             return Reply.ok().with("keys", 0).with("db3", existingKeys);
         }
-        if (request.verb() == Verb.PUT) {
+        if (List.of(Verb.PUT, Verb.BATCH, Verb.DELETE).contains(request.verb())) {
             written.add(request);
-            return Reply.ok();
+            return writeReply.apply(request);
         }
         if (request.verb() == Verb.EXISTS) {
             return request.argument(0).equals("a") ? Reply.ok() : Reply.notFound();

@@ -340,11 +340,11 @@ public final class BackupCommand extends InspectCommand {
             }
             return scope().isEverything() && !dryRun
                     ? restoreAll(chain, Objects.requireNonNull(cluster))
-                    : restoreSome(chain);
+                    : restoreSome(chain, Objects.requireNonNull(cluster));
         }
     }
 
-    private int restoreSome(BackupChain backup) throws IOException {
+    private int restoreSome(BackupChain backup, Cluster cluster) throws IOException {
         RestorePreview preview = RestorePreview.of(options(), backup, scope());
         write(preview.report());
         options().streams().out().flush();
@@ -358,9 +358,16 @@ public final class BackupCommand extends InspectCommand {
                             yes || replace || preview.overwritten() == 0,
                             "this overwrites " + preview.overwritten() + " keys",
                             "nothing was written");
-            new Restorer(options(), backup, scope()).write();
+            return reportRefused(new Restorer(options(), backup, scope()).write(cluster));
         }
         return ExitCode.OK;
+    }
+
+    private int reportRefused(long keys) {
+        if (keys > 0) {
+            warn("the " + keys + " key(s) named above are not restored; all others are");
+        }
+        return keys > 0 ? ExitCode.REJECTED : ExitCode.OK;
     }
 
     private int restoreAll(BackupChain backup, Cluster cluster) {
@@ -375,17 +382,17 @@ public final class BackupCommand extends InspectCommand {
         }
         // FLUSHALL leaves the libraries, so the cluster's own backup would conflict with them.
         restorer.setLibrariesAndSettings(cluster, replace || isOwn);
-        restorer.write();
+        long refused = restorer.write(cluster);
         boolean isEqual = restorer.matches(this::write);
         // Restore the users last, because that may revoke this command's own permissions.
         if (users) {
             restorer.setUsers(cluster);
         }
-        if (!isEqual) {
+        if (!isEqual && refused == 0) {
             warn(
                     "the cluster and the backup differ. Either something else writes to the cluster, or it had keys that the backup lacks");
             return ExitCode.FOUND_PROBLEMS;
         }
-        return ExitCode.OK;
+        return reportRefused(refused);
     }
 }

@@ -1,15 +1,10 @@
 package io.ringkv.client.command.backup;
 
-import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.content.ContentDigest;
-import io.ringkv.client.command.content.PartRequests;
-import io.ringkv.client.command.content.RequestPipeline;
 import io.ringkv.client.command.invocation.CommonOptions;
-import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.invocation.InterruptHook;
-import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.hashing.Slots;
 import io.ringkv.options.CommandException;
@@ -20,15 +15,12 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Libraries;
 import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.message.KeyEvents;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -66,69 +58,21 @@ final class Restorer {
         }
     }
 
-    void write() {
-        TransferProgress transfer = new TransferProgress(options, "restored");
-        long[] written = {0};
-        // For each request in flight, whether it completes a key.
-        Deque<Boolean> endsKey = new ArrayDeque<>();
-        long now = System.currentTimeMillis();
-        RequestPipeline pipeline =
-                new RequestPipeline(options.requestTimeout(), new RequestPipeline.ReplyHandler() {
-                    @Override
-                    public void onReply(Reply reply) {
-                        if (reply.isError()) {
-                            end(ExitCode.of(reply), reply.text());
-                        }
-                        written[0] += endsKey.remove() ? 1 : 0;
-                        transfer.show(written[0]);
-                    }
-
-                    @Override
-                    public void onFailure(KvException why) {
-                        end(ExitCode.of(why), FailureMessage.text(why));
-                    }
-
-                    private void end(int code, String why) {
-                        transfer.clearLine();
-                        throw new CommandException(code, why);
-                    }
-                });
+    /** Returns the number of keys that the cluster has refused. Each was named, and all others are written. */
+    long write(Cluster cluster) {
+        int format = cluster.view().format();
         try (RingKvClient client = Cluster.connect(options, "kv-restore");
                 InterruptHook interruption = new InterruptHook(
                         () -> options.printMessage("interrupted; " + retryHint))) {
             Objects.requireNonNull(interruption);
-            backup.forEach(scope::hasDatabase, new BackupChain.Entries() {
-                @Override
-                public void string(int database, Request put) {
-                    if (scope.hasKey(put.key())
-                            && BackupChain.isLive(BackupChain.expiryMs(put), now)) {
-                        endsKey.add(true);
-                        pipeline.send(client.database(database), put);
-                    }
-                }
-
-                @Override
-                public void part(int database, CollectionPart part) {
-                    if (scope.hasKey(part.key()) && BackupChain.isLive(part.expiryMs(), now)) {
-                        endsKey.add(!part.more());
-                        pipeline.send(client.database(database), PartRequests.write(part));
-                    } else if (scope.isEverything() && part.isFirst() && part.more()) {
-                        // An interrupted restore may have left the first parts, which have no
-                        // expiry.
-                        endsKey.add(false);
-                        pipeline.send(
-                                client.database(database),
-                                Request.of(Verb.DELETE, part.key(), null));
-                    }
-                }
-            });
-            pipeline.finish();
+            RestoreWriter writer = new RestoreWriter(options, client, scope, format);
+            backup.forEach(scope::hasDatabase, writer);
+            return writer.finish();
         } catch (IOException e) {
             throw unreadable(e);
         } catch (CommandException e) {
             throw new CommandException(e.exitCode(), e.getMessage() + "; " + retryHint);
         }
-        transfer.end(written[0]);
     }
 
     private CommandException unreadable(IOException why) {

@@ -88,6 +88,13 @@ public final class RequestPipeline {
         }
     }
 
+    /** Waits for the reply to the last request for this key. */
+    public void await(byte[] key) {
+        while (inFlightKeys.contains(ByteBuffer.wrap(key))) {
+            awaitOldest();
+        }
+    }
+
     /** Waits for all replies. */
     public void finish() {
         while (!inFlight.isEmpty()) {

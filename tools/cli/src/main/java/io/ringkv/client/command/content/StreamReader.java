@@ -72,11 +72,12 @@ final class StreamReader {
     private void readGroup(List<RespValue> info, byte[] lastId, byte @Nullable [] entriesAdded) {
         byte[] group = required(info, "name");
         byte[] entriesRead = field(info, "entries-read");
+        // The counters alone prove nothing, because XSETID can lower one of them.
         boolean isAhead = entriesRead != null
                 && entriesAdded != null
-                && number(entriesRead) > number(entriesAdded);
+                && number(entriesRead) > number(entriesAdded)
+                && hasGrownSince(entriesAdded);
         byte[] delivered = required(info, "last-delivered-id");
-        // The counters alone prove nothing, because XSETID can lower one of them.
         boolean isBeyondCopy = isAhead && id(delivered).isAfter(id(lastId));
         List<byte[]> create = words("XGROUP", "CREATE", group, isBeyondCopy ? lastId : delivered);
         addOption(create, "ENTRIESREAD", isAhead ? entriesAdded : entriesRead);
@@ -98,6 +99,11 @@ final class StreamReader {
                                 nowMs);
                     }
                 });
+    }
+
+    private boolean hasGrownSince(byte[] entriesAdded) {
+        byte[] now = field(calls.await(calls.send("XINFO", "STREAM", key)), "entries-added");
+        return now == null || number(now) > number(entriesAdded);
     }
 
     /** Leaves out ids whose entries were deleted, because XCLAIM cannot make those pending. */
