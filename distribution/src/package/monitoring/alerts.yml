@@ -138,6 +138,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The replicas of {{ $labels.instance }} are {{ $value | humanize1024 }}B behind. Look at their disks and their network."
+      - alert: RingkvMaintenanceBacklog
+        expr: ringkv_maintenance_backlog_growing_seconds > 300
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} frees deleted and expired keys too slowly, for {{ $value | humanizeDuration }} now. Run kv doctor."
       - alert: RingkvMemoryShort
         expr: rate(ringkv_memory_refusals_total[5m]) > 0
         for: 10m

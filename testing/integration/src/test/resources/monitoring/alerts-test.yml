@@ -318,6 +318,21 @@ tests:
         exp_samples:
           - labels: '{alertname="RingkvReplicasLag"}'
             value: 1
+  - name: RingkvMaintenanceBacklog
+    interval: 1m
+    input_series:
+      - series: 'ringkv_coordinator_has_leader{instance="c"}'
+        values: '1x130'
+      - series: 'ringkv_maintenance_backlog_growing_seconds{instance="a"}'
+        values: '0+60x130'
+      - series: 'ringkv_maintenance_backlog_growing_seconds{instance="b"}'
+        values: '60x130'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2h
+        exp_samples:
+          - labels: '{alertname="RingkvMaintenanceBacklog"}'
+            value: 1
   - name: RingkvMemoryShort
     interval: 1m
     input_series:

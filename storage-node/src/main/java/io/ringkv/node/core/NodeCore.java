@@ -28,9 +28,6 @@ public final class NodeCore implements Actor, DiskEvents {
     private final RequestRouter router;
     private final GracefulShutdown shutdown;
 
-    /** Maintenance skips locked slots, and those of a busy queue are unlocked only between two commit groups. */
-    private boolean isMaintenanceDelayed;
-
     private NodeCore(NodeParts parts) {
         this.parts = parts;
         this.router = new RequestRouter(parts);
@@ -274,11 +271,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.requests.tick(now);
         parts.busyScripts.tick(now);
         parts.transactions.tick(now);
-        boolean mustWait = parts.transactions.hasOpenGroup();
-        if (isMaintenanceDelayed || !mustWait) {
-            tickMaintenance(now);
-        }
-        isMaintenanceDelayed = mustWait;
+        parts.maintenance.tick(now);
         parts.clients.tick(now);
         parts.scans.tick(now);
         parts.backups.tick(now);
@@ -292,14 +285,6 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.repair.tick(now);
     }
 
-    private void tickMaintenance(long now) {
-        parts.sessionFloors.tick(now);
-        parts.purges.tick(now);
-        parts.expiries.tick(now);
-        parts.flushedKeys.tick(now);
-        parts.pageCollector.tick(now);
-    }
-
     @Override
     public boolean hasPendingWork() {
         return parts.clients.hasPendingWork()
@@ -307,9 +292,7 @@ public final class NodeCore implements Actor, DiskEvents {
                 || parts.scans.hasPendingWork()
                 || parts.backups.hasPendingWork()
                 || parts.subscriptions.hasPendingWork()
-                || parts.expiries.hasPendingWork()
-                || parts.flushedKeys.hasPendingWork()
-                || parts.pageCollector.hasPendingWork()
+                || parts.maintenance.hasPendingWork()
                 || parts.requests.hasPendingWork()
                 || parts.chunkRequests.hasPendingWork()
                 || parts.transferInstaller.hasPendingWork()
@@ -340,18 +323,10 @@ public final class NodeCore implements Actor, DiskEvents {
             parts.data.startServing(now, serving);
         }
         parts.transactions.beginTurnEnd(now);
-        if (isMaintenanceDelayed && !parts.transactions.hasOpenGroup()) {
-            isMaintenanceDelayed = false;
-            tickMaintenance(now);
-        }
         parts.requests.continueLargeWrites(now);
-        parts.evictions.endTurn(now);
-        parts.expiries.endTurn(now);
-        parts.flushedKeys.endTurn(now);
-        if (parts.pageCollector.collectLockedSlots()) {
+        if (parts.maintenance.endTurn(now)) {
             parts.data.retryWaiting(now);
         }
-        parts.pageCollector.endTurn(now);
         parts.requests.writes.log.endTurn(parts.durableEffects);
         parts.peers.endTurn(now);
         parts.replyCacheSync.endTurn();

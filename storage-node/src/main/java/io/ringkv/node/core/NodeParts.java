@@ -20,12 +20,8 @@ import io.ringkv.node.core.follow.Subscriptions;
 import io.ringkv.node.core.forward.FrameReceiver;
 import io.ringkv.node.core.forward.FrameSender;
 import io.ringkv.node.core.gossip.GossipLink;
-import io.ringkv.node.core.maintenance.Evictions;
-import io.ringkv.node.core.maintenance.Expiries;
-import io.ringkv.node.core.maintenance.FlushedKeyCollector;
-import io.ringkv.node.core.maintenance.PageCollector;
-import io.ringkv.node.core.maintenance.Purges;
-import io.ringkv.node.core.maintenance.SessionFloors;
+import io.ringkv.node.core.maintenance.Maintenance;
+import io.ringkv.node.core.maintenance.MaintenanceContext;
 import io.ringkv.node.core.move.MovedSlotCleanup;
 import io.ringkv.node.core.move.PrimaryHandoff;
 import io.ringkv.node.core.move.Promotion;
@@ -110,12 +106,7 @@ final class NodeParts {
     final ReplyCacheSync replyCacheSync;
     final ScriptKill scriptKill;
     final BusyScripts busyScripts;
-    final SessionFloors sessionFloors;
-    final Purges purges;
-    final Expiries expiries;
-    final Evictions evictions;
-    final PageCollector pageCollector;
-    final FlushedKeyCollector flushedKeys;
+    final Maintenance maintenance;
     final PrimaryHandoff handoff;
     final Promotion promotion;
     final MovedSlotCleanup movedSlotCleanup;
@@ -261,17 +252,22 @@ final class NodeParts {
                 new PeerRequests(network, handshakes, stream, reports, replyCache, chunkRequests);
         probes = new Probes(network);
         peerReplies = new PeerReplies(peers, primaryRoles, termRecovery, requests.reads, viewFetch);
-        sessionFloors = new SessionFloors(primaryRoles, requests.writes, clock, config.timing());
-        purges = new Purges(primaryRoles, rows, requests.writes, config);
-        expiries = new Expiries(
-                primaryRoles,
-                roleTable,
-                rows,
-                requests.writes,
-                data::submitMaintenance,
-                clock,
-                config,
-                memory);
+        maintenance = new Maintenance(
+                new MaintenanceContext(
+                        config,
+                        primaryRoles,
+                        roleTable,
+                        slots,
+                        rows,
+                        capacity,
+                        accessTimes,
+                        requests.writes,
+                        views,
+                        peers,
+                        clock,
+                        memory),
+                data::submitMaintenance);
+        data.beforeRetry(maintenance::takeTurns);
         clients = new ClientServices(
                 config,
                 ports,
@@ -283,7 +279,7 @@ final class NodeParts {
                 replies,
                 clock,
                 broker,
-                expiries);
+                maintenance.expiries());
         scans = new Scans(
                 config,
                 ports,
@@ -312,22 +308,6 @@ final class NodeParts {
         scriptKill = new ScriptKill(
                 network, peers, requests.writes.longOperations, transactions::killScript);
         busyScripts = new BusyScripts(network, peers, requests.writes.longOperations);
-
-        pageCollector = new PageCollector(primaryRoles, rows, requests.writes, config);
-        flushedKeys = new FlushedKeyCollector(primaryRoles, rows, requests.writes, purges, config);
-        evictions = new Evictions(
-                config,
-                capacity,
-                slots,
-                rows,
-                accessTimes,
-                primaryRoles,
-                peers,
-                requests.writes,
-                purges,
-                pageCollector,
-                flushedKeys,
-                clock);
         info = new NodeInfo(
                 config,
                 slots,
@@ -346,10 +326,7 @@ final class NodeParts {
                         peers,
                         catchUp,
                         repair,
-                        purges,
-                        expiries,
-                        evictions,
-                        pageCollector,
+                        maintenance,
                         clients,
                         transactions,
                         gossip,
@@ -443,7 +420,7 @@ final class NodeParts {
 
     private void activated(PrimaryRole role) {
         catchUp.recheckSoon();
-        expiries.activated(role);
+        maintenance.expiries().activated(role);
         coordinator.active(role.slot().number(), role.term());
     }
 }

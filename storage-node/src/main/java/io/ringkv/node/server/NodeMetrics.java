@@ -108,6 +108,26 @@ final class NodeMetrics implements MetricSource {
                     "Slots of this node that a cross-slot transaction has locked."),
             new StatMetric("evicted", true, "evicted_keys", "Keys evicted to free space."),
             new StatMetric(
+                    "tombstones",
+                    false,
+                    "tombstones",
+                    "Records of deleted keys and pages on this node that are not purged yet."),
+            new StatMetric(
+                    "maintenance-backlog",
+                    false,
+                    "maintenance_backlog_rows",
+                    "An estimate of the rows that wait to be purged, checked for expiry or freed."),
+            new StatMetric(
+                    "maintenance-growing-s",
+                    false,
+                    "maintenance_backlog_growing_seconds",
+                    "For how long the maintenance backlog has been growing; 0 if it is not."),
+            new StatMetric(
+                    "maintenance-delays",
+                    true,
+                    "maintenance_delays",
+                    "Times that the requests of a slot waited for its maintenance to catch up."),
+            new StatMetric(
                     "pages",
                     false,
                     "pages",

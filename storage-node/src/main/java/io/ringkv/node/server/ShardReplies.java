@@ -46,6 +46,7 @@ final class ShardReplies {
     private static final Set<String> HIGHEST = Set.of(
             "sweep",
             "seconds-since",
+            "maintenance-growing-s",
             "backup-saved-at-ms",
             "backup-interval-s",
             "backup-failed",

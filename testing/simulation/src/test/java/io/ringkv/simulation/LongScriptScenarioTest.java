@@ -67,6 +67,24 @@ class LongScriptScenarioTest extends Scenario {
         assertThat(running.get()).isNotNull();
     }
 
+    /** Together they take longer than the default timeout. */
+    @Test
+    void long_scripts_in_many_slots_wait_for_their_turn() {
+        SimHost primary = replicas.get(0);
+        RedisClient client = script.redis(replicas.get(1));
+        List<String> keys = script.keys("key")
+                .filter(key -> script.primaryOf(key) == primary)
+                .limit(200)
+                .toList();
+
+        keys.forEach(key -> client.send(
+                "EVAL", "for i = 1, 40000 do end return redis.call('incr', KEYS[1])", "1", key));
+
+        script.waitFor("half of the replies", () -> client.received().size() >= keys.size() / 2);
+        script.waitFor("all replies", () -> client.received().size() == keys.size());
+        assertThat(client.received()).containsOnly("1");
+    }
+
     @Test
     void a_long_script_is_compiled_while_others_are_served_and_can_be_run_at_once() {
         byte[] source = ("--" + "x".repeat(500_000) + "\nreturn 7").getBytes(UTF_8);
@@ -156,7 +174,7 @@ class LongScriptScenarioTest extends Scenario {
     }
 
     @Test
-    void a_node_rejects_scripts_beyond_its_queue_limit_and_replies_to_all() {
+    void endless_scripts_that_wait_for_a_thread_end_at_their_own_timeouts() {
         SimHost node = replicas.get(0);
         Set<Integer> slots = new HashSet<>();
         List<Supplier<@Nullable Reply>> pending = script.keys("key")
@@ -166,9 +184,7 @@ class LongScriptScenarioTest extends Scenario {
                 .map(key -> script.begin(node, eval("while true do end", key)))
                 .toList();
         script.seconds(0.01);
-        List<Reply> refused =
-                pending.stream().map(Supplier::get).filter(Objects::nonNull).toList();
-        assertThat(refused).hasSize(70 - 64).allMatch(reply -> reply.isError(ErrorCode.OVERLOADED));
+        assertThat(pending).allMatch(each -> each.get() == null);
         script.waitFor("all replies", () -> pending.stream().allMatch(each -> each.get() != null));
         assertThat(pending)
                 .extracting(Supplier::get)

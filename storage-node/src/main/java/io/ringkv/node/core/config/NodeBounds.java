@@ -50,6 +50,7 @@ public record NodeBounds(
     private static final int SINGLE_CHUNK_FACTOR = 64;
     private static final long LOG_TAIL_CHUNKS = 128;
     private static final long DELTA_LOG_BYTES_MAX = 8L << 20;
+    private static final long TOMBSTONES_KEPT_MAX = 1 << 17;
 
     public static final NodeBounds DEFAULT = of(Limits.DEFAULT, 256L << 20);
 
@@ -123,6 +124,13 @@ public record NodeBounds(
     /** Returns how many rows a large operation writes in one turn. With the tiny pages of tests, small ones take several too. */
     public int rowsPerTurn() {
         return pageBytes < PAGE_BYTES ? pageBytes / 64 : 1_024;
+    }
+
+    /** Returns how many tombstones the slots that a shard leads may keep, however few keys they have. Tests keep only some. */
+    public long tombstonesKept() {
+        return pageBytes < PAGE_BYTES
+                ? transferChunkBytes / 32
+                : Math.min(TOMBSTONES_KEPT_MAX, memoryBytes >> 10);
     }
 
     /** Returns the limit for the Lua values of one script. */

@@ -1,11 +1,9 @@
 package io.ringkv.node.core.maintenance;
 
-import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.write.WritePath;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.access.Eviction;
@@ -43,7 +41,7 @@ final class EvictionCandidates {
     private final int slotRequestIdsMax;
     private final Rows rows;
     private final AccessTimes accessTimes;
-    private final WritePath writes;
+    private final SlotClaims claims;
     /** Sorted so that the best candidate is last. */
     private final List<Candidate> pool = new ArrayList<>(POOL_SIZE + 1);
 
@@ -52,11 +50,11 @@ final class EvictionCandidates {
     private Eviction policy = Eviction.NOEVICTION;
     private @Nullable PrimaryRole skipped;
 
-    EvictionCandidates(NodeConfig config, Rows rows, AccessTimes accessTimes, WritePath writes) {
-        this.writes = writes;
-        this.slotRequestIdsMax = config.bounds().slotRequestIdsMax();
-        this.rows = rows;
-        this.accessTimes = accessTimes;
+    EvictionCandidates(MaintenanceContext context, SlotClaims claims) {
+        this.claims = claims;
+        this.slotRequestIdsMax = context.config().bounds().slotRequestIdsMax();
+        this.rows = context.rows();
+        this.accessTimes = context.accessTimes();
     }
 
     /** The ranks of different policies cannot be compared. */
@@ -91,7 +89,7 @@ final class EvictionCandidates {
         return read;
     }
 
-    /** Returns a slot that the last sample has skipped because a transaction has locked it, if any. */
+    /** Returns a slot that the last sample has skipped because it is locked, if any. */
     @Nullable
     PrimaryRole skipped() {
         return skipped;
@@ -102,14 +100,10 @@ final class EvictionCandidates {
         boolean any = policy.isVolatile()
                 ? role.slot().counts().firstExpiryMs() != Long.MAX_VALUE
                 : role.slot().counts().keys() > 0;
-        if (any && role.isInTransaction()) {
+        if (any && claims.isLocked(role)) {
             skipped = role;
         }
-        return any && isServed(role) && role.slot().sessions().ids() < slotRequestIdsMax;
-    }
-
-    private boolean isServed(PrimaryRole role) {
-        return role.active() && !role.switchingTerm() && !role.hasEnded() && !writes.isLocked(role);
+        return any && claims.isAvailable(role) && role.slot().sessions().ids() < slotRequestIdsMax;
     }
 
     private int read(long now, long nowMs, PrimaryRole role) {
@@ -169,7 +163,7 @@ final class EvictionCandidates {
         while (!pool.isEmpty()) {
             Candidate candidate = pool.get(pool.size() - 1);
             int slot = candidate.role.slot().number();
-            Row row = isServed(candidate.role) ? rows.find(slot, candidate.key) : null;
+            Row row = claims.isAvailable(candidate.role) ? rows.find(slot, candidate.key) : null;
             if (row != null
                     && row.version().equals(candidate.version)
                     && rank(now, nowMs, slot, candidate.key, row) <= candidate.rank) {

@@ -3,13 +3,10 @@ package io.ringkv.node.core.maintenance;
 import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.Peer;
 import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.recovery.PrimaryRoles;
-import io.ringkv.node.core.rows.AccessTimes;
-import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.SlotTable;
 import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.write.WritePath;
@@ -17,15 +14,15 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.access.Eviction;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * Evicts values from the slots that this node leads while a node that stores them is over its limit. Each primary frees
  * the same fraction of the bytes that it leads, unless another primary has much colder keys. Eviction runs at the
  * end of each event loop turn, so a burst of writes cannot get far ahead of it.
  */
-public final class Evictions implements StatsSource {
-    private static final int ROWS_PER_TURN = 4_000;
+final class Evictions implements StatsSource {
+    /** The rows that a turn may sample, besides those for the keys that it has created. */
+    static final int ROWS_PER_TURN = 4_000;
+
     private static final int ROWS_PER_SAMPLE = 128;
     /** One in this many sampled rows may be evicted. */
     private static final int SAMPLED_PER_EVICTION = 8;
@@ -50,7 +47,7 @@ public final class Evictions implements StatsSource {
     private final PrimaryRoles roles;
     private final Peers peers;
     private final WritePath writes;
-    private final Purges purges;
+    private final SlotClaims claims;
     private final PageCollector collector;
     private final FlushedKeyCollector flushedKeys;
     private final ClusterClock clock;
@@ -58,39 +55,29 @@ public final class Evictions implements StatsSource {
     private long primaryBytes;
     private long primaryBytesValidUntil;
     private long nothingEvictableUntil;
-
-    /** A locked slot whose release ends that pause early. */
-    private @Nullable PrimaryRole awaited;
-
+    private boolean isBehind;
+    private long newKeysBefore;
     private long evicted;
     private long pagesLeft;
     private long nextReportAt;
     private long lastExcessPpm;
     private long excessFellAt;
 
-    public Evictions(
-            NodeConfig config,
-            StoreCapacity capacity,
-            SlotTable slots,
-            Rows rows,
-            AccessTimes accessTimes,
-            PrimaryRoles roles,
-            Peers peers,
-            WritePath writes,
-            Purges purges,
+    Evictions(
+            MaintenanceContext context,
+            SlotClaims claims,
             PageCollector collector,
-            FlushedKeyCollector flushedKeys,
-            ClusterClock clock) {
-        this.capacity = capacity;
-        this.slots = slots;
-        this.roles = roles;
-        this.peers = peers;
-        this.writes = writes;
-        this.purges = purges;
+            FlushedKeyCollector flushedKeys) {
+        this.capacity = context.capacity();
+        this.slots = context.slots();
+        this.roles = context.roles();
+        this.peers = context.peers();
+        this.writes = context.writes();
+        this.claims = claims;
         this.collector = collector;
         this.flushedKeys = flushedKeys;
-        this.clock = clock;
-        this.candidates = new EvictionCandidates(config, rows, accessTimes, writes);
+        this.clock = context.clock();
+        this.candidates = new EvictionCandidates(context, claims);
     }
 
     @Override
@@ -104,11 +91,25 @@ public final class Evictions implements StatsSource {
                 .withItem(Item.of("eviction", limit.eviction().optionName()));
     }
 
+    /** Whether the last turn has evicted keys, but too few. */
+    boolean isBehind() {
+        return isBehind;
+    }
+
+    /** Evicts at once, before the next operations lock these slots again. */
+    void slotsUnlocked(long now) {
+        nothingEvictableUntil = now;
+        endTurn(now);
+    }
+
     /**
      * Frees the space required by this turn's writes and by the excess that other nodes report, in parts per million.
      */
-    public void endTurn(long now) {
+    void endTurn(long now) {
         capacity.endTurn();
+        long newKeys = writes.log.written().newKeys() - newKeysBefore;
+        newKeysBefore += newKeys;
+        isBehind = false;
         if (!capacity.evicts()) {
             return;
         }
@@ -120,14 +121,11 @@ public final class Evictions implements StatsSource {
             overLimitPpm = Math.max(overLimitPpm, peer.storeOverLimit().take());
         }
         long idleMsMin = usesLru ? idleMsToEvict(now) : 0;
-        if (awaited != null && !awaited.isInTransaction()) {
-            awaited = null;
-            nothingEvictableUntil = now;
-        }
         boolean mustFree = overLimitPpm > 0 && now >= nothingEvictableUntil;
         if (mustFree) {
             double fraction = (double) Math.min(overLimitPpm, MILLION) / MILLION;
-            free(now, 1 + (long) (primaryBytes(now) * fraction), idleMsMin);
+            long rowsMax = ROWS_PER_TURN + 2 * SAMPLED_PER_EVICTION * newKeys;
+            free(now, 1 + (long) (primaryBytes(now) * fraction), idleMsMin, rowsMax);
         }
         if (usesLru && (mustFree || now >= nextReportAt)) {
             reportColdest(now);
@@ -175,30 +173,34 @@ public final class Evictions implements StatsSource {
         return primaryBytes;
     }
 
-    private void free(long now, long bytes, long idleMsMin) {
+    private void free(long now, long bytes, long idleMsMin, long rowsMax) {
         long nowMs = clock.millis(now);
         long targetBytes = slots.bytes().sum() - bytes;
         // Checked before sampling, which flushes this turn's writes and so changes the estimate of
         // the used space.
         boolean isOverLimit = capacity.overLimit() > 0;
-        int rowsLeft = ROWS_PER_TURN;
+        long rowsLeft = rowsMax;
+        long evictedBefore = evicted;
         pagesLeft = ROWS_PER_TURN;
-        while (rowsLeft > 0 && mustFree(targetBytes)) {
+        while (rowsLeft > 0 && mustFree(now, targetBytes)) {
             int read = candidates.read(
                     now,
                     nowMs,
                     roles.all(),
                     role -> isOverLimit || hasFullFollower(role),
                     ROWS_PER_SAMPLE);
-            awaited = read == 0 ? candidates.skipped() : null;
+            PrimaryRole locked = candidates.skipped();
+            if (locked != null) {
+                claims.claim(locked);
+            }
             capacity.nothingEvictable(
-                    read == 0 && awaited == null && capacity.limit().eviction().isVolatile());
+                    read == 0 && locked == null && capacity.limit().eviction().isVolatile());
             if (read == 0) {
                 nothingEvictableUntil = now + CACHE_NANOS;
                 return;
             }
             rowsLeft -= read;
-            for (int i = 0; i <= read / SAMPLED_PER_EVICTION && mustFree(targetBytes); i++) {
+            for (int i = 0; i <= read / SAMPLED_PER_EVICTION && mustFree(now, targetBytes); i++) {
                 EvictionCandidates.Victim next = candidates.best(now, nowMs);
                 if (next == null) {
                     break;
@@ -210,12 +212,13 @@ public final class Evictions implements StatsSource {
                 evict(next, nowMs);
             }
         }
+        isBehind = rowsLeft <= 0 && evicted > evictedBefore;
     }
 
     /** Flushed keys and the pages of evicted collections go first, so that no other keys are evicted in their place. */
-    private boolean mustFree(long targetBytes) {
+    private boolean mustFree(long now, long targetBytes) {
         if (slots.bytes().sum() > targetBytes) {
-            pagesLeft = collector.collect(pagesLeft);
+            pagesLeft = collector.work(now, pagesLeft);
         }
         return slots.bytes().sum() > targetBytes && !collector.hurry() && !flushedKeys.hurry();
     }
@@ -233,6 +236,5 @@ public final class Evictions implements StatsSource {
             writes.internal.evict(next.role(), next.key(), next.row());
             evicted++;
         }
-        purges.purgeSoon(next.role());
     }
 }

@@ -2,21 +2,18 @@ package io.ringkv.node.core.maintenance;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.ClusterClock;
-import io.ringkv.node.core.config.NodeConfig;
-import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.slot.SlotCounts;
+import io.ringkv.node.core.slot.StoreCapacity;
 import io.ringkv.node.core.write.WritePath;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.RedisCommands;
@@ -24,19 +21,15 @@ import io.ringkv.redis.RedisCommands;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
 
 /**
- * Active expiry: deletes expired values that no client accesses, to free their disk space. Slots are scanned one after
- * the other, a few rows per event loop turn, so that requests are not delayed however many values expire at the same
- * time. Once clients depend on when keys expire, the scans also look ahead and fill an {@link ExpiryQueue}.
- * Hashes with expiring fields always go through that queue, and lose their expired fields by ordinary commands.
+ * Active expiry: deletes expired values that no client accesses, to free their space. A slot is scanned once per interval, and
+ * sooner if it is small or many of its keys have got an expiry since. Once clients depend on when keys expire, the scans also
+ * look ahead and fill an {@link ExpiryQueue}. Hashes with expiring fields always go through that queue, and lose their expired
+ * fields by ordinary commands.
  */
-public final class Expiries implements StatsSource {
+public final class Expiries extends SlotJob<Expiries.Task> {
     private static final int ROWS_PER_TURN = 100;
 
     /**
@@ -46,7 +39,18 @@ public final class Expiries implements StatsSource {
 
     private static final int QUICK_ROWS_MAX = 20_000;
 
+    /** A slot is scanned once its expiring writes have paid for that. Expired keys then stay fewer than the others. */
+    private static final int ROWS_PER_WRITE = 2;
+
+    /** The same in a store that is about to refuse writes. */
+    private static final int ROWS_PER_WRITE_IF_NEARLY_FULL = 16;
+
     private static final long RETRY_MS = 100;
+
+    /** The memory for due keys that wait for their slots. Further ones return to the queue. */
+    private static final int WAITING_BYTES_MAX = 1 << 20;
+
+    private static final int WAITING_KEY_OVERHEAD_BYTES = 64;
 
     /** What the command that removes expired fields counts against {@link #ROWS_PER_TURN}. */
     private static final int ROWS_PER_SMALL_HASH = 5;
@@ -59,14 +63,13 @@ public final class Expiries implements StatsSource {
         void submit(long now, Request request);
     }
 
-    private static final class Scan {
-        final PrimaryRole role;
-        byte @Nullable [] lastKey;
-        long earliestRemainingMs = Long.MAX_VALUE;
+    static final class Task {
+        /** The keys that were due while the slot could not be written. */
+        final Deque<Key> waiting = new ArrayDeque<>(0);
 
-        Scan(PrimaryRole role) {
-            this.role = role;
-        }
+        boolean isScanning;
+        byte @Nullable [] lastKey;
+        long earliestRemainingMs;
     }
 
     private final PrimaryRoles roles;
@@ -86,43 +89,25 @@ public final class Expiries implements StatsSource {
     private final WritePath writes;
     private final OwnRequests ownRequests;
     private final ClusterClock clock;
-    private final long backlogBytesMax;
-    /** The slots that have a scan. */
-    private final Set<PrimaryRole> due = new LinkedHashSet<>();
+    private final SlotClaims claims;
+    private final StoreCapacity capacity;
+    private long waitingBytes;
 
-    private final Deque<Scan> scans = new ArrayDeque<>();
-
-    /** The scans of locked slots. They go first at the next tick, since a busy slot is unlocked only for a moment. */
-    private final List<Scan> postponed = new ArrayList<>();
-
-    /** Set when the replication backlog is too large; the scan resumes at the next tick. */
-    private boolean paused;
-
-    public Expiries(
-            PrimaryRoles roles,
-            RoleTable roleTable,
-            Rows rows,
-            WritePath writes,
-            OwnRequests ownRequests,
-            ClusterClock clock,
-            NodeConfig config,
-            MemoryAccount memory) {
-        this.roles = roles;
-        this.roleTable = roleTable;
-        this.queue = new ExpiryQueue(memory);
-        this.lookAheadMs = 2 * config.timing().housekeeping().purgeIntervalNanos() / 1_000_000;
-        this.passes = new RolePasses(roles, config.timing().housekeeping().purgeIntervalNanos());
+    Expiries(MaintenanceContext context, SlotClaims claims, OwnRequests ownRequests) {
+        super(claims, ROWS_PER_TURN, new CollectorPace(Integer.MAX_VALUE));
+        long intervalNanos = context.config().timing().housekeeping().purgeIntervalNanos();
+        this.roles = context.roles();
+        this.roleTable = context.roleTable();
+        this.queue = new ExpiryQueue(context.memory());
+        this.lookAheadMs = 2 * intervalNanos / 1_000_000;
+        this.passes = new RolePasses(roles, intervalNanos);
         this.quickPasses = RolePasses.quick(roles);
-        this.backlogBytesMax = config.bounds().peerBacklogBytes() / 4;
-        this.rows = rows;
-        this.writes = writes;
+        this.rows = context.rows();
+        this.writes = context.writes();
         this.ownRequests = ownRequests;
-        this.clock = clock;
-    }
-
-    @Override
-    public Reply addStats(Reply stats) {
-        return stats.withItem(StatsSource.count("expired", writes.internal.expirations()));
+        this.clock = context.clock();
+        this.claims = claims;
+        this.capacity = context.capacity();
     }
 
     /** From now on, deletes keys as soon as they expire, for keyspace notifications and client-side caches. */
@@ -155,10 +140,13 @@ public final class Expiries implements StatsSource {
                 && row.nextExpiryMs() <= nowMs + lookAheadMs;
     }
 
-    public void tick(long now) {
+    @Override
+    void findWork(long now) {
         tickMs = clock.millis(now);
         isQueueDue = true;
         queue.shrink();
+        // Clients rely on each pass ending within its interval.
+        pace.hurry();
         for (PrimaryRole role : passes.due(now)) {
             if (role.slot().counts().firstExpiryMs() <= tickMs + (isPrompt ? lookAheadMs : 0)) {
                 addScan(role);
@@ -167,103 +155,123 @@ public final class Expiries implements StatsSource {
         quickRowsLeft = Math.min(QUICK_ROWS_MAX, quickRowsLeft + QUICK_ROWS_PER_TICK);
         for (PrimaryRole role : quickPasses.due(now)) {
             SlotCounts counts = role.slot().counts();
+            if (counts.firstExpiryMs() > tickMs) {
+                continue;
+            }
             long read = counts.keys() + counts.tombstones();
-            if (read <= quickRowsLeft && mayHaveExpired(now, role) && addScan(role)) {
+            if (read <= rowsPerWrite() * counts.expiringWrites()) {
+                addScan(role);
+            } else if (read <= quickRowsLeft && addScan(role)) {
                 quickRowsLeft -= read;
             }
         }
-        postponed.forEach(scans::addFirst);
-        postponed.clear();
-        paused = false;
+    }
+
+    private int rowsPerWrite() {
+        return capacity.isNearlyFull() ? ROWS_PER_WRITE_IF_NEARLY_FULL : ROWS_PER_WRITE;
     }
 
     /** Returns false if the slot has a scan already. */
     private boolean addScan(PrimaryRole role) {
-        return due.add(role) && scans.add(new Scan(role));
+        Task task = enqueue(role, Task::new);
+        boolean isNew = !task.isScanning;
+        task.isScanning = true;
+        return isNew;
     }
 
-    private boolean mayHaveExpired(long now, PrimaryRole role) {
-        long firstMs = role.slot().counts().firstExpiryMs();
-        return firstMs != Long.MAX_VALUE && firstMs <= clock.millis(now);
+    @Override
+    long workCaused() {
+        return (ROWS_PER_WRITE + 1) * writes.log.written().expiringKeys();
     }
 
-    /** Whether there is more to delete in the next turn. */
-    public boolean hasPendingWork() {
-        return isQueueDue || !scans.isEmpty() && !paused;
+    @Override
+    long backlogOf(PrimaryRole role, Task task) {
+        return task.waiting.size() + role.slot().counts().expiringWrites();
     }
 
-    public void endTurn(long now) {
-        int rowsLeft = ROWS_PER_TURN;
-        int cost = 0;
-        while (cost < ROWS_PER_TURN && isQueueDue) {
+    @Override
+    boolean hasPendingWork() {
+        return isQueueDue || super.hasPendingWork();
+    }
+
+    /** The queue and the scans each get the whole limit, so that neither starves the other. */
+    @Override
+    long work(long now, long rowsMax) {
+        for (long cost = 0; cost < rowsMax && isQueueDue; ) {
             ExpiryQueue.Entry next = queue.poll(tickMs);
             isQueueDue = next != null;
-            cost += next == null ? 0 : expire(now, next);
+            cost += next == null ? 0 : expireOrWait(now, next);
         }
-        while (rowsLeft > 0 && !scans.isEmpty() && !paused) {
-            Scan scan = scans.element();
-            PrimaryRole role = scan.role;
-            if (!role.hasEnded() && writes.isLocked(role)) {
-                postponed.add(scans.remove());
-                continue;
-            }
-            paused = !role.followersKeepUp(backlogBytesMax);
-            boolean serves = serves(role);
-            rowsLeft -= serves ? read(clock.millis(now), scan, rowsLeft) : 0;
-            if (!serves && scan.lastKey != null) {
-                // The scan is incomplete, so make the slot's next primary role scan it from the
-                // start.
-                role.slot().counts().firstExpiryMs(0);
-            }
-            if (!serves || scan.lastKey == null) {
-                due.remove(scans.remove().role);
-            }
-        }
-    }
-
-    private boolean serves(PrimaryRole role) {
-        return role.active() && !role.switchingTerm() && !role.hasEnded() && !writes.isLocked(role);
+        return super.work(now, rowsMax);
     }
 
     /** Returns the cost, in rows. */
-    private int expire(long now, ExpiryQueue.Entry next) {
+    private int expireOrWait(long now, ExpiryQueue.Entry next) {
         PrimaryRole role = roleTable.of(next.slot());
         if (role == null) {
             return 1;
         }
-        if (!serves(role) || !role.followersKeepUp(backlogBytesMax)) {
-            queue.put(next.slot(), next.key(), tickMs + RETRY_MS);
-            return 1;
+        if (claims.mayWriteOrClaim(role)) {
+            return expire(now, role, next.key());
         }
-        Row row = rows.find(next.slot(), next.key());
+        if (claims.isLocked(role) && waitingBytes < WAITING_BYTES_MAX) {
+            waitingBytes += bytesOf(next.key());
+            enqueueForNextTick(role, Task::new).waiting.add(next.key());
+        } else {
+            queue.put(next.slot(), next.key(), tickMs + RETRY_MS);
+        }
+        return 1;
+    }
+
+    private static int bytesOf(Key key) {
+        return WAITING_KEY_OVERHEAD_BYTES + key.bytes().length;
+    }
+
+    @Override
+    void removed(Task task) {
+        task.waiting.forEach(key -> waitingBytes -= bytesOf(key));
+    }
+
+    @Override
+    int step(long now, PrimaryRole role, Task task, int rowsMax) {
+        Key due = task.waiting.poll();
+        waitingBytes -= due == null ? 0 : bytesOf(due);
+        int cost =
+                due == null ? scan(clock.millis(now), role, task, rowsMax) : expire(now, role, due);
+        if (task.waiting.isEmpty() && !task.isScanning) {
+            finish(role);
+        }
+        return cost;
+    }
+
+    /** Returns the cost, in rows. */
+    private int expire(long now, PrimaryRole role, Key key) {
+        Row row = rows.find(role.slotNumber(), key);
         if (row == null || row.nextExpiryMs() == Row.NEVER || row.nextExpiryMs() > tickMs) {
             return 1;
         }
         if (row.hasExpiredAt(tickMs)) {
-            writes.internal.expire(role, next.key(), row, tickMs);
+            writes.internal.expire(role, key, row, tickMs);
             return 1;
         }
         // If fields remain, this write queues the key again. If it fails, the next scan does.
-        Request removal =
-                Request.call(RedisCommands.removalOfExpiredFields(next.key().bytes()));
+        Request removal = Request.call(RedisCommands.removalOfExpiredFields(key.bytes()));
         ownRequests.submit(
                 now,
                 removal.toBuilder()
                         .option(Option.NO_TOUCH)
                         .build()
-                        .in(Slots.databaseOf(next.slot())));
+                        .in(Slots.databaseOf(role.slotNumber())));
         return row.hasPages() ? ROWS_PER_LARGE_HASH : ROWS_PER_SMALL_HASH;
     }
 
     /** Continues the scan of the slot. Returns the number of rows read, at least one. */
-    private int read(long nowMs, Scan scan, int rowsMax) {
-        PrimaryRole role = scan.role;
+    private int scan(long nowMs, PrimaryRole role, Task scan, int rowsMax) {
         int slot = role.slot().number();
         SlotCounts counts = role.slot().counts();
         if (scan.lastKey == null) {
-            // From here on, the counts track the earliest expiry among the writes made during the
-            // scan.
-            counts.firstExpiryMs(Long.MAX_VALUE);
+            counts.startExpiryScan();
+            scan.earliestRemainingMs = Long.MAX_VALUE;
         }
         int count = 0;
         try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, scan.lastKey)) {
@@ -277,30 +285,31 @@ public final class Expiries implements StatsSource {
                 }
                 Row scanned = Row.of(cursor.row());
                 if (scanned.nextExpiryMs() != Row.NEVER) {
-                    examine(scan, cursor.key(), scanned, nowMs);
+                    examine(role, scan, cursor.key(), scanned, nowMs);
                 }
             }
         }
         if (count < rowsMax) {
             scan.lastKey = null;
-            counts.firstExpiryMs(Math.min(counts.firstExpiryMs(), scan.earliestRemainingMs));
+            scan.isScanning = false;
+            counts.finishExpiryScan(scan.earliestRemainingMs);
         }
         return Math.max(1, count);
     }
 
-    private void examine(Scan scan, byte[] name, Row scanned, long nowMs) {
+    private void examine(PrimaryRole role, Task scan, byte[] name, Row scanned, long nowMs) {
         boolean hasExpired = scanned.hasExpiredAt(nowMs);
         if (!hasExpired) {
             scan.earliestRemainingMs = Math.min(scan.earliestRemainingMs, scanned.nextExpiryMs());
         }
         if (hasExpired || belongsInQueue(scanned, nowMs)) {
-            Key key = new Key(scan.role.slotNumber(), name);
+            Key key = new Key(role.slotNumber(), name);
             // A write in this turn may have replaced the row that was scanned.
-            Row newest = rows.find(scan.role.slotNumber(), key);
+            Row newest = rows.find(role.slotNumber(), key);
             if (newest != null && newest.hasExpiredAt(nowMs)) {
-                writes.internal.expire(scan.role, key, newest, nowMs);
+                writes.internal.expire(role, key, newest, nowMs);
             } else if (newest != null) {
-                keyChanged(scan.role, key, newest);
+                keyChanged(role, key, newest);
             }
         }
     }

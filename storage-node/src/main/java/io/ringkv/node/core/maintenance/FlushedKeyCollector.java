@@ -1,8 +1,6 @@
 package io.ringkv.node.core.maintenance;
 
-import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
 import io.ringkv.node.core.write.WritePath;
@@ -13,165 +11,99 @@ import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
 /**
- * Deletes the rows below the flush marks of this primary's slots, a bounded number per event loop turn. These are ordinary
- * deletes, which free pages, keep request ids and reach the change feed. A new primary finds the rest by the slot's count.
+ * Deletes the rows below the flush marks of this primary's slots. These are ordinary deletes, which free pages, keep request
+ * ids and reach the change feed. A new primary finds the rest by the slot's count.
  */
-public final class FlushedKeyCollector {
-    private static final int BYTES_PER_TURN = 1 << 20;
-
+final class FlushedKeyCollector extends SlotJob<FlushedKeyCollector.Task> {
+    private static final int BYTES_PER_STEP = 1 << 20;
     private static final int TURNS_PER_TICK = 20;
 
-    /** Older tombstones are purged at once, or those of a large flush would double the store's index. */
-    private static final int UNPURGED_MAX = 10_000;
-
-    /** @param after the last key that was read; null at the start of the slot */
-    private record Task(PrimaryRole role, byte @Nullable [] after) {}
-
-    private record Deleted(PrimaryRole role, int keys) {}
+    static final class Task {
+        /** The last key that was read; null at the start of the slot. */
+        byte @Nullable [] after;
+    }
 
     private final Rows rows;
     private final WritePath writes;
-    private final Purges purges;
     private final RolePasses passes;
-    private final long backlogBytesMax;
-    private final CollectorPace pace = new CollectorPace(TURNS_PER_TICK);
 
-    /** Fewer than one purge removes, and only a few with the tiny pages of tests. */
-    private final int rowsPerTurn;
-
-    private final Set<PrimaryRole> rolesWithTask = new LinkedHashSet<>();
-    private final Deque<Task> tasks = new ArrayDeque<>();
-
-    /** Tasks whose slot cannot be written at the moment. They are tried again at the next tick. */
-    private final List<Task> postponed = new ArrayList<>();
-
-    private final Deque<Deleted> unpurged = new ArrayDeque<>();
-    private int unpurgedKeys;
-
-    private int rowsLeft;
-    private long bytesLeft;
-
-    public FlushedKeyCollector(
-            PrimaryRoles roles, Rows rows, WritePath writes, Purges purges, NodeConfig config) {
-        this.rows = rows;
-        this.writes = writes;
-        this.purges = purges;
-
-        this.passes = RolePasses.quick(roles);
-        this.backlogBytesMax = config.bounds().peerBacklogBytes() / 256;
-        this.rowsPerTurn = config.bounds().pageBytes() / 16;
-        writes.internal.onFlush(this::enqueue);
+    FlushedKeyCollector(MaintenanceContext context, SlotClaims claims) {
+        // With the tiny pages of tests, a few keys take several turns too.
+        super(
+                claims,
+                context.config().bounds().pageBytes() / 16,
+                new CollectorPace(TURNS_PER_TICK));
+        this.rows = context.rows();
+        this.writes = context.writes();
+        this.passes = RolePasses.quick(context.roles());
+        writes.internal.onFlush(this::enqueueFlushed);
     }
 
-    private void enqueue(List<PrimaryRole> roles) {
+    private void enqueueFlushed(List<PrimaryRole> roles) {
         for (PrimaryRole role : roles) {
-            if (role.slot().counts().flushedKeys() > 0 && rolesWithTask.add(role)) {
-                tasks.add(new Task(role, null));
+            if (role.slot().counts().flushedKeys() > 0) {
+                enqueue(role, Task::new);
             }
         }
     }
 
-    public void tick(long now) {
-        pace.tick(writes.admission.full());
-        tasks.addAll(postponed);
-        postponed.clear();
-        enqueue(passes.due(now));
-        if (tasks.isEmpty()) {
-            unpurged.clear();
-            unpurgedKeys = 0;
-        }
+    @Override
+    void findWork(long now) {
+        enqueueFlushed(passes.due(now));
     }
 
-    /** Whether there is more to delete in the next turn. */
-    public boolean hasPendingWork() {
-        return !tasks.isEmpty() && pace.mayContinue();
+    /** The scan passes the new keys too. */
+    @Override
+    long workCaused() {
+        return 2 * writes.log.written().newKeys();
     }
 
-    /** Deletes at full speed until the next tick. Returns whether there is anything to delete. */
-    boolean hurry() {
-        pace.hurry();
-        return hasPendingWork();
-    }
-
-    public void endTurn(long now) {
-        if (tasks.isEmpty() || !pace.tryStartTurn(now)) {
-            return;
-        }
-        bytesLeft = BYTES_PER_TURN;
-        for (rowsLeft = rowsPerTurn; hasBudget() && !tasks.isEmpty(); rowsLeft--) {
-            Task task = tasks.remove();
-            PrimaryRole role = task.role;
-            if (role.hasEnded() || role.slot().counts().flushedKeys() == 0) {
-                rolesWithTask.remove(role);
-            } else if (mayWrite(role)) {
-                step(task);
-            } else {
-                postponed.add(task);
-            }
-        }
-        while (unpurgedKeys > UNPURGED_MAX) {
-            Deleted oldest = unpurged.remove();
-            unpurgedKeys -= oldest.keys;
-            purges.purge(oldest.role, oldest.role.replicatedToAll());
-        }
-    }
-
-    private boolean hasBudget() {
-        return rowsLeft > 0 && bytesLeft > 0;
-    }
-
-    private boolean mayWrite(PrimaryRole role) {
-        return role.active()
-                && !role.switchingTerm()
-                && !writes.isLocked(role)
-                && role.followersKeepUp(backlogBytesMax);
-    }
-
-    private void step(Task task) {
-        PrimaryRole role = task.role;
+    @Override
+    int step(long now, PrimaryRole role, Task task, int rowsMax) {
         long before = role.slot().counts().flushedKeys();
-        byte[] last = deleteSome(role, task.after);
-        if (last == null) {
-            rolesWithTask.remove(role);
-        } else {
-            tasks.add(new Task(role, last));
-        }
-        int deleted = (int) (before - role.slot().counts().flushedKeys());
-        if (deleted > 0) {
+        int read = before == 0 ? 0 : deleteSome(role, task, rowsMax);
+        long left = role.slot().counts().flushedKeys();
+        if (left < before) {
             pace.awaitReplicas(role);
-            unpurged.add(new Deleted(role, deleted));
-            unpurgedKeys += deleted;
         }
+        if (task.after == null || left == 0) {
+            finish(role);
+        }
+        return 1 + read;
     }
 
-    /** Returns the key after which to continue; null at the end of the slot. */
-    private byte @Nullable [] deleteSome(PrimaryRole role, byte @Nullable [] after) {
+    /** Returns the work done. At the end of the slot, the task is at its start again. */
+    private int deleteSome(PrimaryRole role, Task task, int rowsMax) {
         int slot = role.slotNumber();
-        try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, after)) {
+        int read = 0;
+        long bytes = 0;
+        try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, task.after)) {
             while (cursor.next()) {
                 byte[] key = cursor.key();
                 if (PageKeys.isReserved(key)) {
-                    return PageKeys.skipFrom(key);
+                    task.after = PageKeys.skipFrom(key);
+                    return read;
                 }
                 Row row = Rows.verified(slot, key, cursor.row());
                 if (row.isBelow(role.slot().watermarks().flushed())) {
                     writes.internal.delete(role, new Key(slot, key), row);
                 }
-                rowsLeft--;
-                bytesLeft -= key.length + row.length();
-                if (!hasBudget()) {
-                    return key;
+                bytes += key.length + row.length();
+                if (++read == rowsMax || bytes >= BYTES_PER_STEP) {
+                    task.after = key;
+                    return rowsMax;
                 }
             }
         }
-        return null;
+        task.after = null;
+        return read;
+    }
+
+    @Override
+    long backlogOf(PrimaryRole role, Task task) {
+        return role.slot().counts().flushedKeys();
     }
 }

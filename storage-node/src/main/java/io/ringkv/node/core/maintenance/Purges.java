@@ -1,9 +1,6 @@
 package io.ringkv.node.core.maintenance;
 
-import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
-import io.ringkv.node.core.config.Rules;
-import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.recovery.PrimaryRoles;
 import io.ringkv.node.core.rows.Rows;
@@ -11,136 +8,140 @@ import io.ringkv.node.core.rows.TombstoneIndex;
 import io.ringkv.node.core.slot.SlotCounts;
 import io.ringkv.node.core.slot.SlotWatermarks;
 import io.ringkv.node.core.write.WritePath;
-import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;
 
-import java.util.Iterator;
-import java.util.LinkedHashSet;
-import java.util.Set;
-
 /**
- * Decides when the tombstones of the slots that this node leads are purged. Every voter and learner must first have
- * acknowledged them in this term (rule D1). Each interval covers all slots, a few at a time; a full node covers them
- * within seconds, since deleted keys free their index space only when they are purged. A purge is a record in the
- * slot's log, so it waits until there are many tombstones, unless the slot is small. It removes the oldest tombstones,
- * and the rest follow in the next ticks, so that no request is delayed. A slot from which values were evicted waits
- * neither for the interval nor for unreachable replicas: during their absence the store would fill up with tombstones.
+ * Purges the tombstones of the slots that this node leads, the oldest first (rule D1). A periodic pass removes those that every
+ * replica has. A purge is a record in the slot's log, so the pass waits until a slot has many, unless the slot is small.
+ * Tombstones above the {@link TombstoneLimit} wait neither for that pass nor for a replica that is down.
  */
-public final class Purges implements StatsSource {
+final class Purges extends SlotJob<Purges.Task> {
     private static final int SMALL_SLOT_KEYS = 64;
-    /** A slot is purged when it has one tombstone for this many keys. A higher share would waste space. */
-    private static final int KEYS_PER_TOMBSTONE = 8;
-
-    /** When space is short, a slot is purged early once it has one tombstone for this many bytes. */
-    private static final int BYTES_PER_TOMBSTONE = 1_024;
-
-    /** A backlog raises the rate in steps, so that the slots of a pass are spread over the ticks until the next ones are due. */
-    private static final int TOMBSTONES_PER_TICK_STEP = 50;
-
-    private static final int TOMBSTONES_PER_TICK_MAX = 1_000;
-
     private static final int TOMBSTONES_PER_PURGE = 250;
 
-    private final RolePasses passes;
-    private final RolePasses quickPasses;
-    private final Set<PrimaryRole> purgeSoon = new LinkedHashSet<>();
-    /** Slots whose purge is in progress: only their oldest tombstones are purged so far. */
-    private final Set<PrimaryRole> inProgress = new LinkedHashSet<>();
+    /** What the record of a purge costs, in rows. */
+    private static final int ROWS_PER_RECORD = 2;
 
+    /** Once the limit is exceeded, purges continue down to this part of it, so that each has something to remove. */
+    private static final double LOW_WATERMARK = 0.75;
+
+    /** Above this part of the limit, slots without new deletes are purged too, so that a busy one keeps its newest tombstones. */
+    private static final double HIGH_WATERMARK = 0.875;
+
+    private static final long RECOUNT_NANOS = 1_000_000_000L;
+
+    static final class Task {
+        boolean isPeriodic;
+    }
+
+    private final PrimaryRoles roles;
+    private final RolePasses passes;
+    private final TombstoneLimit limit;
     private final Rows rows;
     private final WritePath writes;
-    private final Rules rules;
-    private int tombstonesPerTick;
-    private long purges;
+    private long recountAt;
+    private long count;
 
-    public Purges(PrimaryRoles roles, Rows rows, WritePath writes, NodeConfig config) {
-        this.passes = new RolePasses(roles, config.timing().housekeeping().purgeIntervalNanos());
-        this.quickPasses = RolePasses.quick(roles);
-        this.rules = config.rules();
-        this.rows = rows;
-        this.writes = writes;
+    Purges(MaintenanceContext context, SlotClaims claims) {
+        super(claims, TOMBSTONES_PER_PURGE, new CollectorPace(Integer.MAX_VALUE));
+        this.roles = context.roles();
+        this.passes = new RolePasses(
+                roles, context.config().timing().housekeeping().purgeIntervalNanos());
+        this.limit = new TombstoneLimit(context);
+        this.rows = context.rows();
+        this.writes = context.writes();
+        writes.log.onTombstones(this::tombstonesChanged);
+    }
+
+    long count() {
+        return count;
+    }
+
+    private void tombstonesChanged(PrimaryRole role, long change) {
+        limit.add(change);
+        if (change > 0 && limit.isAbove(1) && excessOf(role) > 0) {
+            // The new tombstones are not committed yet.
+            enqueueForNextTick(role, Task::new);
+        }
+    }
+
+    private long excessOf(PrimaryRole role) {
+        return role.slot().counts().unpurged() - limit.shareOf(role);
     }
 
     @Override
-    public Reply addStats(Reply stats) {
-        return stats.withItem(StatsSource.count("purges", purges));
-    }
-
-    /** Schedules an early purge of the slot if it has many tombstones, because a store needs the space. */
-    void purgeSoon(PrimaryRole role) {
-        long tombstones = role.slot().counts().tombstones();
-        if (hasManyTombstones(role.slot().counts())
-                && tombstones * BYTES_PER_TOMBSTONE >= role.slot().bytes()) {
-            purgeSoon.add(role);
+    void findWork(long now) {
+        limit.tick();
+        if (now >= recountAt) {
+            recountAt = now + RECOUNT_NANOS;
+            limit.recount();
+            if (limit.isAbove(HIGH_WATERMARK)) {
+                roles.all().stream()
+                        .filter(role -> excessOf(role) > 0)
+                        .forEach(role -> enqueue(role, Task::new));
+            }
+        }
+        for (PrimaryRole role : passes.due(now)) {
+            if (isWorthPurging(role.slot().counts())) {
+                enqueue(role, Task::new).isPeriodic = true;
+            }
+        }
+        if (limit.isAbove(1)) {
+            pace.hurry();
         }
     }
 
-    private static boolean hasManyTombstones(SlotCounts counts) {
+    private static boolean isWorthPurging(SlotCounts counts) {
         return counts.unpurged() > 0
-                && counts.tombstones() * KEYS_PER_TOMBSTONE >= counts.liveRows();
+                && (counts.liveRows() < SMALL_SLOT_KEYS
+                        || counts.tombstones() * TombstoneLimit.ROWS_PER_TOMBSTONE
+                                >= counts.liveRows());
     }
 
-    public void tick(long now) {
-        for (PrimaryRole role : (writes.admission.full() ? quickPasses : passes).due(now)) {
-            SlotCounts counts = role.slot().counts();
-            if (hasManyTombstones(counts)
-                    || counts.unpurged() > 0 && counts.liveRows() < SMALL_SLOT_KEYS) {
-                inProgress.add(role);
-            }
+    @Override
+    long workCaused() {
+        return (1 + ROWS_PER_RECORD) * writes.log.written().tombstones();
+    }
+
+    @Override
+    int step(long now, PrimaryRole role, Task task, int rowsMax) {
+        boolean obeysRule = role.rules().isEnabled(Rule.D1);
+        if (limit.isAbove(LOW_WATERMARK) && excessOf(role) > 0) {
+            long wanted = role.slot().counts().unpurged() - limit.shareOf(role) / 2;
+            int purged = purge(
+                    role,
+                    obeysRule ? role.committedBeforeWritesAtLevelAll() : role.committed(),
+                    (int) Math.min(wanted, TOMBSTONES_PER_PURGE));
+            return purged == 0 ? 0 : ROWS_PER_RECORD + purged;
         }
-        tombstonesPerTick = inProgress.isEmpty()
-                ? 0
-                : Math.min(TOMBSTONES_PER_TICK_MAX, tombstonesPerTick + TOMBSTONES_PER_TICK_STEP);
-        boolean isSpaceShort = writes.admission.full() || !purgeSoon.isEmpty();
-        int budget = isSpaceShort ? TOMBSTONES_PER_TICK_MAX : tombstonesPerTick;
-        for (Iterator<PrimaryRole> all = inProgress.iterator(); budget > 0 && all.hasNext(); ) {
-            PrimaryRole role = all.next();
-            long replicatedSequence =
-                    rules.isEnabled(Rule.D1) ? role.replicatedToAll() : role.committed();
-            int purged = purge(role, replicatedSequence);
-            budget -= Math.max(1, purged);
-            if (purged < TOMBSTONES_PER_PURGE) {
-                all.remove();
-            }
+        long replicated = obeysRule ? role.replicatedToAll() : role.committed();
+        int purged = task.isPeriodic ? purge(role, replicated, TOMBSTONES_PER_PURGE) : 0;
+        if (purged < TOMBSTONES_PER_PURGE) {
+            finish(role);
         }
-        for (Iterator<PrimaryRole> urgent = purgeSoon.iterator();
-                budget > 0 && urgent.hasNext(); ) {
-            PrimaryRole role = urgent.next();
-            int purged =
-                    purge(role, Math.max(role.replicatedToAll(), role.replicatedToAllReachable()));
-            budget -= Math.max(1, purged);
-            if (purged > 0 && purged < TOMBSTONES_PER_PURGE
-                    || role.hasEnded()
-                    || !hasManyTombstones(role.slot().counts())) {
-                urgent.remove();
-            }
-        }
+        return purged == 0 ? 1 : ROWS_PER_RECORD + purged;
     }
 
     /**
-     * Raises the slot's purge mark to the given replicated sequence, or just above the oldest tombstones if there are
-     * many. Returns the number of tombstones purged.
+     * Raises the slot's purge mark to the given sequence, or just above the oldest tombstones if there are too many.
+     * Returns the number of tombstones purged.
      */
-    int purge(PrimaryRole role, long replicatedSequence) {
-        Version mark = new Version(role.term(), Math.max(0, replicatedSequence));
-        if (replicatedSequence < 0
-                || !role.active()
-                || role.switchingTerm()
-                || role.hasEnded()
-                || writes.isLocked(role)) {
-            return 0;
-        }
+    private int purge(PrimaryRole role, long sequence, int tombstonesMax) {
         SlotWatermarks marks = role.slot().watermarks();
-        if (mark.compareTo(marks.purged()) <= 0) {
+        Version wanted = new Version(role.term(), Math.max(0, sequence));
+        if (sequence < 0 || wanted.compareTo(marks.purged()) <= 0) {
             return 0;
         }
-        int slot = role.slot().number();
         long before = role.slot().counts().unpurged();
-        writes.internal.raiseWatermark(
-                role,
-                marks.withPurged(TombstoneIndex.purgeWatermark(
-                        rows, slot, marks.purged(), mark, TOMBSTONES_PER_PURGE)));
-        purges++;
+        Version mark = TombstoneIndex.purgeWatermark(
+                rows, role.slotNumber(), marks.purged(), wanted, tombstonesMax);
+        writes.internal.raiseWatermark(role, marks.withPurged(mark));
+        count++;
         return (int) (before - role.slot().counts().unpurged());
+    }
+
+    @Override
+    long backlogOf(PrimaryRole role, Task task) {
+        return limit.isAbove(1) ? Math.max(0, excessOf(role)) : 0;
     }
 }

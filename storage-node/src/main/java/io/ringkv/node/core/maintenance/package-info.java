@@ -1,4 +1,7 @@
-/** Background work of a primary: expiry, eviction, and dropping old tombstones and request ids. */
+/**
+ * Background work of a primary: expiry, eviction, and freeing pages, flushed keys, tombstones and request ids. {@link
+ * io.ringkv.node.core.maintenance.Maintenance} schedules all of it.
+ */
 @NullMarked
 package io.ringkv.node.core.maintenance;
 

@@ -48,8 +48,12 @@ final class PendingWrites {
         return first == null && (nextLevel == null || nextLevel.isEmpty());
     }
 
-    boolean anyAt(Operation.Level wanted) {
-        return wanted == level ? first != null : nextLevel != null && nextLevel.anyAt(wanted);
+    /** Returns {@link Long#MAX_VALUE} if no write has that level. */
+    long firstSequenceAt(Operation.Level wanted) {
+        if (wanted != level) {
+            return nextLevel == null ? Long.MAX_VALUE : nextLevel.firstSequenceAt(wanted);
+        }
+        return first == null ? Long.MAX_VALUE : first.write.sequence();
     }
 
     /** Adds a write of any level. A retried write may be older than others in the queue. */

@@ -272,19 +272,6 @@ public final class PrimaryRole extends WriteQuorum {
         return replicatedThrough;
     }
 
-    /**
-     * Returns the committed sequence if every replica is in sync or unreachable; otherwise -1, also while a write waits
-     * for all replicas. Tombstones up to there need not be kept for an unreachable replica, which gets the whole slot
-     * when it returns.
-     */
-    public long replicatedToAllReachable() {
-        boolean allInSync = !hasWriteAtLevelAll();
-        for (Follower follower : followers) {
-            allInSync &= follower.state() == Follower.State.IN_SYNC || !follower.reachable();
-        }
-        return allInSync ? committed() : QuorumTracker.NOTHING;
-    }
-
     /** Ends the term on this node. Pending writes fail with UNKNOWN (rule E5). */
     public void stepDown() {
         failPending();

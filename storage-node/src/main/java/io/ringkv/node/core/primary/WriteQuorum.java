@@ -48,8 +48,12 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
         return tracker.matchSequence(selfIndex);
     }
 
-    boolean hasWriteAtLevelAll() {
-        return pending.anyAt(Operation.Level.ALL);
+    /**
+     * Returns the committed sequence, or that before the first write which still waits for all replicas. A replica must get
+     * the row of such a write, even if that is a tombstone (rule D1).
+     */
+    public long committedBeforeWritesAtLevelAll() {
+        return Math.min(committed, pending.firstSequenceAt(Operation.Level.ALL) - 1);
     }
 
     /** Returns the safety rules of this node. */

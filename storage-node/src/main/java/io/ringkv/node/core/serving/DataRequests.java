@@ -24,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.LongConsumer;
 
 /**
  * Routes data requests. Those of this node's clients go through the {@link Forwarder}, and those that have reached their
@@ -50,6 +51,7 @@ public final class DataRequests implements LongOperations.Listener {
     private final LoadMeter load;
     private final PropagatedTerms propagatedTerms;
     private Consumer<Operation> crossSlot = operation -> {};
+    private LongConsumer beforeRetry = now -> {};
 
     /** The time of the last retry. Operations that are queued again between two retries count as waiting since then. */
     private long lastRetryAt;
@@ -313,8 +315,14 @@ public final class DataRequests implements LongOperations.Listener {
         return held.holdsAny(slots);
     }
 
+    /** Sets the work that comes first in a slot that has been unlocked. */
+    public void beforeRetry(LongConsumer action) {
+        beforeRetry = action;
+    }
+
     /** Retries all waiting requests. */
     public void retryWaiting(long now) {
+        beforeRetry.accept(now);
         forwarder.takeRetries(now, retries -> held.addFirst(lastRetryAt, retries));
         long elapsedNanos = now - lastRetryAt;
         lastRetryAt = now;

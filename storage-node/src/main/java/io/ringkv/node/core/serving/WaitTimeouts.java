@@ -6,8 +6,8 @@ import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.request.OperationReplies;
-import io.ringkv.node.core.write.GarbageLimit;
 import io.ringkv.node.core.write.LongOperations;
+import io.ringkv.node.core.write.MaintenanceLocks;
 import io.ringkv.node.core.write.WritePath;
 import io.ringkv.protocol.view.Assignment;
 
@@ -16,7 +16,7 @@ final class WaitTimeouts {
     private final DurableView views;
     private final RoleTable roles;
     private final LongOperations longOperations;
-    private final GarbageLimit garbageLimit;
+    private final MaintenanceLocks maintenanceLocks;
     private final PendingIntents intents;
     private final ReadConfirmation reads;
     private final OperationReplies replies;
@@ -31,7 +31,7 @@ final class WaitTimeouts {
         this.views = views;
         this.roles = roles;
         this.longOperations = writes.longOperations;
-        this.garbageLimit = writes.garbageLimit;
+        this.maintenanceLocks = writes.maintenanceLocks;
         this.intents = intents;
         this.reads = reads;
         this.replies = replies;
@@ -41,7 +41,7 @@ final class WaitTimeouts {
     boolean isEvaluating(int slot) {
         PrimaryRole role = roles.of(slot);
         return longOperations.isLocked(slot)
-                || garbageLimit.isLocked(slot)
+                || maintenanceLocks.isLocked(slot)
                 || role != null && role.isInTransaction() && intents.count() == 0;
     }
 

@@ -14,6 +14,11 @@ public final class SlotCounts {
     private long unpurged;
     private long firstExpiryMs = Long.MAX_VALUE;
 
+    /** The earliest expiry among the writes since the last expiry scan started. */
+    private long firstWrittenExpiryMs = Long.MAX_VALUE;
+
+    private long expiringWrites;
+
     static SlotCounts of(SlotState state) {
         SlotCounts counts = new SlotCounts();
         counts.keys = state.keys();
@@ -23,6 +28,7 @@ public final class SlotCounts {
         counts.tombstones = state.tombstones();
         counts.unpurged = state.unpurged();
         counts.firstExpiryMs = state.firstExpiryMs() == 0 ? Long.MAX_VALUE : state.firstExpiryMs();
+        counts.firstWrittenExpiryMs = counts.firstExpiryMs;
         return counts;
     }
 
@@ -72,9 +78,20 @@ public final class SlotCounts {
         return firstExpiryMs;
     }
 
-    /** Sets the first expiry that a scan of the slot found. */
-    public void firstExpiryMs(long found) {
-        firstExpiryMs = found;
+    /** Returns the number of writes with an expiry since the last expiry scan started. */
+    public long expiringWrites() {
+        return expiringWrites;
+    }
+
+    /** The first expiry stays until the scan has finished, so that a scan may end anywhere, also by a crash. */
+    public void startExpiryScan() {
+        firstWrittenExpiryMs = Long.MAX_VALUE;
+        expiringWrites = 0;
+    }
+
+    /** @param foundMs the first expiry among the rows that the scan has left */
+    public void finishExpiryScan(long foundMs) {
+        firstExpiryMs = Math.min(firstWrittenExpiryMs, foundMs);
     }
 
     void added(byte[] key, Row row, SlotWatermarks marks) {
@@ -85,6 +102,8 @@ public final class SlotCounts {
             addLive(key, row.isBelow(marks.flushed()), 1);
             if (row.nextExpiryMs() != Row.NEVER) {
                 firstExpiryMs = Math.min(firstExpiryMs, row.nextExpiryMs());
+                firstWrittenExpiryMs = Math.min(firstWrittenExpiryMs, row.nextExpiryMs());
+                expiringWrites++;
             }
         }
     }

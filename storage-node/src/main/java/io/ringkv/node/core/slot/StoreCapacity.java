@@ -30,6 +30,11 @@ public final class StoreCapacity {
     /** If this node has nothing to evict, it tolerates 1/64 of the limit while other primaries find keys to evict. */
     private static final int SMALL_MARGIN_DIVISOR = 64;
 
+    /** The part of the limit that rows without a value may take. */
+    private static final int SPARE_DIVISOR = 16;
+
+    private static final int NEARLY_FULL_DIVISOR = 4;
+
     private final NodeConfig config;
     private final Rows rows;
     private final StoredBytes stored;
@@ -90,6 +95,17 @@ public final class StoreCapacity {
         long ofOtherShards = limit.isLimited() ? ofAllShards.sum() - sharedBytes : 0;
         return Math.min(
                 rows.bytesLeft() - reserveBytes, limit.bytesMax() - stored.sum() - ofOtherShards);
+    }
+
+    /** Returns the space for rows that are merely useful. They get less as the store fills up, unless it evicts. */
+    public long spareBytes() {
+        long spare = limit.bytesMax() / SPARE_DIVISOR;
+        return evicts() ? spare : Math.max(0, Math.min(spare, bytesFree() / 2));
+    }
+
+    /** Whether the store will soon refuse writes if it keeps growing. */
+    public boolean isNearlyFull() {
+        return !evicts() && bytesFree() < stored.sum() / NEARLY_FULL_DIVISOR;
     }
 
     /** Returns how far the store is over its limit, in parts per million of the limit. */

@@ -276,7 +276,6 @@ final class SlotLocks {
         locks.remove(lock.role.slotNumber());
         lock.role.inTransaction(!reserved.isEmpty() && reserved.contains(lock.role));
         requests.intents.add(lock.hasIntent() ? -1 : 0);
-        requests.writes.garbageLimit.check(lock.role);
     }
 
     /** The next primary of a slot finds its intent in the rows. */

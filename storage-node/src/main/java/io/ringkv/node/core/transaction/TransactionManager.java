@@ -116,10 +116,6 @@ final class TransactionManager implements StatsSource {
         closeGroup();
     }
 
-    boolean hasOpenGroup() {
-        return group != null && !group.isEmpty();
-    }
-
     private void closeGroup() {
         if (group != null) {
             group.close();

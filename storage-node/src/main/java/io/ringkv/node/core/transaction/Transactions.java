@@ -146,11 +146,6 @@ public final class Transactions implements StatsSource {
         sender.tick(now);
     }
 
-    /** Whether a commit group keeps slots locked. Each tick closes the open one. */
-    public boolean hasOpenGroup() {
-        return manager.hasOpenGroup();
-    }
-
     public boolean hasPendingWork() {
         return manager.hasPendingWork() || sender.hasPendingWork() || locks.hasPendingWork();
     }

@@ -31,9 +31,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
@@ -52,8 +54,6 @@ public final class LongOperations {
         /** A slot was unlocked, so the operations that waited for it can continue. */
         void slotUnlocked(long now);
     }
-
-    private static final int LOCKED_SLOTS_MAX = 64;
 
     /** The other requests of its slot wait too, and should not time out. */
     private static final long MEMORY_WAIT_NANOS_MAX = 2_000_000_000L;
@@ -77,10 +77,12 @@ public final class LongOperations {
     private final DurableView views;
     private final OperationReplies replies;
     private final Committer committer;
-    private final GarbageLimit garbageLimit;
 
     /** The locked slots, in the order in which they were locked. */
     private final Map<Integer, SlotLock> locks = new LinkedHashMap<>();
+
+    /** The locks whose operations are evaluated, and are written in steps. There are no more of them than threads. */
+    private final Set<SlotLock> writing = new LinkedHashSet<>();
 
     /** Script engines that no thread is using. */
     private final Deque<Scripts> idleEngines = new ArrayDeque<>();
@@ -99,8 +101,7 @@ public final class LongOperations {
             Rows rows,
             DurableView views,
             OperationReplies replies,
-            Committer committer,
-            GarbageLimit garbageLimit) {
+            Committer committer) {
         this.background = ports.background();
         this.account = ports.memory();
         this.bounds = bounds;
@@ -108,7 +109,6 @@ public final class LongOperations {
         this.views = views;
         this.replies = replies;
         this.committer = committer;
-        this.garbageLimit = garbageLimit;
     }
 
     /** An operation that has locked its slot. Its attempt is delayed while too many others are running, or memory is short. */
@@ -142,11 +142,10 @@ public final class LongOperations {
             this.nowMs = nowMs;
         }
 
-        /** The run time of a script does not count toward the default timeout. */
+        /** Neither the wait for a thread nor the run time of a script counts toward the default timeout. */
         void advanceTo(long now) {
-            if (attempt == null) {
-                waitedUntil = now;
-            } else if (operation.request().hasScript()) {
+            waitedUntil = attempt == null ? now : waitedUntil;
+            if (attempt == null || operation.request().hasScript()) {
                 operation = operation.extendedBy(now - checkedAt);
             }
             checkedAt = now;
@@ -273,6 +272,7 @@ public final class LongOperations {
                 waitForMemory(now);
             } else if (decision != null && (decision.staging() != null || hasManyExpired())) {
                 slotLock.staged = decision;
+                writing.add(slotLock);
             } else {
                 finish(now, slotLock, decision);
             }
@@ -323,25 +323,19 @@ public final class LongOperations {
     }
 
     /**
-     * Locks the slot for an operation. Returns false if too many slots are locked already.
+     * Locks the slot for an operation, which then waits for a thread. The admission of requests bounds their number.
      *
      * @param nowMs the single timestamp at which the whole operation happens (rule G6)
      */
-    boolean tryLock(long now, Operation operation, PrimaryRole role, long nowMs) {
-        if (locks.size() >= LOCKED_SLOTS_MAX) {
-            return false;
-        }
+    void lock(long now, Operation operation, PrimaryRole role, long nowMs) {
         locks.put(operation.slot(), new SlotLock(now, operation, role, nowMs));
         startNext();
-        return true;
     }
 
     private void startNext() {
-        // An operation holds its memory until its pages are appended.
-        long staging =
-                locks.values().stream().filter(each -> each.staged != null).count();
         for (SlotLock each : locks.values()) {
-            if (stopping || running + staging >= background.concurrency()) {
+            // An operation holds its memory until its pages are appended.
+            if (stopping || running + writing.size() >= background.concurrency()) {
                 return;
             }
             if (each.attempt == null
@@ -359,8 +353,8 @@ public final class LongOperations {
 
     private void release(SlotLock lock) {
         locks.remove(lock.operation.slot());
+        writing.remove(lock);
         lock.cancelAttempt();
-        garbageLimit.check(lock.role);
         onUnlock.accept(lock.operation.slot());
     }
 
@@ -394,10 +388,8 @@ public final class LongOperations {
     }
 
     private @Nullable SlotLock nextToStage() {
-        for (SlotLock lock : locks.values()) {
-            if (lock.staged != null
-                    && lock.attempt != null
-                    && lock.role.followersKeepUp(bounds.peerBacklogBytes() / 32)) {
+        for (SlotLock lock : writing) {
+            if (lock.attempt != null && lock.role.followersKeepUp(bounds.peerBacklogBytes() / 32)) {
                 return lock;
             }
         }

@@ -122,13 +122,7 @@ public final class MultiKeyWrites {
             }
             bulkWrites.wasTooLong(now, operation);
         }
-        if (!longOperations.tryLock(now, operation, role, nowMs)) {
-            replies.overloaded(
-                    operation,
-                    "too many long scripts or commands run on this node; nothing was applied."
-                            + " End scripts with SCRIPT KILL, or try again later",
-                    "1s");
-        }
+        longOperations.lock(now, operation, role, nowMs);
     }
 
     boolean isKnownToBeLong(long now, Operation operation) {

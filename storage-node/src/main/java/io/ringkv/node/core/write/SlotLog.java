@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 
 /** Appends records to their slot's log: applies them to this node's rows, and streams them to the followers. */
@@ -69,7 +70,8 @@ public final class SlotLog {
     private Consumer<PrimaryRole> onDeferredRows = role -> {};
     private KeyListener onKeyChanged = (role, key, row, writer) -> {};
     private Predicate<Key> isWatched = key -> false;
-    private long pagesWritten;
+    private ObjLongConsumer<PrimaryRole> onTombstones = (role, change) -> {};
+    private final WrittenRows writtenRows = new WrittenRows();
 
     /** Keeps the JIT compiler from eliminating the prefetch reads. */
     @SuppressWarnings("UnusedVariable")
@@ -126,6 +128,7 @@ public final class SlotLog {
         List<ReplicatedRecord> records = entry.records();
         int last = records.size() - 1;
         int bytes = 0;
+        long tombstonesBefore = role.slot().counts().unpurged();
         for (int i = 0; i <= last; i++) {
             Key key = entry.keyOf(i);
             ReplicatedRecord record = withAcknowledgedIdsDropped(role, key, records.get(i));
@@ -149,6 +152,10 @@ public final class SlotLog {
             }
         }
         writtenThisTurn.add(new LocalWrite(role, sequence));
+        long tombstones = role.slot().counts().unpurged();
+        if (tombstones != tombstonesBefore) {
+            onTombstones.accept(role, tombstones - tombstonesBefore);
+        }
     }
 
     /** During a transfer, the replica may lack the row that a delta applies to. */
@@ -184,9 +191,13 @@ public final class SlotLog {
         return isWatched.test(key);
     }
 
-    /** Returns the number of pages that this process has written as a primary. */
-    public long pagesWritten() {
-        return pagesWritten;
+    /** Sets the action for each entry that changes a slot's number of unpurged tombstones, with the change. It must not write. */
+    public void onTombstones(ObjLongConsumer<PrimaryRole> action) {
+        onTombstones = action;
+    }
+
+    public WrittenRows written() {
+        return writtenRows;
     }
 
     /** Whether every member of the cluster can store collections. */
@@ -203,8 +214,8 @@ public final class SlotLog {
 
     private void apply(PrimaryRole role, Key key, ReplicatedRecord record, long writer) {
         AppliedRecord.apply(rows, role.slot(), key, record, true);
+        writtenRows.add(record);
         if (PageKeys.isReserved(key.bytes())) {
-            pagesWritten += record.row().isPage() ? 1 : 0;
             if (record.previous().isNone() && PageKeys.isGarbageList(key.bytes())) {
                 onNewGarbageList.accept(role, key.bytes());
             } else if (record.row().isPage() && PageKeys.isDeferredRows(key.bytes())) {

@@ -27,7 +27,7 @@ public final class WritePath {
     public final Committer committer;
     public final Scripts scripts;
     public final LargeReplies largeReplies;
-    public final GarbageLimit garbageLimit;
+    public final MaintenanceLocks maintenanceLocks = new MaintenanceLocks();
     public final LongOperations longOperations;
     public final MultiKeyWrites multiKey;
     public final WriteGroups groups;
@@ -56,9 +56,7 @@ public final class WritePath {
                 log, admission, requestIds, replyCache, messages, internal, reads, replies);
         scripts = new Scripts(bounds, ports.memory());
         largeReplies = new LargeReplies(ports.memory(), ports.journal());
-        garbageLimit = new GarbageLimit(bounds.rowsPerTurn());
-        longOperations =
-                new LongOperations(ports, bounds, rows, views, replies, committer, garbageLimit);
+        longOperations = new LongOperations(ports, bounds, rows, views, replies, committer);
         multiKey = new MultiKeyWrites(
                 rows,
                 committer,
@@ -77,24 +75,23 @@ public final class WritePath {
     }
 
     /**
-     * Whether a long-running operation or a cross-slot transaction has locked the slot. Nothing else is written to the slot
+     * Whether a long operation, a cross-slot transaction or maintenance has locked the slot. Nothing else is written to the slot
      * meanwhile, because the operation would have to restart.
      */
     public boolean isLocked(PrimaryRole role) {
         return role.isInTransaction() || isBusy(role.slotNumber());
     }
 
-    /** Whether a long operation is evaluated or written in the slot, or its garbage is deleted. */
+    /** Whether a long operation is evaluated or written in the slot, or maintenance catches up with it. */
     public boolean isBusy(int slot) {
         return longOperations.isLocked(slot)
                 || deferred.isPending(slot)
-                || garbageLimit.isLocked(slot);
+                || maintenanceLocks.isLocked(slot);
     }
 
     public void tick(long now) {
         scripts.shrinkCache();
         largeReplies.tick(now);
-        garbageLimit.tick();
         longOperations.checkPending(now);
     }
 }

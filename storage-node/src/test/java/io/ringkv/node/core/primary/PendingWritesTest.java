@@ -55,8 +55,8 @@ class PendingWritesTest {
         assertThat(pending.poll(2)).isNull();
         pending.removeIf(write -> write.sequence() == 3);
 
-        assertThat(pending.anyAt(Level.QUORUM)).isFalse();
-        assertThat(pending.anyAt(Level.ALL)).isTrue();
+        assertThat(pending.firstSequenceAt(Level.QUORUM)).isEqualTo(Long.MAX_VALUE);
+        assertThat(pending.firstSequenceAt(Level.ALL)).isEqualTo(1);
         assertThat(pending.isEmpty()).isFalse();
     }
 }

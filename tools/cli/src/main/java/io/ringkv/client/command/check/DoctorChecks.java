@@ -6,6 +6,7 @@ import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.CoordinatorStatus;
 import io.ringkv.client.command.cluster.PortProbe;
 import io.ringkv.client.command.cluster.Servers;
+import io.ringkv.client.command.output.Report;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Item;
@@ -21,12 +22,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The checks of {@code kv doctor}: first each server, then a comparison of all servers, then the whole cluster. */
 final class DoctorChecks {
@@ -180,15 +183,25 @@ final class DoctorChecks {
             Request hello = Request.builder(Verb.HELLO).argument("1").build();
             recordValueLimit(
                     subject, Cluster.throwIfError(cluster.send(hello, address, PROBE_TIMEOUT)));
-            Reply stats = Cluster.throwIfError(
-                    cluster.send(Request.of(Verb.STATS), address, PROBE_TIMEOUT));
-            Finding found = FsyncCheck.of(subject, stats);
-            if (found != null) {
-                findings.add(found);
-            }
+            checkStats(
+                    subject,
+                    Cluster.throwIfError(
+                            cluster.send(Request.of(Verb.STATS), address, PROBE_TIMEOUT)));
         } catch (KvException e) {
             findings.add(Finding.wrong(subject, String.valueOf(e.getMessage()), "see its log"));
         }
+    }
+
+    void checkStats(String subject, Reply stats) {
+        Map<String, Long> counters = new HashMap<>();
+        for (Item item : stats.items()) {
+            if (Report.cell(item.word(1)) instanceof Long number) {
+                counters.put(item.word(0), number);
+            }
+        }
+        Stream.of(FsyncCheck.of(subject, counters), BacklogCheck.of(subject, counters))
+                .filter(Objects::nonNull)
+                .forEach(findings::add);
     }
 
     /** Records a node's value size limit from its HELLO reply. A node of another version may omit it. */

@@ -1,13 +1,8 @@
 package io.ringkv.client.command.check;
 
-import io.ringkv.client.command.output.Report;
-import io.ringkv.protocol.Item;
-import io.ringkv.protocol.Reply;
-
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigDecimal;
-import java.util.HashMap;
 import java.util.Map;
 
 /** Checks from a node's fsync latency counters whether its disk is fast enough. */
@@ -21,13 +16,7 @@ final class FsyncCheck {
     private FsyncCheck() {}
 
     /** Returns null if the node reports no syncs, such as with the memory store. */
-    static @Nullable Finding of(String subject, Reply stats) {
-        Map<String, Long> counters = new HashMap<>();
-        for (Item item : stats.items()) {
-            if (Report.cell(item.word(1)) instanceof Long number) {
-                counters.put(item.word(0), number);
-            }
-        }
+    static @Nullable Finding of(String subject, Map<String, Long> counters) {
         long p99 = counters.getOrDefault("fsync-p99-us", 0L);
         long count = counters.getOrDefault("fsyncs", 0L);
         if (count == 0) {

@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** The findings that {@code kv doctor} derives from the servers' replies. */
 class DoctorChecksTest {
@@ -54,6 +55,24 @@ class DoctorChecksTest {
                         "early: its clock differs from this machine's by 690 ms");
     }
 
+    private static Reply backlog(long rows, long growingSeconds) {
+        return Reply.ok()
+                .withItem(Item.of("maintenance-backlog", Long.toString(rows)))
+                .withItem(Item.of("maintenance-growing-s", Long.toString(growingSeconds)));
+    }
+
+    @Test
+    void aMaintenanceBacklogIsAProblemOnlyIfItKeepsGrowing() {
+        checks.checkStats("flushed", backlog(9_000_000, 30));
+        checks.checkStats("older release", Reply.ok());
+        assertThat(problems()).isEmpty();
+        checks.checkStats("stuck", backlog(50_000, 150));
+        assertThat(problems())
+                .singleElement()
+                .asString()
+                .startsWith("stuck: its maintenance backlog is 50000 rows, and has been growing");
+    }
+
     @Test
     void aLowOpenFileLimitIsAProblem() {
         checks.checkProcess("many", processInfo("1", NOW, 16_384), NOW, NOW);
@@ -74,12 +93,8 @@ class DoctorChecksTest {
                                 "limits", "each server may open 20000 files and sockets or more"));
     }
 
-    private static Reply stats(long count, long p50, long p99) {
-        return Reply.ok()
-                .withItem(Item.of("node", "n1"))
-                .withItem(Item.of("fsyncs", Long.toString(count)))
-                .withItem(Item.of("fsync-p50-us", Long.toString(p50)))
-                .withItem(Item.of("fsync-p99-us", Long.toString(p99)));
+    private static Map<String, Long> stats(long count, long p50, long p99) {
+        return Map.of("fsyncs", count, "fsync-p50-us", p50, "fsync-p99-us", p99);
     }
 
     @Test
@@ -103,7 +118,7 @@ class DoctorChecksTest {
     @Test
     void aDiskWithoutFsyncsYieldsNoFinding() {
         assertThat(FsyncCheck.of("n1", stats(0, 0, 0))).isNull();
-        assertThat(FsyncCheck.of("n1", Reply.ok())).isNull();
+        assertThat(FsyncCheck.of("n1", Map.of())).isNull();
     }
 
     @Test

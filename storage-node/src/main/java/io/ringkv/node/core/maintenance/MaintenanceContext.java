@@ -1,0 +1,29 @@
+package io.ringkv.node.core.maintenance;
+
+import io.ringkv.node.core.cluster.ClusterClock;
+import io.ringkv.node.core.cluster.DurableView;
+import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.primary.RoleTable;
+import io.ringkv.node.core.recovery.PrimaryRoles;
+import io.ringkv.node.core.rows.AccessTimes;
+import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.slot.SlotTable;
+import io.ringkv.node.core.slot.StoreCapacity;
+import io.ringkv.node.core.write.WritePath;
+import io.ringkv.protocol.memory.MemoryAccount;
+
+/** The parts of a node that maintenance works with. */
+public record MaintenanceContext(
+        NodeConfig config,
+        PrimaryRoles roles,
+        RoleTable roleTable,
+        SlotTable slots,
+        Rows rows,
+        StoreCapacity capacity,
+        AccessTimes accessTimes,
+        WritePath writes,
+        DurableView views,
+        Peers peers,
+        ClusterClock clock,
+        MemoryAccount memory) {}
