@@ -142,10 +142,11 @@ public final class LongOperations {
             this.nowMs = nowMs;
         }
 
-        /** Neither the wait for a thread nor the run time of a script counts toward the default timeout. */
+        /** Neither the wait for a thread nor the run time counts toward the default timeout, which is meant for faults. */
         void advanceTo(long now) {
             waitedUntil = attempt == null ? now : waitedUntil;
-            if (attempt == null || operation.request().hasScript()) {
+            // Writing its pages depends on the replicas.
+            if (staged == null || operation.request().hasScript()) {
                 operation = operation.extendedBy(now - checkedAt);
             }
             checkedAt = now;

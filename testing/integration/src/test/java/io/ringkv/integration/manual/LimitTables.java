@@ -93,7 +93,7 @@ final class LimitTables {
                 "Time that a script may run without calling a command",
                 seconds(constant("node.server.BackgroundThreads", "TIMEOUT_NANOS")));
         table.row(
-                "Total time of a script or a cross-slot transaction",
+                "Total time of a long command, a script or a cross-slot transaction",
                 seconds(NodeTiming.REQUEST_NANOS_MAX));
         table.row("Reply that is kept for a retry", size(ReplyCache.MESSAGE_BYTES_MAX));
         table.row("The same for a cross-slot transaction", size(StoredReply.NODE_BYTES_MAX));
