@@ -103,6 +103,7 @@ final class NodeInfo {
                 .withItem(StatsSource.count("page-deltas", rows.deltasWritten()))
                 .withItem(StatsSource.count("tombstones", tombstones))
                 .withItem(StatsSource.count("bytes-on-disk", rows.bytesOnDisk()))
+                .withItem(StatsSource.count("index-bytes", rows.indexBytes()))
                 .withItem(StatsSource.count("slots-held", heldInDatabase0))
                 .withItem(StatsSource.count("databases-held", held.size() - heldInDatabase0));
         for (StatsSource part : statsSources) {

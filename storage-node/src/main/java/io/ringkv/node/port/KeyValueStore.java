@@ -54,6 +54,11 @@ public interface KeyValueStore extends AutoCloseable {
     /** Returns an approximate size. */
     long bytesOnDisk();
 
+    /** Returns the memory of an index that has every key; 0 for a store without one. */
+    default long indexBytes() {
+        return 0;
+    }
+
     /**
      * Returns the space for further values. It is unlimited for a store on a disk, whose free space is monitored
      * instead.

@@ -28,6 +28,11 @@ final class NodeMetrics implements MetricSource {
                     "Keys in the slots for which this node is the primary."),
             new StatMetric("bytes-on-disk", false, "store_bytes", "Size of the store on the disk."),
             new StatMetric(
+                    "index-bytes",
+                    false,
+                    "index_bytes",
+                    "Memory of the log store's index, which is outside the heap."),
+            new StatMetric(
                     "unacknowledged-bytes",
                     false,
                     "unacknowledged_bytes",

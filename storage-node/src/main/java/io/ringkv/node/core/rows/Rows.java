@@ -425,4 +425,8 @@ public final class Rows {
     public long bytesOnDisk() {
         return store.bytesOnDisk();
     }
+
+    public long indexBytes() {
+        return store.indexBytes();
+    }
 }

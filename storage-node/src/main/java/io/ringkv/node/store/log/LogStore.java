@@ -192,6 +192,11 @@ public final class LogStore implements KeyValueStore {
     }
 
     @Override
+    public long indexBytes() {
+        return memory.usedBytes();
+    }
+
+    @Override
     public boolean writesSlotStatePerBatch() {
         return true;
     }
