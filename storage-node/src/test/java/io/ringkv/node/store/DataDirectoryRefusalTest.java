@@ -12,6 +12,7 @@ import io.ringkv.node.store.log.LogConfig;
 import io.ringkv.node.store.log.LogStore;
 import io.ringkv.node.store.rocksdb.RocksDbConfig;
 import io.ringkv.node.store.rocksdb.RocksDbStore;
+import io.ringkv.protocol.Formats;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -135,8 +136,11 @@ class DataDirectoryRefusalTest {
     @Test
     void a_newer_format_is_refused_in_one_line() throws IOException {
         open(N1).close();
-        editIdentity("format=1", "format=5");
-        assertRefused(N1, "has format 5, and this program knows formats up to 4");
+        int later = Formats.NEWEST + 1;
+        editIdentity("format=1", "format=" + later);
+        assertRefused(
+                N1,
+                "has format " + later + ", and this program knows formats up to " + Formats.NEWEST);
     }
 
     @Test
