@@ -1,8 +1,10 @@
 #!/usr/bin/env bash
 # Writes the test resources of a release: its programs, the data directories of a cluster and of an embedded server, and
-# a backup. The earlier releases have only the part of this data that they support.
+# a full and an incremental backup. The earlier releases have only the part of this data that they support.
 # Usage: capture.sh CHECKOUT DIR, where CHECKOUT is the release after ./mvnw -DskipTests package, and DIR has its
 # EmbeddedProgram.java. Needs redis-cli, nc and zip. ReleasedData has what the data must contain.
+# The final kill may fall between two commit groups. Format4DataTest notices that; run the script again then.
+# Program.out is what Program.java prints with the release's own library and server.
 set -euo pipefail
 release=$(cd "$1" && pwd)
 out=$(mkdir -p "$2" && cd "$2" && pwd)
@@ -10,7 +12,7 @@ kv=$release/bin/kv
 work=$(mktemp -d)
 pids=()
 trap 'kill -9 "${pids[@]}" 2>/dev/null || true; rm -rf "$work"' EXIT
-rm -f "$out"/{programs.zip,data.zip.gz,embedded.zip.gz,backup.zip}
+rm -f "$out"/{programs.zip,data.zip.gz,embedded.zip.gz,backup.zip,dump.bin}
 
 cd "$work"
 mkdir bin lib
@@ -43,8 +45,16 @@ done
 until "$kv" status >/dev/null 2>&1; do sleep 1; done
 # The second shards join once the cluster has enabled its newest format.
 until [ -d n1/shards/1 ] && [ -d n3/shards/1 ]; do sleep 1; done
-sleep 10
-until printf 'REBALANCE STATUS\n' | nc -N 127.0.0.1 8800 | grep -q ' copies=0 '; do sleep 1; done
+await_rebalance() {
+    sleep 10
+    until printf 'REBALANCE STATUS\n' | nc -N 127.0.0.1 8800 | grep -q ' copies=0 '; do sleep 1; done
+}
+await_rebalance
+
+send() {
+    redis-cli -p 8801 >replies
+    if grep -E '^(ERR|WRONGTYPE|TRYAGAIN|UNKNOWN|CLUSTERDOWN)' replies; then exit 1; fi
+}
 
 {
     for db in 0 1 15; do
@@ -110,15 +120,58 @@ EXEC
 FUNCTION LOAD "#!lua name=shop\nredis.register_function('apples', function(keys) return redis.call('hget', keys[1], 'apples') end)"
 ACL SETUSER worker on >secret ~* &jobs:* +hget +publish
 COMMANDS
-} | redis-cli -p 8801 >replies
-if grep -E '^(ERR|TRYAGAIN|UNKNOWN|CLUSTERDOWN)' replies; then exit 1; fi
-backup=$("$kv" backup create backups)
-(cd "$backup" && zip -qrX "$out/backup.zip" .)
+    echo "SELECT 3"
+    echo "BF.RESERVE seen 0.001 100"
+    # The filter grows, and the large hash gets pages.
+    echo "BF.MADD seen $(seq -s ' ' -f item-%g 500)"
+    echo "HSET sessions $(seq -s ' ' -f 'session-%g x' 2000)"
+    cat <<'COMMANDS'
+HEXPIREAT sessions 7258118400 FIELDS 2 session-7 session-1999
+HPEXPIRE sessions 1 FIELDS 1 session-8
+HSETEX tokens EXAT 7258118400 FIELDS 1 kept a
+HSET tokens lasting b
+JSON.SET order $ '{"id":7,"items":[{"name":"tea","price":4.5}],"note":null}'
+JSON.SET cut $ '{"text":"a\ud83d","\udc00":"\ud83d\ude00"}'
+JSON.SET emptied $ '{"a":1}'
+JSON.DEL emptied $.a
+SETBIT sparse 80000000 1
+SET "" "of the empty key"
+SET deleted-later v
+ACL SETUSER tenant on >secret ~* db=3 +@read +select
+SELECT 4
+SET flushed v
+FLUSHDB
+SET after-the-flush v
+COMMANDS
+} | send
+"$kv" config set slowlog-max-len 77
+"$kv" backup create backups
 
-# n1 stops cleanly and misses the last write. The others are killed.
+send <<'COMMANDS'
+SELECT 3
+DEL deleted-later
+JSON.ARRAPPEND order $.items '{"name":"pot","price":25}'
+BF.ADD seen added-later
+HEXPIREAT sessions 7258118401 FIELDS 1 session-9
+COMMANDS
+"$kv" backup create backups --incremental
+(cd backups && zip -qrX "$out/backup.zip" .)
+redis-cli -p 8801 -n 3 DUMP cut | head -c -1 >"$out/dump.bin"
+
+# Only a colocated database has commit groups.
+"$kv" rebalance start --colocate=on
+await_rebalance
+
+# n1 stops cleanly and misses the last writes. The others are killed under concurrent transactions, which keep a commit
+# group open and the pages of a sorted set hot enough for deltas.
 kill "${pids[1]}" && wait "${pids[1]}"
 "$kv" put after-the-stop 1 --timeout 30s
-sleep 1
+issue="local n = redis.call('incr', KEYS[1]); redis.call('zadd', KEYS[2], n, 'ticket-' .. n); return n"
+for i in $(seq 8); do
+    redis-cli -p 8802 -r -1 EVAL "$issue" 2 issued tickets >"issued-$i" 2>/dev/null &
+done
+until [ "$(cat issued-* | wc -l)" -gt 2000 ]; do sleep 0.1; done
 kill -9 "${pids[0]}" "${pids[2]}" "${pids[3]}"
 wait 2>/dev/null
-pack data.zip.gz coordinator n1 n2 n3
+sort -n issued-* | tail -1 >last-acknowledged-ticket
+pack data.zip.gz coordinator n1 n2 n3 last-acknowledged-ticket

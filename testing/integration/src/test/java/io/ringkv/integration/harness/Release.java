@@ -21,7 +21,9 @@ public enum Release {
     /** Commit 113d9f27, format 2. */
     V0_2_0("0.2.0"),
     /** Commit 309fdcc0, format 3. It includes the jar of the embedded server, without its shaded libraries. */
-    V0_3_0("0.3.0");
+    V0_3_0("0.3.0"),
+    /** Commit aa28b9af, format 4. */
+    V0_4_0("0.4.0");
 
     private final String version;
 

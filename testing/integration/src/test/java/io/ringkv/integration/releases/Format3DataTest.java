@@ -22,6 +22,7 @@ import java.util.Map;
  * two with RocksDB; n1 was stopped before the last write, and the others were killed.
  */
 @Tag("process")
+@Tag("full")
 class Format3DataTest {
     @Test
     void the_data_directories_have_every_key_function_and_user() throws IOException {

@@ -106,6 +106,53 @@ final class ReleasedData {
         assertThat(wire.call("RESET")).isEqualTo("+RESET\r\n");
     }
 
+    /** Checks what releases since 0.4.0 have. */
+    static void assertHasValuesOfRedis8(RespWire wire) throws IOException {
+        assertThat(wire.call("SELECT", "4")).isEqualTo(OK);
+        assertThat(strings(wire.call("KEYS", "*"))).containsExactly("after-the-flush");
+
+        assertThat(wire.call("SELECT", "3")).isEqualTo(OK);
+        assertThat(strings(wire.call("KEYS", "*")))
+                .containsExactlyInAnyOrder(
+                        "", "seen", "sessions", "tokens", "order", "cut", "emptied", "sparse");
+        assertThat(wire.call("GET", "")).isEqualTo(bulk("of the empty key"));
+        assertThat(wire.call("BITPOS", "sparse", "1")).isEqualTo(":80000000\r\n");
+
+        assertThat(wire.call("HLEN", "sessions")).isEqualTo(":1999\r\n");
+        assertThat(wire.call(
+                        "HEXPIRETIME sessions FIELDS 5 session-6 session-7 session-8 session-9 session-1999"
+                                .split(" ")))
+                .isEqualTo("*5\r\n:-1\r\n:7258118400\r\n:-2\r\n:7258118401\r\n:7258118400\r\n");
+        assertThat(wire.call("HEXPIRETIME", "tokens", "FIELDS", "2", "kept", "lasting"))
+                .isEqualTo("*2\r\n:7258118400\r\n:-1\r\n");
+
+        assertThat(wire.call("JSON.GET", "order"))
+                .isEqualTo(bulk("{\"id\":7,\"items\":[{\"name\":\"tea\",\"price\":4.5},"
+                        + "{\"name\":\"pot\",\"price\":25}],\"note\":null}"));
+        assertThat(wire.call("JSON.GET", "emptied")).isEqualTo(bulk("{}"));
+        assertHasHalfSurrogatePairs(wire, "cut");
+
+        Stream<String> items = IntStream.rangeClosed(1, 500).mapToObj(i -> "item-" + i);
+        assertThat(wire.call(Stream.concat(Stream.of("BF.MEXISTS", "seen", "added-later"), items)
+                        .toList()))
+                .isEqualTo("*501\r\n" + ":1\r\n".repeat(501));
+        assertThat(wire.call("BF.EXISTS", "seen", "never-added")).isEqualTo(":0\r\n");
+        assertThat(wire.call("BF.INFO", "seen", "FILTERS")).endsWith(":3\r\n");
+
+        assertThat(wire.call("AUTH", "tenant", "secret")).isEqualTo(OK);
+        assertThat(wire.call("HGET", "tokens", "kept")).isEqualTo(bulk("a"));
+        assertThat(wire.call("SELECT", "4")).startsWith("-NOPERM");
+        assertThat(wire.call("RESET")).isEqualTo("+RESET\r\n");
+    }
+
+    /** Release 0.4.0 accepted such a document. */
+    static void assertHasHalfSurrogatePairs(RespWire wire, String key) throws IOException {
+        assertThat(wire.call("JSON.GET", key))
+                .isEqualTo(
+                        bulk("{\"text\":\"a\\ud83d\",\"\\udc00\":\"\u00f0\u009f\u0098\u0080\"}"));
+        assertThat(wire.call("JSON.GET", key, "$.text")).isEqualTo(bulk("[\"a\\ud83d\"]"));
+    }
+
     /** Returns the strings of each element of a large collection. Every tenth element was deleted. */
     private static List<String> elements(IntFunction<Stream<String>> strings) {
         return IntStream.range(0, ELEMENTS)
@@ -116,7 +163,7 @@ final class ReleasedData {
     }
 
     /** Returns the strings of a reply in order, at any depth. None of them looks like a header. */
-    private static List<String> strings(String reply) {
+    static List<String> strings(String reply) {
         return reply.lines().filter(line -> !line.matches("[*$:].*")).toList();
     }
 

@@ -14,14 +14,26 @@ import java.nio.file.Path;
 /** A program that was compiled against the embedded server of a release runs with this build, and finds its data. */
 @Tag("process")
 class ReleasedEmbeddedTest {
+    @TempDir
+    private Path home;
+
     @Test
-    void a_compiled_program_opens_the_directory_that_the_release_wrote(@TempDir Path home)
-            throws IOException {
-        Release.V0_3_0.install(home);
-        Release.V0_3_0.unpack("embedded.zip.gz", home);
+    void a_program_of_0_4_0_opens_the_directory_that_it_wrote() throws IOException {
+        assertFindsItsData(Release.V0_4_0);
+    }
+
+    @Test
+    @Tag("full")
+    void a_program_of_0_3_0_opens_the_directory_that_it_wrote() throws IOException {
+        assertFindsItsData(Release.V0_3_0);
+    }
+
+    private void assertFindsItsData(Release release) throws IOException {
+        release.install(home);
+        release.unpack("embedded.zip.gz", home);
 
         ReleasedProgram program = ReleasedProgram.compile(
-                Release.V0_3_0, "EmbeddedProgram", JavaApi.installedIn(home), home);
+                release, "EmbeddedProgram", JavaApi.installedIn(home), home);
 
         assertThat(program.run(JavaApi.ofThisBuild(), "embedded")).isEqualTo("""
                 runs 2

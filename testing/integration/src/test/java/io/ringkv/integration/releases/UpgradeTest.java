@@ -14,6 +14,7 @@ import io.ringkv.integration.harness.Sentinels;
 import io.ringkv.integration.harness.Tool;
 import io.ringkv.integration.harness.Wire;
 import io.ringkv.integration.harness.Writers;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 
 import org.junit.jupiter.api.Tag;
@@ -78,22 +79,67 @@ class UpgradeTest {
         }
     }
 
+    /** A check through the node that is upgraded first. */
+    private interface Check {
+        void run(RealServer node) throws IOException;
+    }
+
     @Test
+    void servers_of_0_4_0_with_shards_are_upgraded_one_by_one_under_transactions()
+            throws Exception {
+        upgradeUnderTransactions(
+                Release.V0_4_0,
+                node -> assertReplies(
+                        node,
+                        "JSON.SET # $ [3] => +OK",
+                        "BF.ADD #:seen a => :1",
+                        "HSETEX #:tokens EX 3600 FIELDS 1 f v => :1"),
+                node -> assertReplies(
+                        node,
+                        "JSON.GET # => [3]",
+                        "BF.EXISTS #:seen a => :1",
+                        "HPERSIST #:tokens FIELDS 1 f => :1"));
+    }
+
+    @Test
+    @Tag("full")
     void servers_of_0_3_0_with_shards_are_upgraded_one_by_one_under_transactions()
             throws Exception {
-        Machines machines = new Machines(Release.V0_3_0);
+        upgradeUnderTransactions(
+                Release.V0_3_0,
+                node -> {
+                    assertThat(ask(node, "SET_USER app db=1").text())
+                            .contains("once every member runs this version");
+                    assertRefusesNewValues(node);
+                },
+                node -> assertThat(ask(node, "SET_USER app db=1").isOk()).isTrue());
+    }
+
+    /** Sends each "command => part of its reply" with keys in place of #, so that old and new primaries get it. */
+    private static void assertReplies(RealServer node, String... rows) throws IOException {
+        try (RespWire wire = new RespWire(node.port())) {
+            for (int i = 0; i < 12; i++) {
+                for (String row : rows) {
+                    String[] parts = row.replace("#", "value" + i).split(" => ");
+                    assertThat(wire.call(parts[0].split(" "))).as(row).contains(parts[1]);
+                }
+            }
+        }
+    }
+
+    private static void upgradeUnderTransactions(
+            Release release, Check whileMixed, Check afterwards) throws Exception {
+        Machines machines = new Machines(release);
         RealCluster.Options twoShards =
                 new RealCluster.Options(Map.of(), List.of(), List.of("--shards=2"));
         try (RealCluster cluster = RealCluster.start(3, twoShards, machines)) {
             RealServer first = cluster.nodes().get(0);
             upgradeUnderLoad(cluster, machines, List.of(cluster.coordinator(), first));
-            assertThat(ask(first, "SET_USER app db=1").text())
-                    .contains("once every member runs this version");
-            assertRefusesNewValues(first);
             // Old and new nodes forward commands to each other. The table deletes all keys.
             for (RealServer node : cluster.nodes().subList(0, 2)) {
                 RespTable.check(node.port(), "commands|collections", 2);
             }
+            whileMixed.run(first);
             Bank bank = new Bank(cluster.nodes());
             LargeCommandWriter collection = new LargeCommandWriter(cluster.nodes());
             try (collection) {
@@ -107,8 +153,14 @@ class UpgradeTest {
                 bank.awaitMore();
             }
             assertThat(ask(first, "ZCARD " + LargeCommandWriter.KEY).toString()).contains("3000");
+            Await.until(
+                    "the newest format is enabled",
+                    TIMEOUT,
+                    () -> cluster.coordinator()
+                            .logText()
+                            .contains("data format " + Formats.NEWEST + " enabled"));
             bank.audit(cluster.dir(), first, List.of(backup));
-            assertThat(ask(first, "SET_USER app db=1").isOk()).isTrue();
+            afterwards.run(first);
             machines.sentinels.awaitAgreement(cluster.nodes());
             // The released client reads a view that lists Sentinels.
             Tool.runOrFail(
@@ -175,7 +227,7 @@ class UpgradeTest {
         Await.until(
                 "the old version refuses the data directory by its format",
                 TIMEOUT,
-                () -> node.logText().contains("has format 4"));
+                () -> node.logText().contains("has format " + Formats.NEWEST));
     }
 
     private static void upgradeUnderLoad(
