@@ -22,7 +22,6 @@ import io.ringkv.redis.wire.RespWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
-import java.util.zip.CheckedOutputStream;
 
 /** {@code DUMP} and {@code RESTORE}. The body of their {@link Payload} is {@code encoding 1 | value}. */
 public final class DumpCommands {
@@ -115,13 +114,7 @@ public final class DumpCommands {
                     + (limits.commandBytesMax() >> 20)
                     + " MiB that RESTORE accepts. Use kv export, or " + Limits.RAISE_HEAP);
         }
-        ByteArrayOutputStream payload = new ByteArrayOutputStream(buffer.size() + OBJECT_BYTES);
-        Crc64 checksum = new Crc64();
-        RdbOutput to = new RdbOutput(new CheckedOutputStream(payload, checksum));
-        value.finish(to.unsignedByte(value.encoding().code));
-        to.bytes(buffer.toByteArray()).littleEndian(RdbOutput.VERSION, Short.BYTES);
-        to.littleEndian(checksum.getValue(), Long.BYTES);
-        out.bulk(payload.toByteArray());
+        out.bulk(Payload.of(value, buffer));
     }
 
     private static void restore(Args args, Keyspace keys, RespWriter out) throws RespException {

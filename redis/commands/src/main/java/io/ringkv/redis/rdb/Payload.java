@@ -1,20 +1,44 @@
 package io.ringkv.redis.rdb;
 
 import io.ringkv.protocol.access.Libraries;
+import io.ringkv.protocol.record.ValueType;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.zip.CheckedOutputStream;
 
 /** The frame of Redis' {@code DUMP} and {@code FUNCTION DUMP}: {@code body | version 2 | checksum 8}. */
 public final class Payload {
     private static final int FOOTER_BYTES = Short.BYTES + Long.BYTES;
 
     private Payload() {}
+
+    /** @param buffer where the value has been written */
+    static byte[] of(ValueWriter value, ByteArrayOutputStream buffer) {
+        ByteArrayOutputStream payload =
+                new ByteArrayOutputStream(buffer.size() + DumpCommands.OBJECT_BYTES);
+        Crc64 checksum = new Crc64();
+        RdbOutput to = new RdbOutput(new CheckedOutputStream(payload, checksum));
+        value.finish(to.unsignedByte(value.encoding().code));
+        to.bytes(buffer.toByteArray()).littleEndian(RdbOutput.VERSION, Short.BYTES);
+        to.littleEndian(checksum.getValue(), Long.BYTES);
+        return payload.toByteArray();
+    }
+
+    /** Returns what {@code DUMP} would for this JSON text. */
+    public static byte[] ofDocument(byte[] text) {
+        ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+        ValueWriter value = new ValueWriter(buffer, false);
+        value.begin(ValueType.JSON);
+        value.element(text);
+        return of(value, buffer);
+    }
 
     public static boolean isIntact(byte[] payload) {
         if (payload.length < FOOTER_BYTES) {

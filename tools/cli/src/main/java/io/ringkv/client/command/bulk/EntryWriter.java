@@ -1,6 +1,7 @@
 package io.ringkv.client.command.bulk;
 
 import io.ringkv.client.command.content.KeyWriter;
+import io.ringkv.client.command.content.PartRequests;
 import io.ringkv.client.command.output.Csv;
 import io.ringkv.client.command.output.Json;
 import io.ringkv.client.command.output.TerminalEscaper;
@@ -217,7 +218,7 @@ public final class EntryWriter implements KeyWriter {
         if (part.isFirst()) {
             command(List.of(ascii("DEL"), part.key()));
         }
-        part.commandsWithKey().forEach(this::command);
+        PartRequests.commands(part).forEach(this::command);
         if (part.setsExpiry()) {
             command(List.of(ascii("PEXPIREAT"), part.key(), ascii(part.expiryMs())));
         }

@@ -102,7 +102,7 @@ public final class ExportCommand extends InspectCommand {
         if (options().context().stdoutIsTerminal()) {
             throw new CommandException(ExitCode.USAGE, "an RDB file is binary; add > dump.rdb");
         }
-        RdbExport file = new RdbExport(options().streams().out());
+        RdbExport file = new RdbExport(options().streams().out(), options()::printMessage);
         long[] keys = {0};
         try (PageExporter exporter = new PageExporter(options(), timeout, file)) {
             if (hasFunctions && selection.isEverything() && !options().namesDatabase()) {

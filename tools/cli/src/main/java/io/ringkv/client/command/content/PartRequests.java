@@ -6,11 +6,15 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.call.ClientCall;
+import io.ringkv.redis.json.HalfSurrogates;
+import io.ringkv.redis.rdb.Payload;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** Translates the parts of a collection into requests. */
@@ -42,11 +46,29 @@ public final class PartRequests {
         if (part.isFirst()) {
             requests.add(Request.of(Verb.DELETE, part.key(), null));
         }
-        part.commandsWithKey().forEach(words -> requests.add(ClientCall.request(words)));
+        commands(part).forEach(words -> requests.add(ClientCall.request(words)));
         if (expire != null) {
             requests.add(expire);
         }
         return requests;
+    }
+
+    /** Returns the commands of a part as a server takes them. */
+    public static List<List<byte[]>> commands(CollectionPart part) {
+        return part.commandsWithKey().stream()
+                .map(words -> part.type() == ValueType.JSON ? restorable(words) : words)
+                .toList();
+    }
+
+    /** {@code JSON.SET} refuses some documents that release 0.4.0 has stored, but {@code RESTORE} takes them. */
+    private static List<byte[]> restorable(List<byte[]> set) {
+        boolean isRefused = set.size() == 4
+                && Arrays.equals(set.get(2), new byte[] {'$'})
+                && HalfSurrogates.areIn(set.get(3));
+        return isRefused
+                ? KeyCalls.words(
+                        "RESTORE", set.get(1), 0, Payload.ofDocument(set.get(3)), "REPLACE")
+                : set;
     }
 
     private static @Nullable Request expiryOf(CollectionPart part) {

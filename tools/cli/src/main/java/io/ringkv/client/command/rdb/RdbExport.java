@@ -15,6 +15,7 @@ import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;
 import io.ringkv.redis.collection.StreamValue;
+import io.ringkv.redis.json.HalfSurrogates;
 import io.ringkv.redis.rdb.RdbWriter;
 import io.ringkv.redis.rdb.ValueWriter;
 import io.ringkv.redis.wire.Doubles;
@@ -27,10 +28,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /** Writes strings and the parts of collections as an RDB file. */
 public final class RdbExport implements KeyWriter {
     private final RdbWriter file;
+    private final Consumer<String> warnings;
     private final Spool spool = new Spool();
     private ValueWriter value = new ValueWriter(spool, false);
 
@@ -41,7 +44,8 @@ public final class RdbExport implements KeyWriter {
     private boolean hasDeadlines;
     private int database;
 
-    public RdbExport(OutputStream out) {
+    public RdbExport(OutputStream out, Consumer<String> warnings) {
+        this.warnings = warnings;
         file = new RdbWriter(new BufferedOutputStream(out));
     }
 
@@ -94,7 +98,7 @@ public final class RdbExport implements KeyWriter {
             } else if (part.type() == ValueType.HASH) {
                 fields(command);
             } else if (part.type() == ValueType.JSON) {
-                value.element(command.get(2));
+                value.element(loadable(part.key(), command.get(2)));
             } else {
                 elements(part.type(), command);
             }
@@ -102,6 +106,17 @@ public final class RdbExport implements KeyWriter {
         if (!part.more()) {
             endKey(part.key(), part.expiryMs());
         }
+    }
+
+    /** One such document would keep Redis or Valkey from loading the whole file. */
+    private byte[] loadable(byte[] key, byte[] document) {
+        if (!HalfSurrogates.areIn(document)) {
+            return document;
+        }
+        warnings.accept(
+                "the JSON document " + LeftOut.name(database, key)
+                        + " has half of a surrogate pair, which Redis could not read; the file has U+FFFD in its place");
+        return HalfSurrogates.replaced(document);
     }
 
     private void fields(List<byte[]> command) {
