@@ -69,6 +69,10 @@ public final class AclNames {
             json.strappend json.strlen json.toggle json.type msetex script|show xackdel xdelex
             """));
 
+    private static final Set<String> FORMAT_5 = new TreeSet<>(words("""
+            json.numpowby
+            """));
+
     /** The commands that rules could name in format 3, but that its members cannot run. */
     private static final Set<String> RUN_IN_FORMAT_4 = new TreeSet<>(words("""
             client|pause client|unpause hexpire hexpireat hexpiretime hgetdel hgetex hpersist hpexpire hpexpireat
@@ -83,11 +87,17 @@ public final class AclNames {
 
     /** Whether a rule may name this command, or this {@code command|subcommand}, in lower case. */
     public static boolean isCommand(String name) {
-        return FORMAT_2.contains(name) || FORMAT_3.contains(name) || FORMAT_4.contains(name);
+        return FORMAT_2.contains(name)
+                || FORMAT_3.contains(name)
+                || FORMAT_4.contains(name)
+                || FORMAT_5.contains(name);
     }
 
     /** Returns the first format whose members can read a rule for the command, or for the {@code @category}. */
     public static int format(String name) {
+        if (FORMAT_5.contains(name)) {
+            return 5;
+        }
         return FORMAT_4.contains(name)
                 ? 4
                 : FORMAT_2.contains(name) || name.startsWith("@") ? 2 : 3;

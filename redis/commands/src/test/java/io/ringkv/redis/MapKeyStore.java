@@ -13,6 +13,7 @@ import io.ringkv.redis.tree.PageId;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 final class MapKeyStore implements KeyStore {
     static final long NOW_MS = 1_700_000_000_000L;
 
+    private final List<String> events = new ArrayList<>();
     private final Map<ByteBuffer, Row> rows = new HashMap<>();
     private final Map<PageId, byte[]> pages = new HashMap<>();
     private final RandomGenerator random = new SplittableRandom(1);
@@ -89,7 +91,11 @@ final class MapKeyStore implements KeyStore {
 
     @Override
     public void addEvent(char eventClass, String event, byte[] key) {
-        // Only the node publishes.
+        events.add(event + " " + new String(key, StandardCharsets.UTF_8));
+    }
+
+    List<String> events() {
+        return events;
     }
 
     @Override

@@ -41,7 +41,10 @@ public final class ArrayCommands {
             read("JSON.ARRINDEX key path value [start [stop]]", -4, ArrayCommands::index)
                     .key(1, READ)
                     .summary("Returns the first index of a value in arrays, or -1."),
-            write("JSON.ARRPOP key [path [index]]", -2, ArrayCommands::pop)
+            write(
+                            "JSON.ARRPOP key [FORMAT STRINGS|EXPAND1|EXPAND] [path [index]]",
+                            -2,
+                            ArrayCommands::pop)
                     .key(1, READ_WRITE)
                     .summary("Removes and returns an element of arrays, by default the last."),
             write("JSON.ARRTRIM key path start stop", 5, ArrayCommands::trim)
@@ -79,19 +82,23 @@ public final class ArrayCommands {
     }
 
     private static void length(Args args, Keyspace keys, RespWriter out) throws RespException {
-        DocumentCommands.requireAtMost(3, args);
         Document document = Document.of(args, keys);
+        JsonPath path = document.path(args, 2);
+        document.requireKind(path, JsonNode.Kind.ARRAY);
         document.read(
-                document.path(args, 2),
+                path,
                 JsonNode.Kind.ARRAY,
                 array -> Document.integer(array.elements().size()),
                 out);
     }
 
-    /** The stop is excluded, and 0 stands for the end. */
+    /** The stop is excluded, and 0 stands for the end. As in Redis, a start beyond the end stands for the last element. */
     private static void index(Args args, Keyspace keys, RespWriter out) throws RespException {
-        DocumentCommands.requireAtMost(6, args);
+        if (args.count() > 6) {
+            throw RespException.wrongArity(args.name());
+        }
         Document document = Document.of(args, keys);
+        document.requireExists();
         JsonNode wanted = document.value(args, 3);
         long start = args.count() > 4 ? args.integer(4) : 0;
         long stop = args.count() > 5 ? args.integer(5) : 0;
@@ -103,7 +110,7 @@ public final class ArrayCommands {
                     int end = stop == 0
                             ? elements.size()
                             : Selector.Slice.clamp(stop, elements.size());
-                    for (int i = Selector.Slice.clamp(start, elements.size()); i < end; i++) {
+                    for (int i = nearest(start, elements); i < end; i++) {
                         if (elements.get(i).isSameAs(wanted, document.cost())) {
                             return Document.integer(i);
                         }
@@ -113,25 +120,48 @@ public final class ArrayCommands {
                 out);
     }
 
+    /** Returns the position of the element that is nearest to an index; 0 if there is none. */
+    private static int nearest(long index, List<JsonNode> elements) {
+        return Selector.Slice.clamp(Math.min(index, elements.size() - 1), elements.size());
+    }
+
     private static void pop(Args args, Keyspace keys, RespWriter out) throws RespException {
-        DocumentCommands.requireAtMost(4, args);
+        boolean hasFormat = args.is(2, "format", 1);
+        ReplyFormat format = hasFormat ? ReplyFormat.of(args, 3, "strings") : ReplyFormat.TEXT;
+        if (hasFormat) {
+            ReplyFormat.requireResp3(out);
+        }
+        int pathAt = hasFormat ? 4 : 2;
         Document document = Document.of(args, keys);
-        long index = args.count() > 3 ? args.integer(3) : -1;
+        JsonPath path = document.path(args, pathAt);
+        if (path.isLegacy() && format != ReplyFormat.TEXT) {
+            throw new RespException("ERR this FORMAT needs a path that begins with $");
+        }
+        long index = popIndex(args, pathAt + 1);
         document.change(
-                document.path(args, 2),
+                path,
                 JsonNode.Kind.ARRAY,
                 array -> {
                     List<JsonNode> elements = array.elements();
                     if (elements.isEmpty()) {
-                        return RespWriter::nil;
+                        return Document.UNCHANGED;
                     }
                     document.cost().addVisit(elements.size());
-                    int at = Math.min(
-                            Selector.Slice.clamp(index, elements.size()), elements.size() - 1);
-                    byte[] text = JsonWriter.text(elements.remove(at), document.cost());
-                    return to -> to.bulk(text);
+                    // It is written last, after the arrays inside it have been popped too.
+                    JsonNode popped = elements.remove(nearest(index, elements));
+                    return to ->
+                            format.write(popped, JsonWriter.Layout.COMPACT, document.cost(), to);
                 },
                 out);
+    }
+
+    /** Redis pops the last element unless the index is an integer. */
+    private static long popIndex(Args args, int i) {
+        try {
+            return i < args.count() ? args.integer(i) : -1;
+        } catch (RespException notAnInteger) {
+            return -1;
+        }
     }
 
     private static void trim(Args args, Keyspace keys, RespWriter out) throws RespException {

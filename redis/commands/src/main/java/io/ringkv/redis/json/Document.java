@@ -10,15 +10,24 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** The JSON document under one key, as one command reads and changes it. It is stored as compact text in the key's row. */
 public final class Document {
+    /** Writes the reply for one value. */
+    @FunctionalInterface
+    interface Reply {
+        void write(RespWriter out) throws RespException;
+    }
+
+    /** The reply of an action that has found nothing to change. */
+    static final Reply UNCHANGED = RespWriter::nil;
+
     /** Reads or changes one selected value, and returns how to reply for it. */
     @FunctionalInterface
     interface Action {
-        Consumer<RespWriter> apply(JsonNode value) throws RespException;
+        Reply apply(JsonNode value) throws RespException;
     }
 
     private final Keyspace keys;
@@ -64,6 +73,7 @@ public final class Document {
     }
 
     JsonNode value(Args args, int i) throws RespException {
+        JsonReader.refuseHalfSurrogates(args.bytes(i));
         return JsonReader.parse(args.bytes(i), cost);
     }
 
@@ -71,13 +81,17 @@ public final class Document {
         return stored != null || root != null;
     }
 
-    /** Returns the text as it was before the command. */
-    byte[] storedText() throws RespException {
+    void requireExists() throws RespException {
         if (stored == null) {
             throw new RespException(
                     "ERR could not perform this operation on a key that doesn't exist");
         }
-        return stored;
+    }
+
+    /** Returns the text as it was before the command. */
+    byte[] storedText() throws RespException {
+        requireExists();
+        return Objects.requireNonNull(stored);
     }
 
     JsonNode root() throws RespException {
@@ -99,13 +113,26 @@ public final class Document {
     JsonNode first(JsonPath path) throws RespException {
         List<JsonNode> values = select(path);
         if (values.isEmpty()) {
-            throw missing(path, "");
+            throw new RespException(missing(path));
         }
         return values.get(0);
     }
 
-    static RespException missing(JsonPath path, String alternative) {
-        return new RespException("ERR Path '" + path.text() + "' does not exist" + alternative);
+    private static String missing(JsonPath path) {
+        return "ERR Path '" + path.text() + "' does not exist";
+    }
+
+    static RespException missingOrNot(JsonNode.Kind kind, JsonPath path) {
+        boolean isContainer = kind == JsonNode.Kind.ARRAY || kind == JsonNode.Kind.OBJECT;
+        return new RespException(
+                missing(path) + " or is not " + (isContainer ? "an " : "a ") + kind.typeName());
+    }
+
+    /** Makes a legacy path to another kind of value an {@code ERR}, for the reads for which Redis has no {@code WRONGTYPE}. */
+    void requireKind(JsonPath path, JsonNode.Kind kind) throws RespException {
+        if (path.isLegacy() && exists() && first(path).kind() != kind) {
+            throw missingOrNot(kind, path);
+        }
     }
 
     /** Replies for each selected value, with nil for those of other kinds. A legacy path gets only the first reply. */
@@ -121,30 +148,31 @@ public final class Document {
                 throw new RespException("WRONGTYPE wrong type of path value - expected "
                         + kind.typeName() + " but found " + value.kind().typeName());
             }
-            action.apply(value).accept(out);
+            action.apply(value).write(out);
         }
     }
 
     /** Like {@link #read}, but stores the changes. A legacy path changes all values too, and gets the last reply. */
     void change(JsonPath path, JsonNode.Kind kind, Action action, RespWriter out)
             throws RespException {
-        List<Optional<Consumer<RespWriter>>> replies = applyToAll(select(path), kind, action);
-        Optional<Consumer<RespWriter>> last =
-                replies.stream().flatMap(Optional::stream).reduce((earlier, later) -> later);
-        if (last.isPresent()) {
-            store();
-        }
-        if (path.isLegacy()) {
-            last.orElseThrow(() -> missing(path, " or is not of type " + kind.typeName()))
-                    .accept(out);
-        } else {
+        List<Optional<Reply>> replies = applyToAll(select(path), kind, action);
+        List<Reply> ofKind = replies.stream().flatMap(Optional::stream).toList();
+        // A reply can still exceed the command's limits, and must do so before anything is stored.
+        if (!path.isLegacy()) {
             replyToAll(replies, out);
+        } else if (ofKind.isEmpty()) {
+            throw missingOrNot(kind, path);
+        } else {
+            ofKind.get(ofKind.size() - 1).write(out);
+        }
+        if (!ofKind.stream().allMatch(UNCHANGED::equals)) {
+            store();
         }
     }
 
-    private List<Optional<Consumer<RespWriter>>> applyToAll(
+    private List<Optional<Reply>> applyToAll(
             List<JsonNode> values, JsonNode.Kind kind, Action action) throws RespException {
-        List<Optional<Consumer<RespWriter>>> replies = new ArrayList<>();
+        List<Optional<Reply>> replies = new ArrayList<>();
         for (JsonNode value : values) {
             cost.addBytes(JsonReader.NODE_BYTES);
             replies.add(value.kind() == kind ? Optional.of(action.apply(value)) : Optional.empty());
@@ -152,29 +180,27 @@ public final class Document {
         return replies;
     }
 
-    private static void replyToAll(List<Optional<Consumer<RespWriter>>> replies, RespWriter out) {
+    private static void replyToAll(List<Optional<Reply>> replies, RespWriter out)
+            throws RespException {
         out.array(replies.size());
-        replies.forEach(reply -> reply.orElse(RespWriter::nil).accept(out));
+        for (Optional<Reply> reply : replies) {
+            reply.orElse(UNCHANGED).write(out);
+        }
     }
 
-    static Consumer<RespWriter> integer(long number) {
+    static Reply integer(long number) {
         return out -> out.integer(number);
     }
 
-    /** Writes the changed document, and returns the number of values that were deleted from it. */
-    long store() throws RespException {
-        JsonWriter writer = writer();
-        keys.setJson(key, withinLimit(writer.write(root()), keys), keys.expiryMs(key));
-        return writer.deletedCount();
+    void store() throws RespException {
+        keys.setJson(key, encode(), keys.expiryMs(key));
     }
 
     /** Returns the text that {@link #store} would write. */
     byte[] encode() throws RespException {
-        return withinLimit(writer().write(root()), keys);
-    }
-
-    private JsonWriter writer() {
-        return new JsonWriter(JsonWriter.Layout.COMPACT, JsonReader.DEPTH_MAX, cost);
+        return withinLimit(
+                new JsonWriter(JsonWriter.Layout.COMPACT, JsonReader.DEPTH_MAX, cost).write(root()),
+                keys);
     }
 
     void delete() {

@@ -15,9 +15,12 @@ import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,21 +28,20 @@ import java.util.Objects;
 /** The commands that read, set and delete JSON values of any kind. */
 public final class DocumentCommands {
     public static final List<Command> ALL = CommandGroup.JSON.of(
-            write("JSON.SET key path value [NX|XX]", -4, DocumentCommands::set)
+            write("JSON.SET key path value [NX|XX] [FORMAT JSON|STRING]", -4, DocumentCommands::set)
                     .key(1, READ_WRITE)
                     .flags(DENYOOM)
                     .summary("Sets the values at a path, or adds a member."),
             write("JSON.MSET (key path value)...", -4, DocumentCommands::mset)
                     .keys(3, READ_WRITE)
                     .flags(DENYOOM)
-                    .event("json.set")
                     .summary("Sets values in several documents, atomically."),
-            write("JSON.MERGE key path value", 4, DocumentCommands::merge)
+            write("JSON.MERGE key path value [FORMAT JSON|STRING]", -4, DocumentCommands::merge)
                     .key(1, READ_WRITE)
                     .flags(DENYOOM)
                     .summary("Applies a merge patch, in which null deletes a member."),
             read(
-                            "JSON.GET key [INDENT indent] [NEWLINE newline] [SPACE space] [path...]",
+                            "JSON.GET key [INDENT indent] [NEWLINE newline] [SPACE space] [FORMAT STRING|EXPAND1|EXPAND] [path...]",
                             -2,
                             DocumentCommands::get)
                     .key(1, READ)
@@ -72,20 +74,47 @@ public final class DocumentCommands {
 
     private DocumentCommands() {}
 
-    static void requireAtMost(int count, Args args) throws RespException {
-        if (args.count() > count) {
-            throw RespException.wrongArity(args.name());
+    /** Both names mean JSON text. Returns whether the option is at this index. */
+    private static boolean isInputFormat(Args args, int i) throws RespException {
+        boolean isFormat = args.is(i, "format", 1);
+        if (isFormat && !args.is(i + 1, "json", 0) && !args.is(i + 1, "string", 0)) {
+            throw new RespException("ERR FORMAT must be JSON or STRING");
         }
+        return isFormat;
     }
 
     private static void set(Args args, Keyspace keys, RespWriter out) throws RespException {
-        boolean nx = args.is(4, "nx", 0);
-        boolean xx = args.is(4, "xx", 0);
-        if (args.count() > (nx || xx ? 5 : 4)) {
-            throw RespException.syntax();
+        boolean nx = false;
+        boolean xx = false;
+        for (int i = 4; i < args.count(); i++) {
+            if (isInputFormat(args, i)) {
+                i++;
+            } else if (!nx && !xx && (args.is(i, "nx", 0) || args.is(i, "xx", 0))) {
+                nx = args.is(i, "nx", 0);
+                xx = !nx;
+            } else {
+                throw RespException.syntax();
+            }
         }
         Document document = Document.of(args, keys);
-        if (set(document, document.path(args, 2), document.value(args, 3), !xx, !nx)) {
+        JsonPath path = document.path(args, 2);
+        JsonNode value = document.value(args, 3);
+        boolean isSet;
+        if (path.isRoot()) {
+            isSet = document.exists() ? !nx : !xx;
+            document.setRoot(value);
+        } else if (xx && (!document.exists() || document.select(path).isEmpty())) {
+            isSet = false;
+        } else {
+            Targets targets = Targets.of(document, path);
+            isSet = (targets.adds() || !nx) && targets.set(value, document.cost());
+        }
+        storeIf(isSet, document, out);
+    }
+
+    private static void storeIf(boolean isChanged, Document document, RespWriter out)
+            throws RespException {
+        if (isChanged) {
             document.store();
             out.ok();
         } else {
@@ -93,70 +122,24 @@ public final class DocumentCommands {
         }
     }
 
-    /** Returns whether anything was set. */
-    private static boolean set(
-            Document document, JsonPath path, JsonNode value, boolean adds, boolean replaces)
-            throws RespException {
-        if (path.isRoot()) {
-            boolean sets = document.exists() ? replaces : adds;
-            document.setRoot(value);
-            return sets;
-        }
-        if (!document.exists()) {
-            throw notAtRoot();
-        }
-        List<JsonNode> targets = document.select(path);
-        if (targets.isEmpty() ? !adds : !replaces) {
-            return false;
-        }
-        targets = targets.isEmpty() ? addMembers(document, path) : targets;
-        targets.forEach(target -> target.become(value));
-        return !targets.isEmpty();
-    }
-
-    private static RespException notAtRoot() {
-        return new RespException("ERR new objects must be created at the root");
-    }
-
-    /** Adds the last name of a path that selects nothing to its parents, and returns the new values, which are null. */
-    private static List<JsonNode> addMembers(Document document, JsonPath path)
-            throws RespException {
-        Selector last = path.lastSelector();
-        if (!(last instanceof Selector.Name member)) {
-            throw new RespException(
-                    last instanceof Selector.Index
-                            ? "ERR array index out of range"
-                            : "ERR wrong static path");
-        }
-        List<JsonNode> added = new ArrayList<>();
-        for (JsonNode parent : path.selectParents(document.root(), document.cost())) {
-            if (parent.kind() == JsonNode.Kind.OBJECT) {
-                document.cost().addBytes(JsonReader.NODE_BYTES + JsonReader.MEMBER_BYTES);
-                added.add(
-                        parent.members().computeIfAbsent(member.name(), any -> JsonNode.ofNull()));
-            }
-        }
-        return added;
-    }
-
-    /** Stores nothing before every value is known to fit, because a failed command's writes are not undone. */
+    /**
+     * As in Redis, each path applies to the document as it was before the command, and is skipped if its place is gone.
+     * Nothing is stored before every value is known to fit, because a failed command's writes are not undone.
+     */
     private static void mset(Args args, Keyspace keys, RespWriter out) throws RespException {
         Cost cost = new Cost(keys);
         Map<ByteBuffer, byte[]> texts = new LinkedHashMap<>();
+        List<byte[]> changedKeys = new ArrayList<>();
         for (int i = 1; i < args.count(); i += 3) {
             ByteBuffer key = ByteBuffer.wrap(args.bytes(i));
             Document document = new Document(keys, args.bytes(i), cost);
-            byte[] earlier = texts.get(key);
-            if (earlier != null) {
-                document.setRoot(JsonReader.parse(earlier, cost));
-            }
             JsonPath path = document.path(args, i + 1);
-            if (!set(document, path, document.value(args, i + 2), true, true)) {
-                throw Document.missing(path, "; nothing was applied");
+            if (setAfter(texts.get(key), document, path, document.value(args, i + 2))) {
+                texts.put(key, document.encode());
+                changedKeys.add(args.bytes(i));
             }
-            texts.put(key, document.encode());
         }
-        for (byte[] key : args.keys()) {
+        for (byte[] key : changedKeys) {
             keys.setJson(
                     key,
                     Objects.requireNonNull(texts.get(ByteBuffer.wrap(key))),
@@ -165,31 +148,51 @@ public final class DocumentCommands {
         out.ok();
     }
 
+    /**
+     * Returns whether anything was set.
+     *
+     * @param earlier the document with the command's earlier changes, if there are any
+     */
+    private static boolean setAfter(
+            byte @Nullable [] earlier, Document document, JsonPath path, JsonNode value)
+            throws RespException {
+        if (path.isRoot()) {
+            document.setRoot(value);
+            return true;
+        }
+        Targets targets = Targets.of(document, path);
+        if (earlier != null) {
+            JsonNode changed = JsonReader.parse(earlier, document.cost());
+            targets = targets.inCopy(document.root(), changed, document.cost());
+            document.setRoot(changed);
+        }
+        return targets.set(value, document.cost());
+    }
+
+    /** A new document or member gets the patch as it is, with its nulls. */
     private static void merge(Args args, Keyspace keys, RespWriter out) throws RespException {
+        for (int i = 4; i < args.count(); i += 2) {
+            if (!isInputFormat(args, i)) {
+                throw RespException.syntax();
+            }
+        }
         Document document = Document.of(args, keys);
         JsonPath path = document.path(args, 2);
         JsonNode patch = document.value(args, 3);
-        if (!document.exists()) {
-            if (!path.isRoot()) {
-                throw notAtRoot();
-            }
-            document.setRoot(JsonNode.ofNull());
-        }
-        List<JsonNode> targets = document.select(path);
-        targets = targets.isEmpty() ? addMembers(document, path) : targets;
-        for (JsonNode target : targets) {
-            if (patch.kind() == JsonNode.Kind.NULL && !path.isRoot()) {
-                target.delete();
-            } else {
-                target.merge(patch, document.cost());
-            }
-        }
-        if (targets.isEmpty()) {
-            out.nil();
+        boolean isChanged = true;
+        if (path.isRoot() && !document.exists()) {
+            document.setRoot(patch);
         } else {
-            document.store();
-            out.ok();
+            Targets targets = Targets.of(document, path);
+            if (targets.adds()) {
+                isChanged = targets.set(patch, document.cost());
+            } else {
+                for (JsonNode target : targets.nodes()) {
+                    target.merge(patch, document.cost());
+                }
+            }
         }
+        storeIf(isChanged, document, out);
     }
 
     private static void get(Args args, Keyspace keys, RespWriter out) throws RespException {
@@ -197,6 +200,7 @@ public final class DocumentCommands {
         String indent = "";
         String newline = "";
         String space = "";
+        ReplyFormat format = ReplyFormat.TEXT;
         List<JsonPath> paths = new ArrayList<>(1);
         for (int i = 2; i < args.count(); i++) {
             if (args.is(i, "indent", 1)) {
@@ -205,18 +209,34 @@ public final class DocumentCommands {
                 newline = args.text(++i);
             } else if (args.is(i, "space", 1)) {
                 space = args.text(++i);
+            } else if (args.is(i, "format", 1)) {
+                format = ReplyFormat.of(args, ++i, "string");
+                // With RESP2, Redis ignores the option after a path.
+                if (format != ReplyFormat.TEXT && paths.isEmpty()) {
+                    ReplyFormat.requireResp3(out);
+                }
             } else if (!args.is(i, "noescape", 0)) {
                 paths.add(document.path(args, i));
             }
         }
         JsonWriter.Layout layout = new JsonWriter.Layout(indent, newline, space);
-        out.bulkOrNil(
-                document.exists()
-                        ? text(
-                                document,
-                                paths.isEmpty() ? List.of(JsonPath.LEGACY_ROOT) : paths,
-                                layout)
-                        : null);
+        if (paths.isEmpty()) {
+            paths.add(JsonPath.LEGACY_ROOT);
+        }
+        if (!document.exists()) {
+            out.nil();
+        } else if (format == ReplyFormat.TEXT || !out.isResp3()) {
+            out.bulk(text(document, paths, layout));
+        } else {
+            out.array(paths.size());
+            for (JsonPath path : paths) {
+                List<JsonNode> values = document.select(path);
+                out.array(values.size());
+                for (JsonNode value : values) {
+                    format.write(value, layout, document.cost(), out);
+                }
+            }
+        }
     }
 
     private static byte[] text(Document document, List<JsonPath> paths, JsonWriter.Layout layout)
@@ -240,11 +260,10 @@ public final class DocumentCommands {
                     path.text(),
                     isLegacy ? document.first(path) : JsonNode.of(document.select(path)));
         }
-        return new JsonWriter(layout, Integer.MAX_VALUE, document.cost())
-                .write(
-                        paths.size() == 1
-                                ? results.values().iterator().next()
-                                : JsonNode.of(results));
+        return JsonWriter.text(
+                paths.size() == 1 ? results.values().iterator().next() : JsonNode.of(results),
+                layout,
+                document.cost());
     }
 
     private static void mget(Args args, Keyspace keys, RespWriter out) throws RespException {
@@ -266,7 +285,6 @@ public final class DocumentCommands {
     }
 
     private static void delete(Args args, Keyspace keys, RespWriter out) throws RespException {
-        requireAtMost(3, args);
         Document document = Document.of(args, keys);
         JsonPath path = document.path(args, 2);
         if (!document.exists()) {
@@ -276,13 +294,18 @@ public final class DocumentCommands {
             out.integer(1);
         } else {
             List<JsonNode> targets = document.select(path);
-            targets.forEach(JsonNode::delete);
-            out.integer(targets.isEmpty() ? 0 : document.store());
+            document.cost().addBytes((long) JsonReader.MEMBER_BYTES * targets.size());
+            long count = document.root().delete(new LinkedHashSet<>(targets), document.cost());
+            if (count > 0 && document.root().children().isEmpty()) {
+                document.delete();
+            } else if (count > 0) {
+                document.store();
+            }
+            out.integer(count);
         }
     }
 
     private static void clear(Args args, Keyspace keys, RespWriter out) throws RespException {
-        requireAtMost(3, args);
         Document document = Document.of(args, keys);
         long cleared = 0;
         for (JsonNode value : document.select(document.path(args, 2))) {
@@ -304,7 +327,6 @@ public final class DocumentCommands {
     }
 
     private static void type(Args args, Keyspace keys, RespWriter out) throws RespException {
-        requireAtMost(3, args);
         Document document = Document.of(args, keys);
         JsonPath path = document.path(args, 2);
         if (out.isResp3()) {
@@ -333,7 +355,6 @@ public final class DocumentCommands {
     }
 
     private static void resp(Args args, Keyspace keys, RespWriter out) throws RespException {
-        requireAtMost(3, args);
         Document document = Document.of(args, keys);
         JsonPath path = document.path(args, 2);
         if (!document.exists()) {
@@ -348,7 +369,7 @@ public final class DocumentCommands {
     static void writeNested(JsonNode value, Cost cost, RespWriter out) throws RespException {
         cost.addVisit(value.kind() == JsonNode.Kind.STRING ? value.string().length() : 0);
         switch (value.kind()) {
-            case NULL, DELETED -> out.nil();
+            case NULL -> out.nil();
             case BOOLEAN -> out.simple(Boolean.toString(value.bool()));
             case INTEGER, NUMBER -> {
                 if (value.number() instanceof Long integer) {
@@ -377,7 +398,6 @@ public final class DocumentCommands {
     }
 
     private static void memory(Args args, Keyspace keys, RespWriter out) throws RespException {
-        requireAtMost(4, args);
         Document document = new Document(keys, args.bytes(2), new Cost(keys));
         JsonPath path = document.path(args, 3);
         if (document.exists()) {

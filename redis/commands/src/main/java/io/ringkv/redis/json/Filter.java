@@ -13,13 +13,33 @@ interface Filter {
     /** A literal or a path. */
     interface Operand {
         List<JsonNode> values(JsonNode current, JsonPath.Context context) throws RespException;
+    }
 
-        /** Returns null unless there is exactly one value. */
-        default @Nullable JsonNode single(JsonNode current, JsonPath.Context context)
-                throws RespException {
-            List<JsonNode> values = values(current, context);
-            return values.size() == 1 ? values.get(0) : null;
+    /** A condition on two operands. Each may have several values, and one pair that meets it is enough. */
+    interface OnPairs extends Filter {
+        Operand left();
+
+        Operand right();
+
+        boolean holds(JsonNode left, JsonNode right, Cost cost) throws RespException;
+
+        @Override
+        default boolean accepts(JsonNode current, JsonPath.Context context) throws RespException {
+            List<JsonNode> lefts = left().values(current, context);
+            for (JsonNode right : right().values(current, context)) {
+                for (JsonNode left : lefts) {
+                    context.cost().addSteps(1);
+                    if (holds(left, right, context.cost())) {
+                        return true;
+                    }
+                }
+            }
+            return false;
         }
+    }
+
+    default Filter negated() {
+        return (current, context) -> !accepts(current, context);
     }
 
     /** @param decisive true for {@code ||}, false for {@code &&} */
@@ -36,19 +56,16 @@ interface Filter {
         }
     }
 
-    /** @param operator one of {@code == != < <= > >=} */
-    record Comparison(Operand left, String operator, Operand right) implements Filter {
+    /** @param operator one of {@code == < <= > >=} */
+    record Comparison(Operand left, String operator, Operand right) implements OnPairs {
         @Override
-        public boolean accepts(JsonNode current, JsonPath.Context context) throws RespException {
-            JsonNode a = left.single(current, context);
-            JsonNode b = right.single(current, context);
-            Integer order = a == null || b == null ? null : compare(a, b, context.cost());
+        public boolean holds(JsonNode a, JsonNode b, Cost cost) throws RespException {
+            Integer order = compare(a, b, cost);
             if (order == null) {
-                return operator.equals("!=");
+                return operator.equals("==") && a.isSameAs(b, cost);
             }
             return switch (operator) {
                 case "==" -> order == 0;
-                case "!=" -> order != 0;
                 case "<" -> order < 0;
                 case "<=" -> order <= 0;
                 case ">" -> order > 0;
@@ -56,7 +73,7 @@ interface Filter {
             };
         }
 
-        /** Returns null for values that are neither equal nor ordered. */
+        /** Returns null for values without an order: arrays, objects, and those of different kinds. */
         private static @Nullable Integer compare(JsonNode a, JsonNode b, Cost cost)
                 throws RespException {
             if (a.isNumber() && b.isNumber()) {
@@ -65,11 +82,18 @@ interface Filter {
                         : (int) Math.signum(
                                 a.number().doubleValue() - b.number().doubleValue());
             }
-            if (a.kind() == JsonNode.Kind.STRING && b.kind() == JsonNode.Kind.STRING) {
-                cost.addVisit(a.string().length());
-                return a.string().compareTo(b.string());
+            if (a.kind() != b.kind()) {
+                return null;
             }
-            return a.isSameAs(b, cost) ? 0 : null;
+            return switch (a.kind()) {
+                case NULL -> 0;
+                case BOOLEAN -> Boolean.compare(a.bool(), b.bool());
+                case STRING -> {
+                    cost.addVisit(a.string().length());
+                    yield JsonNode.compare(a.string(), b.string());
+                }
+                default -> null;
+            };
         }
     }
 }

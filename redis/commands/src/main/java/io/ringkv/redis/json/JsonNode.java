@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** A JSON value. Commands change the nodes that a path has selected in place, so a node need not know its parent. */
 final class JsonNode {
@@ -18,9 +19,7 @@ final class JsonNode {
         NUMBER,
         STRING,
         ARRAY,
-        OBJECT,
-        /** The value is left out when the document is written. */
-        DELETED;
+        OBJECT;
 
         String typeName() {
             return name().toLowerCase(Locale.ROOT);
@@ -107,8 +106,28 @@ final class JsonNode {
         content = other.content;
     }
 
-    void delete() {
-        kind = Kind.DELETED;
+    /** Deletes these descendants, and returns their number without those inside them. */
+    long delete(Set<JsonNode> targets, Cost cost) throws RespException {
+        long count = children().size();
+        if (kind == Kind.ARRAY) {
+            elements().removeIf(targets::contains);
+        } else if (kind == Kind.OBJECT) {
+            List<String> names = members().entrySet().stream()
+                    .filter(member -> targets.contains(member.getValue()))
+                    .map(Map.Entry::getKey)
+                    .sorted(MemberOrder.OF_DELETION)
+                    .toList();
+            MemberOrder order = new MemberOrder(members(), cost);
+            for (String name : names) {
+                order.remove(name);
+            }
+            order.finish();
+        }
+        count -= children().size();
+        for (JsonNode child : children()) {
+            count += child.delete(targets, cost);
+        }
+        return count;
     }
 
     /** Applies a merge patch of RFC 7396. */
@@ -120,16 +139,26 @@ final class JsonNode {
         if (kind != Kind.OBJECT) {
             become(of(new LinkedHashMap<>()));
         }
+        MemberOrder order = new MemberOrder(members(), cost);
         for (Map.Entry<String, JsonNode> member : patch.members().entrySet()) {
             cost.addBytes(JsonReader.MEMBER_BYTES);
             if (member.getValue().kind == Kind.NULL) {
-                members().remove(member.getKey());
+                order.remove(member.getKey());
             } else {
-                members()
-                        .computeIfAbsent(member.getKey(), any -> ofNull())
-                        .merge(member.getValue(), cost);
+                order.getOrAdd(member.getKey()).merge(member.getValue(), cost);
             }
         }
+        order.finish();
+    }
+
+    /** Orders strings by their code points, as Redis does by comparing UTF-8. */
+    static int compare(String a, String b) {
+        for (int i = 0; i < Math.min(a.length(), b.length()); i++) {
+            if (a.charAt(i) != b.charAt(i)) {
+                return Integer.compare(a.codePointAt(i), b.codePointAt(i));
+            }
+        }
+        return Integer.compare(a.length(), b.length());
     }
 
     /** Whether the values are equal. Unlike in a filter, 3 is not 3.0. */

@@ -71,6 +71,13 @@ final class JsonReader {
         }
     }
 
+    /** Call this method for a client's text, but not for a stored document. */
+    static void refuseHalfSurrogates(byte[] text) throws RespException {
+        if (HalfSurrogates.areIn(text)) {
+            throw invalid("half of a surrogate pair");
+        }
+    }
+
     private static JsonNode read(JsonParser parser, int depth, Cost cost)
             throws IOException, RespException {
         JsonToken token = parser.currentToken();

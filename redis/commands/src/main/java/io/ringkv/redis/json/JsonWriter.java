@@ -29,7 +29,6 @@ final class JsonWriter {
     private final int depthMax;
     private final Cost cost;
     private int countedLength;
-    private long deletedCount;
 
     JsonWriter(Layout layout, int depthMax, Cost cost) {
         this.layout = layout;
@@ -39,7 +38,11 @@ final class JsonWriter {
 
     /** Returns the compact text of a value for a reply. */
     static byte[] text(JsonNode value, Cost cost) throws RespException {
-        return new JsonWriter(Layout.COMPACT, Integer.MAX_VALUE, cost).write(value);
+        return text(value, Layout.COMPACT, cost);
+    }
+
+    static byte[] text(JsonNode value, Layout layout, Cost cost) throws RespException {
+        return new JsonWriter(layout, Integer.MAX_VALUE, cost).write(value);
     }
 
     byte[] write(JsonNode value) throws RespException {
@@ -47,14 +50,9 @@ final class JsonWriter {
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Returns the number of deleted values that were left out, without those inside them. */
-    long deletedCount() {
-        return deletedCount;
-    }
-
     private void write(JsonNode value, int depth) throws RespException {
         switch (value.kind()) {
-            case NULL, DELETED -> text.append("null");
+            case NULL -> text.append("null");
             case BOOLEAN -> text.append(value.bool());
             case INTEGER -> text.append(value.number());
             case NUMBER -> text.append(digits(value.number().doubleValue()));
@@ -79,16 +77,11 @@ final class JsonWriter {
         text.append(names == null ? '[' : '{');
         boolean isEmpty = true;
         for (JsonNode child : parent.children()) {
-            String name = names == null ? null : names.next();
-            if (child.kind() == JsonNode.Kind.DELETED) {
-                deletedCount++;
-                continue;
-            }
             text.append(isEmpty ? "" : ",");
             isEmpty = false;
             newLine(depth);
-            if (name != null) {
-                quote(name);
+            if (names != null) {
+                quote(names.next());
                 text.append(':').append(layout.space);
             }
             write(child, depth);

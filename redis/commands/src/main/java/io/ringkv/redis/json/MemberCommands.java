@@ -17,24 +17,31 @@ import io.ringkv.redis.wire.RespWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.BinaryOperator;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.LongBinaryOperator;
 
 /** The commands on the numbers, strings, booleans and objects in JSON documents. */
 public final class MemberCommands {
     public static final List<Command> ALL = CommandGroup.JSON.of(
-            write("JSON.NUMINCRBY key path number", 4, arithmetic(Math::addExact, Double::sum))
+            write(
+                            "JSON.NUMINCRBY key path number",
+                            4,
+                            arithmetic((a, b) -> calculate(a, b, Long::sum, Double::sum)))
                     .key(1, READ_WRITE)
                     .flags(DENYOOM)
                     .summary("Adds to numbers, and returns the results."),
             write(
                             "JSON.NUMMULTBY key path number",
                             4,
-                            arithmetic(Math::multiplyExact, (a, b) -> a * b))
+                            arithmetic((a, b) -> calculate(a, b, (x, y) -> x * y, (x, y) -> x * y)))
                     .key(1, READ_WRITE)
                     .flags(DENYOOM)
                     .summary("Multiplies numbers, and returns the results."),
+            write("JSON.NUMPOWBY key path number", 4, arithmetic(MemberCommands::power))
+                    .key(1, READ_WRITE)
+                    .flags(DENYOOM)
+                    .summary("Raises numbers to a power, and returns the results."),
             write("JSON.TOGGLE key [path]", -2, MemberCommands::toggle)
                     .key(1, READ_WRITE)
                     .summary("Negates booleans, and returns the results."),
@@ -45,20 +52,16 @@ public final class MemberCommands {
             read("JSON.STRLEN key [path]", -2, MemberCommands::length)
                     .key(1, READ)
                     .summary("Returns the lengths of strings in bytes."),
-            read(
-                            "JSON.OBJLEN key [path]",
-                            -2,
-                            objects(value -> Document.integer(value.members().size())))
+            read("JSON.OBJLEN key [path]", -2, MemberCommands::memberCount)
                     .key(1, READ)
                     .summary("Returns the numbers of members of objects."),
-            read("JSON.OBJKEYS key [path]", -2, objects(MemberCommands::names))
+            read("JSON.OBJKEYS key [path]", -2, MemberCommands::memberNames)
                     .key(1, READ)
                     .summary("Returns the names of the members of objects."));
 
     private MemberCommands() {}
 
-    private static Handler.Data arithmetic(
-            LongBinaryOperator exact, DoubleBinaryOperator approximate) {
+    private static Handler.Data arithmetic(BinaryOperator<Number> operation) {
         return (args, keys, out) -> {
             Document document = Document.of(args, keys);
             JsonPath path = document.path(args, 2);
@@ -72,7 +75,11 @@ public final class MemberCommands {
             for (JsonNode value : document.select(path)) {
                 document.cost().addBytes(JsonReader.NODE_BYTES);
                 if (value.isNumber()) {
-                    last = calculate(value.number(), operand.number(), exact, approximate);
+                    Number result = operation.apply(value.number(), operand.number());
+                    if (!Double.isFinite(result.doubleValue())) {
+                        throw new RespException("ERR result is not a number");
+                    }
+                    last = JsonNode.of(result);
                     value.become(last);
                     results.add(last);
                 } else {
@@ -82,7 +89,7 @@ public final class MemberCommands {
             if (last != null) {
                 document.store();
             } else if (path.isLegacy()) {
-                throw Document.missing(path, " or is not of type number");
+                throw Document.missingOrNot(JsonNode.Kind.NUMBER, path);
             }
             if (!out.isResp3()) {
                 out.bulk(JsonWriter.text(
@@ -97,25 +104,33 @@ public final class MemberCommands {
         };
     }
 
-    private static JsonNode calculate(
-            Number a, Number b, LongBinaryOperator exact, DoubleBinaryOperator approximate)
-            throws RespException {
+    /** As in Redis, an integer wraps around when it overflows. */
+    private static Number calculate(
+            Number a, Number b, LongBinaryOperator ofIntegers, DoubleBinaryOperator ofOthers) {
         if (a instanceof Long x && b instanceof Long y) {
-            try {
-                return JsonNode.of(exact.applyAsLong(x, y));
-            } catch (ArithmeticException e) {
-                throw new RespException("ERR numeric overflow");
-            }
+            return ofIntegers.applyAsLong(x, y);
         }
-        double result = approximate.applyAsDouble(a.doubleValue(), b.doubleValue());
-        if (!Double.isFinite(result)) {
-            throw new RespException("ERR result is not a number");
+        return ofOthers.applyAsDouble(a.doubleValue(), b.doubleValue());
+    }
+
+    private static Number power(Number base, Number exponent) {
+        if (exponent.doubleValue() < 0) {
+            return StrictMath.pow(base.doubleValue(), exponent.doubleValue());
         }
-        return JsonNode.of(result);
+        return calculate(base, exponent, MemberCommands::integerPower, StrictMath::pow);
+    }
+
+    private static long integerPower(long base, long exponent) {
+        long result = 1;
+        long square = base;
+        for (long bits = exponent; bits > 0; bits >>= 1) {
+            result *= (bits & 1) == 0 ? 1 : square;
+            square *= square;
+        }
+        return result;
     }
 
     private static void toggle(Args args, Keyspace keys, RespWriter out) throws RespException {
-        DocumentCommands.requireAtMost(3, args);
         Document document = Document.of(args, keys);
         JsonPath path = document.path(args, 2);
         document.change(
@@ -132,10 +147,10 @@ public final class MemberCommands {
     }
 
     private static void append(Args args, Keyspace keys, RespWriter out) throws RespException {
-        DocumentCommands.requireAtMost(4, args);
         Document document = Document.of(args, keys);
-        JsonPath path = args.count() == 4 ? document.path(args, 2) : JsonPath.LEGACY_ROOT;
-        JsonNode suffix = document.value(args, args.count() - 1);
+        boolean hasPath = args.count() > 3;
+        JsonPath path = hasPath ? document.path(args, 2) : JsonPath.LEGACY_ROOT;
+        JsonNode suffix = document.value(args, hasPath ? 3 : 2);
         if (suffix.kind() != JsonNode.Kind.STRING) {
             throw new RespException(
                     "ERR expected a string but found " + suffix.kind().typeName());
@@ -154,7 +169,6 @@ public final class MemberCommands {
     }
 
     private static void length(Args args, Keyspace keys, RespWriter out) throws RespException {
-        DocumentCommands.requireAtMost(3, args);
         Document document = Document.of(args, keys);
         document.read(
                 document.path(args, 2),
@@ -163,25 +177,42 @@ public final class MemberCommands {
                 out);
     }
 
-    private static Consumer<RespWriter> length(JsonNode value, Cost cost) throws RespException {
+    private static Document.Reply length(JsonNode value, Cost cost) throws RespException {
         cost.addVisit(value.string().length());
         return Document.integer(value.string().getBytes(StandardCharsets.UTF_8).length);
     }
 
-    private static Handler.Data objects(Document.Action action) {
-        return (args, keys, out) -> {
-            DocumentCommands.requireAtMost(3, args);
-            Document document = Document.of(args, keys);
-            JsonPath path = document.path(args, 2);
-            if (path.isLegacy() && document.exists() && document.select(path).isEmpty()) {
-                out.nil();
-            } else {
-                document.read(path, JsonNode.Kind.OBJECT, action, out);
-            }
-        };
+    private static void memberCount(Args args, Keyspace keys, RespWriter out) throws RespException {
+        Document document = Document.of(args, keys);
+        JsonPath path = document.path(args, 2);
+        if (isMissingLegacyPath(document, path)) {
+            out.nil();
+        } else {
+            document.read(
+                    path,
+                    JsonNode.Kind.OBJECT,
+                    object -> Document.integer(object.members().size()),
+                    out);
+        }
     }
 
-    private static Consumer<RespWriter> names(JsonNode object) {
+    private static void memberNames(Args args, Keyspace keys, RespWriter out) throws RespException {
+        Document document = Document.of(args, keys);
+        JsonPath path = document.path(args, 2);
+        if (isMissingLegacyPath(document, path)) {
+            out.nil();
+        } else {
+            document.requireKind(path, JsonNode.Kind.OBJECT);
+            document.read(path, JsonNode.Kind.OBJECT, MemberCommands::names, out);
+        }
+    }
+
+    private static boolean isMissingLegacyPath(Document document, JsonPath path)
+            throws RespException {
+        return path.isLegacy() && document.exists() && document.select(path).isEmpty();
+    }
+
+    private static Document.Reply names(JsonNode object) {
         return out -> {
             out.array(object.members().size());
             object.members().keySet().forEach(out::bulk);

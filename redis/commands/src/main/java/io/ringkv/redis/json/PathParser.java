@@ -15,7 +15,7 @@ final class PathParser {
     static final int BYTES_MAX = 16 << 10;
     static final int NESTING_MAX = 32;
 
-    private static final List<String> COMPARISONS = List.of("==", "!=", "<=", ">=", "<", ">");
+    private static final List<String> COMPARISONS = List.of("==", "<=", ">=", "<", ">");
     private static final String ENDS_NAME = ".[]";
     private static final String ENDS_NAME_IN_FILTER = ".[]()<>=!&|,";
 
@@ -175,8 +175,7 @@ final class PathParser {
         }
         Filter filter;
         if (take("!")) {
-            Filter negated = condition();
-            filter = (current, context) -> !negated.accepts(current, context);
+            filter = condition().negated();
         } else if (take("(")) {
             filter = junction(true);
             require(")");
@@ -191,6 +190,9 @@ final class PathParser {
         Filter.Operand left = operand();
         if (take("=~")) {
             return new RegexFilter(left, operand());
+        }
+        if (take("!=")) {
+            return new Filter.Comparison(left, "==", operand()).negated();
         }
         for (String operator : COMPARISONS) {
             if (take(operator)) {

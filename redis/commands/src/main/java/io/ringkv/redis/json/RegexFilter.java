@@ -8,7 +8,7 @@ import io.ringkv.redis.wire.RespException;
 import org.jspecify.annotations.Nullable;
 
 /** The operator {@code =~}. RE2 takes linear time, so its cost is known before it runs. */
-final class RegexFilter implements Filter {
+final class RegexFilter implements Filter.OnPairs {
     private static final int COMPARISONS_PER_STEP = 4;
 
     private final Filter.Operand text;
@@ -21,22 +21,25 @@ final class RegexFilter implements Filter {
     }
 
     @Override
-    public boolean accepts(JsonNode current, JsonPath.Context context) throws RespException {
-        JsonNode subject = text.single(current, context);
-        JsonNode source = pattern.single(current, context);
-        if (subject == null
-                || source == null
-                || subject.kind() != JsonNode.Kind.STRING
-                || source.kind() != JsonNode.Kind.STRING) {
+    public Filter.Operand left() {
+        return text;
+    }
+
+    @Override
+    public Filter.Operand right() {
+        return pattern;
+    }
+
+    @Override
+    public boolean holds(JsonNode subject, JsonNode source, Cost cost) throws RespException {
+        if (subject.kind() != JsonNode.Kind.STRING || source.kind() != JsonNode.Kind.STRING) {
             return false;
         }
         if (compiled == null || !compiled.pattern().equals(source.string())) {
-            compiled = compile(source.string(), context.cost());
+            compiled = compile(source.string(), cost);
         }
-        context.cost()
-                .addSteps((1L + subject.string().length())
-                        * compiled.programSize()
-                        / COMPARISONS_PER_STEP);
+        cost.addSteps(
+                (1L + subject.string().length()) * compiled.programSize() / COMPARISONS_PER_STEP);
         return compiled.matcher(subject.string()).find();
     }
 

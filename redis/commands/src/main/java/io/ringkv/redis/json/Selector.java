@@ -22,13 +22,14 @@ interface Selector {
         }
     }
 
-    /** @param index counts from the end if it is negative */
+    /** @param index counts from the end if it is negative; as in Redis, one before the start selects the first element */
     record Index(long index) implements Selector {
         @Override
         public void select(JsonNode parent, JsonPath.Context context, List<JsonNode> selected) {
             int size = parent.kind() == JsonNode.Kind.ARRAY ? parent.elements().size() : 0;
-            if (index >= -size && index < size) {
-                selected.add(parent.elements().get((int) (index < 0 ? index + size : index)));
+            int position = Slice.clamp(index, size);
+            if (position < size) {
+                selected.add(parent.elements().get(position));
             }
         }
     }

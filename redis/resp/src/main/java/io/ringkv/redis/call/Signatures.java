@@ -205,11 +205,12 @@ public final class Signatures {
             json.del -2 writes key=1
             json.forget -2 writes key=1
             json.get -2 key=1
-            json.merge 4 writes key=1
+            json.merge -4 writes key=1
             json.mget -3 keys=1,before-last,1
             json.mset -4 writes keys=1,end,3
             json.numincrby 4 writes key=1
             json.nummultby 4 writes key=1
+            json.numpowby 4 writes key=1
             json.objkeys -2 key=1
             json.objlen -2 key=1
             json.resp -2 key=1

@@ -92,11 +92,15 @@ class UpgradeTest {
                 node -> assertReplies(
                         node,
                         "JSON.SET # $ [3] => +OK",
+                        "JSON.NUMPOWBY # [0] 2 => -TRYAGAIN",
+                        "EVAL redis.call('JSON.NUMPOWBY',KEYS[1],'[0]',2) 1 # => -ERR",
+                        "ACL SETUSER app +json.numpowby => once every member runs this version",
                         "BF.ADD #:seen a => :1",
                         "HSETEX #:tokens EX 3600 FIELDS 1 f v => :1"),
                 node -> assertReplies(
                         node,
-                        "JSON.GET # => [3]",
+                        "JSON.NUMPOWBY # $[0] 2 => [9]",
+                        "ACL SETUSER app +json.numpowby => +OK",
                         "BF.EXISTS #:seen a => :1",
                         "HPERSIST #:tokens FIELDS 1 f => :1"));
     }
