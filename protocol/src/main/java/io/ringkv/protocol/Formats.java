@@ -93,6 +93,9 @@ public final class Formats {
     /** The first format whose members can lower the highest deleted id of a stream, as a restore may have to. */
     public static final int FORCED_STREAM_IDS = 5;
 
+    /** The first format whose members can resolve a SCAN cursor of 53 bits. */
+    public static final int SHORT_CURSORS = 5;
+
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 
     private Formats() {}

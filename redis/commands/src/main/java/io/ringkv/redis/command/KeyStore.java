@@ -93,7 +93,7 @@ public interface KeyStore extends PageStore {
         return false;
     }
 
-    /** Returns the cursor with which {@code SCAN} continues after this key: a positive, odd hash. */
+    /** Returns the cursor with which {@code SCAN} continues after this key: a positive hash. */
     long cursorOf(byte[] key);
 
     /**

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.multikey;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.rows.ScanCursor;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.command.KeyStore;
 import io.ringkv.redis.command.KeyUsage;
@@ -34,7 +34,7 @@ public interface OperationStore extends KeyStore {
     @Override
     default long cursorOf(byte[] key) {
         int slot = Slots.of(Slots.databaseOf(slot()), key);
-        return new Key(slot, key).scanCursor(slot);
+        return ScanCursor.of(slot, key, format(), ScanCursor.FIRST_PASS);
     }
 
     @Override

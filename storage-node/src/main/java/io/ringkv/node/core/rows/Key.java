@@ -12,9 +12,6 @@ import java.util.Arrays;
  * the XXH3 of the key. The same bytes in two databases have different hashes, and so are not equal.
  */
 public final class Key {
-    /** The slot takes the other bits of a {@link #scanCursor}. */
-    public static final int CURSOR_HASH_BITS = 48;
-
     private static final Hasher64 XXH3 = Hashing.xxh3_64();
     private static final long DATABASE_SALT = 0x9E3779B97F4A7C15L;
 
@@ -32,11 +29,6 @@ public final class Key {
 
     public long hash() {
         return hash;
-    }
-
-    /** Returns the numeric cursor of SCAN for this key. The lowest bit is set, because 0 means the start of a scan. */
-    public long scanCursor(int slot) {
-        return (long) slot << CURSOR_HASH_BITS | hash >>> Long.SIZE - CURSOR_HASH_BITS | 1;
     }
 
     @Override

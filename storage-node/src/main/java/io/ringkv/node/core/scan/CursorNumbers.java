@@ -1,7 +1,7 @@
 package io.ringkv.node.core.scan;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.rows.ScanCursor;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.keys.KeyText;
@@ -13,9 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Numeric SCAN cursors, because Redis clients accept no others. A number consists of the slot of the key that it stands
- * for and a part of the key's hash. The node that issued the number caches the key; other nodes have the slot's primary
- * search for it.
+ * The keys of the numeric SCAN cursors that this shard has issued; Redis clients accept no other cursors. For a cursor
+ * that it does not know, a shard asks the others, and the slot's primary searches for the key.
  */
 final class CursorNumbers {
     private static final int BYTES_MAX = 4 << 20;
@@ -40,7 +39,7 @@ final class CursorNumbers {
         int end = cursor.indexOf(KeyText.NUMERIC_CURSOR_PREFIX, 1);
         try {
             long number = Long.parseLong(cursor, 1, end < 0 ? cursor.length() : end, 10);
-            if (number == 0 || number > 0 && belongsTo(request.database(), slotOf(number))) {
+            if (ScanCursor.isValid(number, request.database())) {
                 return number;
             }
         } catch (NumberFormatException e) {
@@ -48,10 +47,6 @@ final class CursorNumbers {
         }
         throw new IllegalArgumentException(
                 "no SCAN of this database has returned the cursor " + cursor);
-    }
-
-    private static boolean belongsTo(int database, int slot) {
-        return slot < Slots.ALL && Slots.databaseOf(slot) == database;
     }
 
     /** Returns the cursor that resumes a primary's search for the number after this key. */
@@ -69,13 +64,8 @@ final class CursorNumbers {
         return end < 0 ? null : KeyText.parse(cursor.substring(end + 1));
     }
 
-    static int slotOf(long number) {
-        return (int) (number >>> Key.CURSOR_HASH_BITS);
-    }
-
-    long numberOf(int database, byte[] key) {
-        int slot = Slots.of(database, key);
-        long number = new Key(slot, key).scanCursor(slot);
+    long numberOf(int database, byte[] key, int format, int pass) {
+        long number = ScanCursor.of(Slots.of(database, key), key, format, pass);
         byte[] replaced = keys.put(number, key);
         bytes += key.length + (replaced == null ? ENTRY_BYTES : -replaced.length);
         for (Iterator<byte[]> oldest = keys.values().iterator();

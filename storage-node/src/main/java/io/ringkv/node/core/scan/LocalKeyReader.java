@@ -6,6 +6,7 @@ import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.rows.Key;
 import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.rows.ScanCursor;
 import io.ringkv.node.core.write.WritePath;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.RowCursor;
@@ -108,11 +109,10 @@ final class LocalKeyReader {
      *
      * @param after where an earlier search has stopped; null for the first search
      */
-    Reply find(long number, byte @Nullable [] after) {
-        int slot = CursorNumbers.slotOf(number);
+    Reply find(long number, int slot, byte @Nullable [] after) {
         try (RowCursor cursor = new KeyRows(rows, slot, after)) {
             for (int steps = 1; cursor.next(); steps++) {
-                if (new Key(slot, cursor.key()).scanCursor(slot) == number) {
+                if (ScanCursor.standsFor(number, slot, cursor.key())) {
                     return new PartialScan(List.of(), cursor.key(), 0).toReply();
                 }
                 if (steps == STEPS_MAX) {

@@ -5,6 +5,7 @@ import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.primary.PrimaryRole;
 import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.recovery.PrimaryRoles;
+import io.ringkv.node.core.rows.ScanCursor;
 import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
@@ -34,6 +35,7 @@ final class LocalScanHandler {
     private final MultiSlotReadBarrier readBarrier;
     private final SyncWaits syncWaits;
     private final RequestPath requests;
+    private final CursorNumbers cursorNumbers;
 
     LocalScanHandler(
             DurableView views,
@@ -43,7 +45,9 @@ final class LocalScanHandler {
             KeySamples samples,
             MultiSlotReadBarrier readBarrier,
             SyncWaits syncWaits,
-            RequestPath requests) {
+            RequestPath requests,
+            CursorNumbers cursorNumbers) {
+        this.cursorNumbers = cursorNumbers;
         this.syncWaits = syncWaits;
         this.views = views;
         this.roles = roles;
@@ -93,11 +97,18 @@ final class LocalScanHandler {
         }
         long number = CursorNumbers.numberIn(request);
         if (number != 0) {
-            readBarrier.add(
-                    now, deadline, keys.find(number, CursorNumbers.resumeKeyIn(request)), onReply);
+            readBarrier.add(now, deadline, resolve(number, request), onReply);
             return;
         }
         readBarrier.add(now, deadline, scan(now, request).toReply(), onReply);
+    }
+
+    private Reply resolve(long cursor, Request request) {
+        byte[] issuedFor = cursorNumbers.keyOf(cursor);
+        int slot = ScanCursor.slotOf(cursor, request.database());
+        return issuedFor == null && roleTable.of(slot) != null
+                ? keys.find(cursor, slot, CursorNumbers.resumeKeyIn(request))
+                : new PartialScan(List.of(), issuedFor, 0).toReply();
     }
 
     private void awaitSyncs(

@@ -6,7 +6,6 @@ import io.ringkv.node.core.cluster.Peers;
 import io.ringkv.node.core.cluster.ReplyOrLoss;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.view.Assignment;
@@ -49,9 +48,8 @@ public final class Primaries {
         return views.epoch();
     }
 
-    /** Whether keys may hold collections in the current view. */
-    boolean supportCollections() {
-        return views.view().format() >= Formats.COLLECTIONS;
+    int format() {
+        return views.view().format();
     }
 
     /** Returns the nodes in the order of their ids; none while the cluster has not formed. */

@@ -74,7 +74,15 @@ public final class Scans {
         KeySamples samples = new KeySamples(rows, clock, this.random);
         syncWaits = new SyncWaits(durableEffects, peers, config.bounds().hasStoreInMemory());
         local = new LocalScanHandler(
-                views, roles, roleTable, keys, samples, readBarrier, syncWaits, requests);
+                views,
+                roles,
+                roleTable,
+                keys,
+                samples,
+                readBarrier,
+                syncWaits,
+                requests,
+                cursorNumbers);
         primaries = new Primaries(config, views, peers, local::request);
     }
 

@@ -1,8 +1,10 @@
 package io.ringkv.node.core.scan;
 
 import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.rows.ScanCursor;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -42,6 +44,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
     private KeyQuery query;
     private byte @Nullable [] resumeKey;
     private long unresolvedCursor;
+    private int pass;
     private long bytes;
     private long deleted;
     private boolean progressed;
@@ -70,6 +73,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
         long listBytes = query.values() ? Limits.OPERATION_BYTES_MAX : bounds.keyListBytes();
         bytesMax = limit > PAGE_KEYS_MAX ? listBytes : PAGE_BYTES_MAX;
         long number = CursorNumbers.numberIn(request);
+        pass = ScanCursor.passOf(number);
         byte[] key = number == 0 ? KeyQuery.cursorOf(request) : cursorNumbers.keyOf(number);
         if (key != null) {
             resumeAfter(key);
@@ -86,7 +90,13 @@ final class ScatterGatherScan extends ScatterGatherRequest {
     @Override
     List<String> targets() {
         if (unresolvedCursor != 0) {
-            return primaries.of(CursorNumbers.slotOf(unresolvedCursor));
+            // The shard that issued the cursor knows its key even after a purge.
+            boolean asksAll = resumeKey == null
+                    && ScanCursor.isShort(unresolvedCursor)
+                    && !request.has(Option.OWN);
+            return asksAll
+                    ? primaries.all()
+                    : primaries.of(ScanCursor.slotOf(unresolvedCursor, request.database()));
         }
         if (request.has(Option.OWN)) {
             return primaries.ofThisNode();
@@ -96,7 +106,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
 
     @Override
     Request.Builder subRequest(Request.Builder part, int nodes) {
-        hasOnlyStrings = !primaries.supportCollections();
+        hasOnlyStrings = primaries.format() < Formats.COLLECTIONS;
         if (hasOnlyStrings) {
             part.without(Option.TYPE);
         }
@@ -128,19 +138,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
     @Nullable
     Reply merge(List<Reply> replies) {
         if (unresolvedCursor != 0) {
-            String lastScannedKey = replies.get(0).field(LocalKeyReader.LAST_SCANNED_FIELD);
-            resumeKey = lastScannedKey == null ? null : KeyText.parse(lastScannedKey);
-            if (resumeKey != null) {
-                return null;
-            }
-            // The cursor's key may have been deleted and purged. Then the scan starts over, and
-            // returns keys twice.
-            unresolvedCursor = 0;
-            byte[] key = PartialScan.of(replies.get(0)).lastScannedKey();
-            if (key != null) {
-                resumeAfter(key);
-            }
-            return null;
+            return resolveCursor(replies);
         }
         if (hasOnlyStrings && query.type() != null && query.type() != ValueType.STRING) {
             return page(null);
@@ -159,6 +157,33 @@ final class ScatterGatherScan extends ScatterGatherRequest {
             resumeAfter(last);
         }
         return last == null || isFull() ? page(last) : null;
+    }
+
+    /** Returns the error that ends the scan; null if it goes on. */
+    private @Nullable Reply resolveCursor(List<Reply> replies) {
+        resumeKey = null;
+        for (Reply reply : replies) {
+            String searchedUpTo = reply.field(LocalKeyReader.LAST_SCANNED_FIELD);
+            byte[] key = searchedUpTo == null ? PartialScan.of(reply).lastScannedKey() : null;
+            if (key != null) {
+                unresolvedCursor = 0;
+                resumeAfter(key);
+                return null;
+            }
+            resumeKey = searchedUpTo == null ? resumeKey : KeyText.parse(searchedUpTo);
+        }
+        if (resumeKey != null) {
+            return null;
+        }
+        if (!ScanCursor.mayStartAgain(unresolvedCursor)) {
+            return Reply.error(
+                    ErrorCode.BAD_ARGUMENT,
+                    "invalid cursor: the scan has lost its position too often. Start again at 0, and pass each cursor on unchanged");
+        }
+        // Starting again returns keys twice, but skips none.
+        unresolvedCursor = 0;
+        pass++;
+        return null;
     }
 
     private boolean isFull() {
@@ -239,7 +264,8 @@ final class ScatterGatherScan extends ScatterGatherRequest {
                 "cursor",
                 CursorNumbers.hasNumericCursor(request)
                         ? KeyText.NUMERIC_CURSOR_PREFIX
-                                + Long.toString(cursorNumbers.numberOf(request.database(), end))
+                                + Long.toString(cursorNumbers.numberOf(
+                                        request.database(), end, primaries.format(), pass))
                         : KeyText.of(end));
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.node.core.TestViews;
-import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.rows.ScanCursor;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
@@ -17,6 +17,8 @@ import io.ringkv.protocol.keys.ListedKeys;
 import io.ringkv.protocol.record.Row;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -107,7 +109,7 @@ class LocalScanHandlerTest {
                 .findFirst()
                 .orElseThrow()
                 .key();
-        long number = new Key(ScriptedNode.SLOT, page).scanCursor(ScriptedNode.SLOT);
+        long number = ScanCursor.of(ScriptedNode.SLOT, page, Formats.NEWEST, 1);
         assertThat(PartialScan.of(primary.execute(SCAN + " --cursor=#" + number))
                         .lastScannedKey())
                 .isNull();
@@ -159,15 +161,16 @@ class LocalScanHandlerTest {
         assertThat(node.lastClientReply().isError(ErrorCode.UNAVAILABLE)).isTrue();
     }
 
-    @Test
-    void a_numeric_cursor_is_resolved_by_the_primary_even_if_its_key_is_deleted() {
+    @ParameterizedTest
+    @ValueSource(ints = {Formats.SHORT_CURSORS - 1, Formats.SHORT_CURSORS})
+    void a_numeric_cursor_is_resolved_by_the_primary_even_if_its_key_is_deleted(int format) {
         primary.execute("PUT" + KEY + "a v");
         primary.execute("DELETE" + KEY + "a");
         byte[] key = "{user:alice}a".getBytes(StandardCharsets.UTF_8);
-        long number = new CursorNumbers().numberOf(0, key);
+        long number = ScanCursor.of(ScriptedNode.SLOT, key, format, 1);
         Reply found = primary.execute(SCAN + " --cursor=#" + number);
         assertThat(PartialScan.of(found).lastScannedKey()).isEqualTo(key);
-        Reply unknown = primary.execute(SCAN + " --cursor=#" + (number + 2));
+        Reply unknown = primary.execute(SCAN + " --cursor=#" + (number + 8));
         assertThat(PartialScan.of(unknown).lastScannedKey()).isNull();
     }
 }
