@@ -37,8 +37,12 @@ public final class MetricsEndpoint implements Endpoint {
         if (!httpRequest.method().equals("GET")) {
             return CompletableFuture.completedStage(HttpReply.methodNotAllowed());
         }
+        // The library would choose protobuf if it is offered, although that writer is not shipped.
+        ExpositionFormatWriter openMetrics = formats.getOpenMetricsTextFormatWriter();
         ExpositionFormatWriter writer =
-                formats.findWriter(httpRequest.headers().get(HttpHeaderNames.ACCEPT));
+                openMetrics.accepts(httpRequest.headers().get(HttpHeaderNames.ACCEPT))
+                        ? openMetrics
+                        : formats.getPrometheusTextFormatWriter();
         MetricSnapshots jvm = Jvm.REGISTRY.scrape();
         CompletableFuture<MetricSnapshots.Builder> all =
                 CompletableFuture.completedFuture(MetricSnapshots.builder());

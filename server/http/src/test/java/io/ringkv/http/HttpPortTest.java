@@ -428,6 +428,22 @@ class HttpPortTest {
     }
 
     @Test
+    void a_scraper_that_prefers_protobuf_gets_text() throws Exception {
+        String protobuf =
+                "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited";
+
+        HttpResponse<byte[]> plain =
+                get("/metrics", "Accept", protobuf + ";q=0.7,text/plain;version=0.0.4;q=0.3");
+        HttpResponse<byte[]> open = get(
+                "/metrics",
+                "Accept",
+                protobuf + ",application/openmetrics-text;version=1.0.0;q=0.8");
+
+        assertThat(text(plain)).contains("jvm_memory_used_bytes").doesNotContain("# EOF");
+        assertThat(text(open)).endsWith("# EOF\n");
+    }
+
+    @Test
     void metrics_count_requests_by_outcome() throws Exception {
         send("PUT", "/v1/keys/a", new byte[1]);
         get("/v1/keys/a");
