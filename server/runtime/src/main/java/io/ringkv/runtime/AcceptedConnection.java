@@ -86,7 +86,12 @@ final class AcceptedConnection extends PausableConnection {
         this.inputShare = owner.inputBudget().share(this);
         this.admission = new Admission(owner.users());
         this.negotiator = new ProtocolNegotiator(
-                clusterMode -> owner.newClient(id, channel, clusterMode),
+                clusterMode -> {
+                    ClientState client = owner.newClient(id, channel, clusterMode);
+                    client.useBuffers(
+                            () -> received().readableBytes(), () -> responder().unsentBytes());
+                    return client;
+                },
                 admission.login(),
                 limits,
                 inputShare,

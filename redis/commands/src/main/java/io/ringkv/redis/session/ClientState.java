@@ -15,9 +15,13 @@ import org.jspecify.annotations.Nullable;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 
 /** The settings of one client connection, such as its name, its protocol version and its selected database. */
 public final class ClientState {
+    /** The heap of an idle connection, with its socket. */
+    public static final int IDLE_BYTES = 4 << 10;
+
     /** The modes of {@code CLIENT REPLY}. */
     public enum ReplyMode {
         ON,
@@ -61,6 +65,9 @@ public final class ClientState {
     private BooleanSupplier isServerBusy = () -> false;
     private IntFunction<@Nullable BusyScript> busyScripts = any -> null;
     private ServerState server = new ServerState();
+    private LongSupplier inputBytes = () -> 0;
+    private LongSupplier outputBytes = () -> 0;
+    private @Nullable Transaction transaction;
     private long bytesReceived;
     private long bytesSent;
     private long commands;
@@ -146,6 +153,16 @@ public final class ClientState {
 
     String localAddress() {
         return localAddress;
+    }
+
+    /** Sets the sources of the bytes that are received but not parsed, and of those that are not sent yet. */
+    public void useBuffers(LongSupplier input, LongSupplier output) {
+        inputBytes = input;
+        outputBytes = output;
+    }
+
+    void use(Transaction ofSession) {
+        transaction = ofSession;
     }
 
     public void countTraffic(long received, long sent) {
@@ -358,12 +375,13 @@ public final class ClientState {
 
     public ClientInfo info(long connection, Login login, long idleSeconds) {
         long ageSeconds = Math.max(0, clock.millis() - connectedMs) / 1000;
-        String line = "id=" + id + " addr=" + address + " laddr=" + localAddress + " name=" + name
+        String line = "id=" + id + " addr=" + address + " laddr=" + localAddress + " fd=-1 name="
+                + name
                 + " age=" + ageSeconds + " idle="
                 + idleSeconds + " flags=" + flags()
                 + " db=" + database + " sub=" + subscriptions.channels + " psub="
                 + subscriptions.patterns
-                + " ssub=" + subscriptions.shardChannels + " cmd="
+                + " ssub=" + subscriptions.shardChannels + memoryFields() + " cmd="
                 + (lastCommand.equals("NULL") ? lastCommand : lastCommand.toLowerCase(Locale.ROOT))
                 + " user=" + login.user().name() + " redir="
                 + (tracking == null ? -1 : tracking.redirect())
@@ -381,9 +399,24 @@ public final class ClientState {
                 line);
     }
 
+    /** Parsers expect all of Redis' fields. Those of structures that do not exist here are 0. */
+    private String memoryFields() {
+        long input = inputBytes.getAsLong();
+        long output = outputBytes.getAsLong();
+        long queued = transaction == null ? 0 : transaction.heldBytes();
+        return " multi="
+                + (transaction != null && transaction.isOpen() ? transaction.commandCount() : -1)
+                + " watch=" + (transaction == null ? 0 : transaction.watchCount())
+                + " qbuf=" + input + " qbuf-free=0 argv-mem=0 multi-mem=" + queued
+                + " rbs=0 rbp=0 obl=0 oll=0 omem=" + output
+                + " tot-mem=" + (IDLE_BYTES + input + queued + output)
+                + " events=" + (output > 0 ? "rw" : "r");
+    }
+
     private String flags() {
         String flags = (subscriptions.monitors ? "O" : "")
                 + (subscriptions.count() > 0 ? "P" : "")
+                + (transaction != null && transaction.isOpen() ? "x" : "")
                 + (blocked ? "b" : "")
                 + (tracking == null ? "" : tracking.prefixes().isEmpty() ? "t" : "tB")
                 + (readOnly ? "r" : "")

@@ -92,6 +92,7 @@ public final class Session {
         this.clock = clock;
         this.pending = new PendingReplies(client);
         this.splitReads = new SplitReads(outbox, pending);
+        client.use(transaction);
     }
 
     long nowMs() {

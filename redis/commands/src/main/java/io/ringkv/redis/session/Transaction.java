@@ -71,6 +71,10 @@ public final class Transaction {
         return queued.size();
     }
 
+    int watchCount() {
+        return watches.size();
+    }
+
     void begin() throws RespException {
         if (open) {
             throw new RespException("ERR MULTI calls can not be nested");

@@ -165,6 +165,26 @@ class AdministrationTest {
     }
 
     @Test
+    void client_lines_have_the_fields_of_redis() throws IOException {
+        try (RespWire other = new RespWire(server.port(), Tool.TIMEOUT)) {
+            String id = other.call("CLIENT", "ID").substring(1).strip();
+            other.call("AUTH", "nobody", "wrong");
+            other.call("WATCH", "a", "b");
+            other.call("MULTI");
+            other.call("SET", "a", "1");
+
+            String line = call("CLIENT LIST ID " + id);
+            assertThat(line).contains(" flags=x ", " multi=1 watch=2 ");
+            for (String field : "fd multi qbuf qbuf-free argv-mem multi-mem obl oll omem tot-mem"
+                    .split(" ", -1)) {
+                assertThat(List.of(line, call("CLIENT INFO"), call("ACL LOG 1")))
+                        .allSatisfy(reply ->
+                                assertThat(reply).containsPattern(" " + field + "=-?\\d+ "));
+            }
+        }
+    }
+
+    @Test
     void maxclients_refuses_further_connections() throws IOException {
         call("CONFIG SET maxclients 1");
         Await.until("a client is refused", Tool.TIMEOUT, () -> {
