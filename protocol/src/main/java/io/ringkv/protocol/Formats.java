@@ -96,6 +96,9 @@ public final class Formats {
     /** The first format whose members can resolve a SCAN cursor of 53 bits. */
     public static final int SHORT_CURSORS = 5;
 
+    /** The first format whose nodes tell each other that a client has flushed a database. */
+    public static final int FLUSH_NOTICES = 5;
+
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 
     private Formats() {}

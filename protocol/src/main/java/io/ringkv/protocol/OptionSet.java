@@ -74,7 +74,7 @@ final class OptionSet {
             EPOCH,
             MODE);
     static final OptionSet KEY_LOCATION = of(DB);
-    static final OptionSet TRACK = of(DB, Option.READ_KEYS);
+    static final OptionSet TRACK = of(DB, Option.READ_KEYS, Option.FLUSH);
     static final OptionSet VIEW = of(IF_NEWER);
     static final OptionSet READ =
             of(DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, Option.ATTEMPT, Option.NO_TOUCH);

@@ -77,15 +77,16 @@ final class RequestRouter {
                         .request(
                                 request,
                                 reply -> parts.network.sendReply(connection, sequence, reply));
-            case SCAN, COUNT, DELETE_ALL -> {
+            case SCAN, COUNT, DELETE_ALL, WAIT_SYNC -> {
                 if (Flushes.needsTransaction(request, parts.views.view().format())) {
                     parts.data.admit(
                             now, connection, sequence, Flushes.transactionOf(request), null);
                 } else {
-                    parts.scans.request(now, connection, sequence, request);
+                    parts.scans.request(
+                            now, connection, sequence, request, parts.clients::executed);
                 }
             }
-            case WAIT_SYNC -> parts.scans.request(now, connection, sequence, request);
+
             case TRANSACTION -> parts.transactions.request(now, connection, sequence, request);
             case BACKUP -> {
                 if (ScheduleRequests.serves(request)) {

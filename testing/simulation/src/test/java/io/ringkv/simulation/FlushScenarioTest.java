@@ -186,9 +186,33 @@ class FlushScenarioTest {
         run(other, "FLUSHDB", "GET " + last, "DEL " + last + "1 " + last + 2);
         awaitOnlyStored(0);
         assertThat(replies(reader, 1).get(0)).containsAnyOf("UNBLOCKED", "NOGROUP");
-        assertThat(replies(cache, 4)).endsWith("99", "[invalidate, [" + last + "]]");
+        assertThat(replies(cache, 5).subList(2, 5))
+                .containsExactlyInAnyOrder(
+                        "99", "[invalidate, [" + last + "]]", "[invalidate, nil]");
         assertThat(replies(broadcast, 3)).endsWith("OK", "[invalidate, nil]");
         assertThat(replies(events, 1)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, FLUSHALL",
+        "0, FLUSHDB",
+        "1, FLUSHDB",
+        "1, MULTI;FLUSHDB;EXEC",
+        "0, MULTI;FLUSHALL;EXEC"
+    })
+    void a_tracking_client_of_any_node_is_told_of_a_flush_although_it_has_read_nothing(
+            int number, String commands) {
+        database = number;
+        List<RedisClient> caches = cluster.nodes().stream()
+                .map(node -> connect(node).send("HELLO 3").send("CLIENT TRACKING ON"))
+                .toList();
+        script.seconds(1);
+
+        run(other, commands.split(";", -1));
+        script.seconds(1);
+
+        caches.forEach(cache -> assertThat(replies(cache, 3)).endsWith("OK", "[invalidate, nil]"));
     }
 
     @Test

@@ -28,6 +28,7 @@ import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.session.Tracking;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -58,6 +59,9 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
     /** For each tracking connection, the one that receives its invalidations. */
     private final Map<Long, Long> receivers = new LinkedHashMap<>();
 
+    /** The tracking connections with {@code BCAST}, which learn of a flush from the primaries. */
+    private final Set<Long> broadcasting = new LinkedHashSet<>();
+
     /** The tables whose keys are all being invalidated. */
     private final Deque<Map<Key, Set<Long>>> stale = new ArrayDeque<>();
 
@@ -80,14 +84,20 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
         this.localKeys = localKeys;
     }
 
-    void enable(ClientInfo client, long receiver, boolean noLoop) {
+    void enable(ClientInfo client, long receiver, Tracking options) {
+        if (!options.prefixes().isEmpty()) {
+            broadcasting.add(client.connection());
+        }
         receivers.put(client.connection(), receiver);
-        writers.compute(client.connection(), (connection, earlier) -> noLoop ? client.id() : null);
+        writers.compute(
+                client.connection(),
+                (connection, earlier) -> options.noLoop() ? client.id() : null);
     }
 
     void disable(long connection) {
         receivers.remove(connection);
         writers.remove(connection);
+        broadcasting.remove(connection);
     }
 
     /** Names the client in its write, if it has chosen {@code NOLOOP}. */
@@ -285,6 +295,27 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
         if (receiver != null && !isWriter(connection, invalidation.writer())) {
             network.deliver(receiver, invalidation);
         }
+    }
+
+    /**
+     * Sends the null invalidation to the tracking clients of all nodes, because some programs listen for it. No cache
+     * depends on it: the primaries invalidate the flushed keys by name.
+     */
+    void announceFlush() {
+        if (views.view().format() >= Formats.FLUSH_NOTICES) {
+            Request notice = trackRequest(0, RespArray.encode(List.of()))
+                    .option(Option.FLUSH)
+                    .build();
+            peers.all().stream().filter(Peer::ready).forEach(peer -> peer.sendOneWay(notice));
+        }
+        flushed();
+    }
+
+    void flushed() {
+        receivers.keySet().stream()
+                .filter(connection -> !broadcasting.contains(connection))
+                .toList()
+                .forEach(connection -> send(connection, Message.invalidationOfAllKeys()));
     }
 
     private void invalidateAll() {

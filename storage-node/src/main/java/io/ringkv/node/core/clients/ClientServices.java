@@ -17,6 +17,7 @@ import io.ringkv.node.core.primary.RoleTable;
 import io.ringkv.node.core.pubsub.Broker;
 import io.ringkv.node.core.request.OperationReplies;
 import io.ringkv.node.core.rows.Key;
+import io.ringkv.node.core.scan.Flushes;
 import io.ringkv.node.core.script.ReadKeys;
 import io.ringkv.node.core.serving.RequestPath;
 import io.ringkv.protocol.ErrorCode;
@@ -106,6 +107,7 @@ public final class ClientServices implements StatsSource {
         this.directory = new ClientDirectory(config, network, views, peers, blocked);
         replies.sendLocalRepliesTo(blocked::onReply);
         replies.filterScriptReplies(caches::trackScripts);
+        replies.onBatchExecuted(this::executed);
         requests.writes.multiKey.admitWaitersWith(waitQueues);
         requests.writes.log.onKeyChanged(this::keyChanged, this::isWatched);
         requests.writes.internal.onFlush(flushed -> allKeysChanged());
@@ -146,6 +148,13 @@ public final class ClientServices implements StatsSource {
         trackedKeys.invalidateAll();
         if (broker.table().count(Topic.Kind.KEY_PREFIX) > 0) {
             broker.publishOrReportGap(Message.invalidationOfAllKeys(), () -> {});
+        }
+    }
+
+    /** Takes a client's request that has succeeded. */
+    public void executed(Request request) {
+        if (Flushes.isFlush(request)) {
+            caches.announceFlush();
         }
     }
 
@@ -217,7 +226,7 @@ public final class ClientServices implements StatsSource {
         pubSub.subscribe(connection, call, prefixes, (prefix, out) -> {}, reply -> {
             ClientInfo client = network.client(connection);
             if (reply.isOk() && client != null) {
-                caches.enable(client, receiver, options.noLoop());
+                caches.enable(client, receiver, options);
                 if (call.has(Option.READ_KEYS)) {
                     caches.send(connection, Message.invalidationOfAllKeys());
                 }
@@ -240,7 +249,9 @@ public final class ClientServices implements StatsSource {
             case MESSAGES -> broker.receive(peer, request);
             case CLIENTS -> directory.fromPeer(request);
             case TRACK -> {
-                if (request.has(Option.READ_KEYS)) {
+                if (request.has(Option.FLUSH)) {
+                    caches.flushed();
+                } else if (request.has(Option.READ_KEYS)) {
                     trackedKeys.trackAfterRead(
                             connection,
                             request.database(),

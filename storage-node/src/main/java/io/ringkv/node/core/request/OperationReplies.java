@@ -9,6 +9,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.Purpose;
@@ -81,6 +82,7 @@ public final class OperationReplies {
     private final Reservation replyMemory;
     private @Nullable ObjLongConsumer<Reply> localReceiver;
     private BiFunction<Operation, Reply, Reply> scriptFilter = (operation, reply) -> reply;
+    private Consumer<Request> batchListener = request -> {};
     private long epoch;
     private long inFlight;
 
@@ -201,6 +203,11 @@ public final class OperationReplies {
         scriptFilter = filter;
     }
 
+    /** Sets the listener for the batches of this node's clients that have succeeded. */
+    public void onBatchExecuted(Consumer<Request> listener) {
+        batchListener = listener;
+    }
+
     public void complete(Operation operation, Reply reply) {
         Consumer<Reply> holder =
                 deferred.isEmpty() || reply.isError() ? null : deferred.get(new Address(operation));
@@ -220,6 +227,9 @@ public final class OperationReplies {
         Reply result = retry == null ? reply : retry.finishWith(reply);
         if (!operation.isForwarded() && operation.request().hasScript()) {
             result = scriptFilter.apply(operation, result);
+        }
+        if (operation.verb() == Verb.BATCH && !operation.isForwarded() && result.isOk()) {
+            batchListener.accept(operation.request());
         }
         Reply withEpoch = operation.epoch() < epoch ? result.with("epoch", epoch) : result;
         traces.replied(operation, withEpoch);

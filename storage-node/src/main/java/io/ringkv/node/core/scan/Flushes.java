@@ -4,13 +4,13 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.Args;
 
 import java.util.List;
 
 /** Turns a {@code DELETE_ALL} of several whole slots into a cross-slot transaction, which makes it atomic. */
 public final class Flushes {
-    private static final List<Option> NARROWING =
-            List.of(Option.FORWARDED, Option.OWN, Option.SLOT, Option.CURSOR);
+    private static final List<Option> NARROWING = List.of(Option.FORWARDED, Option.OWN);
 
     /** A transaction needs a key, in whose slot it stores its request id. */
     private static final Request FIRST_KEY =
@@ -18,11 +18,26 @@ public final class Flushes {
 
     private Flushes() {}
 
+    /** Whether a client's request, or a part of it, deletes all keys of a database. */
+    public static boolean isFlush(Request request) {
+        return switch (request.verb()) {
+            case DELETE_ALL ->
+                !request.has(Option.SLOT)
+                        && !request.has(Option.CURSOR)
+                        && request.arguments().stream().allMatch(prefix -> prefix.length == 0);
+            case BATCH ->
+                request.has(Option.FLUSH) || request.parts().stream().anyMatch(Flushes::isFlush);
+            default ->
+                request.invocation() instanceof Args args
+                        && (args.name().equals("flushdb") || args.name().equals("flushall"));
+        };
+    }
+
     public static boolean needsTransaction(Request request, int format) {
         return request.verb() == Verb.DELETE_ALL
+                && isFlush(request)
                 && format >= Formats.FLUSH_MARKS
                 && (request.database() == 0 || request.has(Option.ALL_DATABASES))
-                && request.arguments().stream().allMatch(prefix -> prefix.length == 0)
                 && NARROWING.stream().noneMatch(request::has);
     }
 

@@ -86,8 +86,21 @@ public final class Scans {
         primaries = new Primaries(config, views, peers, local::request);
     }
 
-    public void request(long now, long connection, long sequence, Request request) {
-        start(now, connection, request, reply -> network.sendReply(connection, sequence, reply));
+    /** @param onDeleted takes a client's {@code DELETE_ALL} once it has succeeded */
+    public void request(
+            long now,
+            long connection,
+            long sequence,
+            Request request,
+            Consumer<Request> onDeleted) {
+        start(now, connection, request, reply -> {
+            if (request.verb() == Verb.DELETE_ALL
+                    && reply.isOk()
+                    && !request.has(Option.FORWARDED)) {
+                onDeleted.accept(request);
+            }
+            network.sendReply(connection, sequence, reply);
+        });
     }
 
     private void start(long now, long connection, Request request, Consumer<Reply> respond) {
