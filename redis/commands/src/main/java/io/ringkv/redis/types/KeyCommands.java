@@ -17,6 +17,7 @@ import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Declaration;
+import io.ringkv.redis.command.KeyUsage;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
@@ -201,6 +202,10 @@ public final class KeyCommands {
             return;
         }
         int frequency = keys.usageOf(args.bytes(2)).frequency();
+        if (frequency == KeyUsage.UNKNOWN_FREQUENCY) {
+            throw new RespException(
+                    "ERR a long or cross-slot transaction or script cannot read access frequencies; send OBJECT FREQ by itself");
+        }
         if (frequency < 0) {
             throw new RespException(
                     "ERR An LFU maxmemory policy is not selected, access frequency not tracked.");

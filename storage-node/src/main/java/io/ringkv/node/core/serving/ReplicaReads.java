@@ -16,6 +16,7 @@ import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
+import io.ringkv.redis.command.Args;
 
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,9 @@ final class ReplicaReads {
 
     /** Returns false if the read has to go to the primary. */
     boolean tryRead(long now, Operation read, Assignment assignment) {
+        if (readsUsage(read)) {
+            return false;
+        }
         if (assignment.voter(config.id()) != null) {
             return isLive(storage.slots().get(read.slot())) && localReads.readAsReplica(now, read);
         }
@@ -73,6 +77,12 @@ final class ReplicaReads {
                 new Forwarded(views.epoch(), read.deadline() - now, null).addTo(read.request()),
                 new Relay(read));
         return true;
+    }
+
+    /** Only the primary sees all accesses to a key. */
+    private static boolean readsUsage(Operation read) {
+        return read.request().invocation() instanceof Args args
+                && (args.name().equals("object|freq") || args.name().equals("object|idletime"));
     }
 
     private boolean isLive(Slot slot) {

@@ -144,6 +144,15 @@ class AdministrationTest {
                 Tool.TIMEOUT,
                 () -> call("GET k").contains("v")
                         && call("OBJECT FREQ k").matches(":([7-9]|\\d\\d)\r\n"));
+
+        // As redis-cli --hotkeys does.
+        call("READONLY");
+        assertThat(call("OBJECT FREQ k")).matches(":([6-9]|\\d\\d)\r\n");
+
+        call("MULTI");
+        call("OBJECT FREQ k");
+        call("SET other v");
+        assertThat(call("EXEC")).contains("send OBJECT FREQ by itself");
     }
 
     @Test
