@@ -79,7 +79,7 @@ class PerPrimaryRequestsTest {
     void a_busy_server_gets_an_mset_slot_by_slot() {
         assertThat(exchange("MSET a 1 b 2\r\n")).containsExactly("MSET");
 
-        client.join(new ServerState(), () -> true);
+        client.join(new ServerState(0), () -> true);
 
         assertThat(exchange("MSET a 1 b 2\r\n")).containsExactly("PUT", "PUT");
     }

@@ -36,6 +36,8 @@ final class ShardReplies {
             "memory-resident",
             "cpu-user-ms",
             "cpu-system-ms",
+            "cpu-children-user-ms",
+            "cpu-children-system-ms",
             "clients-max",
             "connections-rejected",
             "cached-scripts",

@@ -23,6 +23,7 @@ import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.session.RedisModule;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.session.SessionHandler;
 import io.ringkv.redis.wire.RespException;
@@ -160,7 +161,7 @@ public final class ConnectionCommands {
         out.bulk("role");
         out.bulk("master");
         out.bulk("modules");
-        out.array(0);
+        RedisModule.write(client.usesSentinel() ? List.of() : client.server().modules(), out);
     }
 
     static String checkedName(String name) throws RespException {

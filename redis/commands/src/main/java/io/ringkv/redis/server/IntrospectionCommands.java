@@ -18,6 +18,7 @@ import io.ringkv.redis.command.CommandTable;
 import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.command.KeySpec;
+import io.ringkv.redis.session.RedisModule;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -85,7 +86,7 @@ public final class IntrospectionCommands {
         String value = args.option(4);
         Glob glob = new Glob(value.getBytes(StandardCharsets.UTF_8));
         return switch (args.option(3)) {
-            case "module" -> command -> false;
+            case "module" -> command -> RedisModule.has(value, command);
             case "aclcat" -> command -> command.acl().categories().contains(value);
             case "pattern" ->
                 command -> glob.matches(command.name().getBytes(StandardCharsets.UTF_8));

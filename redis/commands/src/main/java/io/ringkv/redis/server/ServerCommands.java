@@ -18,6 +18,7 @@ import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.InfoCommand;
+import io.ringkv.redis.session.RedisModule;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
@@ -37,11 +38,11 @@ public final class ServerCommands {
             session(
                             "LASTSAVE",
                             1,
-                            call -> call.reply(out -> out.integer(
-                                    call.client().server().backups().savedAtMs() / 1000)))
+                            call -> call.reply(
+                                    out -> out.integer(call.client().server().lastSaveSeconds())))
                     .flags(LOADING, STALE, FAST, DANGEROUS)
                     .summary(
-                            "Returns the time of the last good backup in seconds since 1970; 0 if there is none."),
+                            "Returns the time of the last good backup in seconds since 1970, or else that of the node's start."),
             local("ROLE", 1, (args, nowMs, out) -> role(out))
                     .flags(NOSCRIPT, LOADING, STALE, FAST, UNRESTRICTED)
                     .summary("Returns master, because every node accepts writes."),
@@ -56,10 +57,15 @@ public final class ServerCommands {
                     .summary("Is an older name of REPLICAOF."),
             container(
                             "MODULE",
-                            local("LIST", 2, (args, nowMs, out) -> out.array(0))
+                            session(
+                                            "LIST",
+                                            2,
+                                            call -> call.reply(out -> RedisModule.write(
+                                                    call.client().server().modules(), out)))
                                     .flags(ADMIN, NOSCRIPT)
-                                    .summary("Returns an empty list."))
-                    .summary("Lists the modules, of which there are none."));
+                                    .summary(
+                                            "Lists JSON and Bloom filters under the names of Redis' modules."))
+                    .summary("Lists the built-in modules."));
 
     private ServerCommands() {}
 

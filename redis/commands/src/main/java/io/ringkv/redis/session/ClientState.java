@@ -64,7 +64,7 @@ public final class ClientState {
     private final long connectedMs;
     private BooleanSupplier isServerBusy = () -> false;
     private IntFunction<@Nullable BusyScript> busyScripts = any -> null;
-    private ServerState server = new ServerState();
+    private ServerState server = new ServerState(0);
     private LongSupplier inputBytes = () -> 0;
     private LongSupplier outputBytes = () -> 0;
     private @Nullable Transaction transaction;

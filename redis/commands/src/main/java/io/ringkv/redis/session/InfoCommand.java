@@ -127,6 +127,8 @@ public final class InfoCommand {
             case "cpu" -> {
                 seconds("used_cpu_sys", "cpu-system-ms");
                 seconds("used_cpu_user", "cpu-user-ms");
+                seconds("used_cpu_sys_children", "cpu-children-system-ms");
+                seconds("used_cpu_user_children", "cpu-children-user-ms");
             }
             case "commandstats" ->
                 Stream.concat(
@@ -141,9 +143,9 @@ public final class InfoCommand {
                         .forEach((code, count) -> field("errorstat_" + code, "count=" + count));
             case "cluster" -> field("cluster_enabled", client.clusterMode() ? 1 : 0);
             case "keyspace" -> keyspace();
-            default -> {
-                // There are no modules.
-            }
+            case "modules" ->
+                client.server().modules().forEach(module -> field("module", module.infoLine()));
+            default -> throw new IllegalArgumentException(section);
         }
     }
 
@@ -186,9 +188,29 @@ public final class InfoCommand {
         if (node.has("memory-total")) {
             bytes("total_system_memory", node.number("memory-total"));
         }
+        field("used_memory_scripts", node.number("memory-scripts"));
         field("number_of_cached_scripts", node.number("cached-scripts"));
         bytes("maxmemory", node.number("store-bytes-max"));
         field("maxmemory_policy", node.has("eviction") ? node.text("eviction") : "noeviction");
+        // used_memory counts data, which may be on disk, so it cannot be compared with the resident
+        // size.
+        long allocated = node.number("memory-allocated");
+        if (node.has("memory-resident") && allocated > 0) {
+            long resident = node.number("memory-resident");
+            field("allocator_allocated", allocated);
+            field(
+                    "mem_fragmentation_ratio",
+                    String.format(Locale.ROOT, "%.2f", (double) resident / allocated));
+            field("mem_fragmentation_bytes", resident - allocated);
+        }
+        field(
+                "mem_clients_normal",
+                node.number("memory-connections")
+                        + node.number("memory-input")
+                        + node.number("memory-output"));
+        field("mem_replication_backlog", node.number("memory-log-tail"));
+        field("lazyfree_pending_objects", node.number("flushed-keys"));
+        absent("mem_clients_slaves", "mem_aof_buffer", "active_defrag_running");
     }
 
     /** Backups take the place of RDB files. A node rewrites no AOF, so tools that wait for that need not. */
@@ -198,10 +220,13 @@ public final class InfoCommand {
         field("rdb_changes_since_last_save", node.number("writes"));
         BackupSchedule backups = client.server().backups();
         field("rdb_bgsave_in_progress", backups.hasPendingRequest() ? 1 : 0);
-        field("rdb_last_save_time", backups.savedAtMs() / 1000);
+        field("rdb_last_save_time", client.server().lastSaveSeconds());
         field("rdb_last_bgsave_status", backups.error().isEmpty() ? "ok" : "err");
-        field("aof_rewrite_in_progress", 0);
-        field("aof_rewrite_scheduled", 0);
+        absent(
+                "aof_rewrite_in_progress",
+                "aof_rewrite_scheduled",
+                "rdb_last_cow_size",
+                "aof_last_cow_size");
     }
 
     private void stats() {
@@ -226,6 +251,18 @@ public final class InfoCommand {
                 client.server().errors().values().stream()
                         .mapToLong(Long::longValue)
                         .sum());
+        absent(
+                "sync_full",
+                "sync_partial_ok",
+                "sync_partial_err",
+                "latest_fork_usec",
+                "total_forks",
+                "migrate_cached_sockets",
+                "slave_expires_tracked_keys",
+                "active_defrag_hits",
+                "active_defrag_misses",
+                "active_defrag_key_hits",
+                "active_defrag_key_misses");
         AclLog denied = client.server().aclLog();
         field("acl_access_denied_auth", denied.count("auth"));
         field("acl_access_denied_cmd", denied.count("command"));
@@ -236,7 +273,7 @@ public final class InfoCommand {
     /** The replicas of a slot are not replicas in Redis' sense, to which a client could connect. */
     private void replication() {
         field("role", "master");
-        field("connected_slaves", 0);
+        absent("connected_slaves", "master_repl_offset", "repl_backlog_active");
     }
 
     private void commandStats(String command) {
@@ -273,6 +310,11 @@ public final class InfoCommand {
 
     private void field(String name, Object value) {
         text.append(name).append(':').append(value).append("\r\n");
+    }
+
+    /** Adds the fields of mechanisms that only Redis has, which are always 0. */
+    private void absent(String... names) {
+        Stream.of(names).forEach(name -> field(name, 0));
     }
 
     /** Leaves the field out if the node's platform cannot tell its value. */

@@ -5,6 +5,7 @@ import io.ringkv.protocol.access.BackupSchedule;
 import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.access.Settings;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -16,9 +17,14 @@ public final class ServerState {
     private final Map<String, Long> rejections = new TreeMap<>();
     private final AclLog aclLog = new AclLog();
     private final LatencyMonitor latency = new LatencyMonitor();
+    private final long startedAtMs;
     private volatile NodeReport atReset = NodeReport.EMPTY;
     private volatile BackupSchedule backups = Settings.NONE.backups();
     private volatile int format = Formats.NEWEST;
+
+    public ServerState(long startedAtMs) {
+        this.startedAtMs = startedAtMs;
+    }
 
     public void use(Settings settings) {
         latency.threshold(settings.number(Setting.LATENCY_MONITOR_THRESHOLD));
@@ -27,6 +33,17 @@ public final class ServerState {
 
     public BackupSchedule backups() {
         return backups;
+    }
+
+    /** Returns the time of the last good backup. As in Redis, the start of the process stands in while there is none. */
+    public long lastSaveSeconds() {
+        long savedAtMs = backups.savedAtMs();
+        return (savedAtMs > 0 ? savedAtMs : startedAtMs) / 1000;
+    }
+
+    /** Returns the modules of Redis whose data types are available. */
+    public List<RedisModule> modules() {
+        return format < Formats.REDIS_8_VALUES ? List.of() : List.of(RedisModule.values());
     }
 
     public void useFormat(int enabled) {

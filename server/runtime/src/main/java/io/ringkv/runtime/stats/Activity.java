@@ -18,7 +18,7 @@ public record Activity(
                 new Timeline(),
                 new HotKeys(System.nanoTime()),
                 new TransactionPrefixes(System.nanoTime()),
-                new ServerState());
+                new ServerState(System.currentTimeMillis()));
     }
 
     /** Keeps a line of the journal. */

@@ -5,7 +5,9 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.runtime.process.Version;
 
 import java.io.IOException;
+import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +56,7 @@ public final class ProcessInfo {
         items.addAll(connectionLimit);
         items.add(Item.of("run-id", RUN_ID));
         items.add(Item.of("arch-bits", System.getProperty("sun.arch.data.model", "64")));
+        items.add(Item.of("memory-allocated", Long.toString(allocatedBytes())));
         items.addAll(resourceUsage());
         return Reply.ok().withItems(items).with("section", SECTION);
     }
@@ -65,12 +68,10 @@ public final class ProcessInfo {
             // The fields after the process name, which may contain anything.
             String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
             return List.of(
-                    Item.of(
-                            "cpu-user-ms",
-                            Long.toString(Long.parseLong(fields[11]) * MILLIS_PER_CLOCK_TICK)),
-                    Item.of(
-                            "cpu-system-ms",
-                            Long.toString(Long.parseLong(fields[12]) * MILLIS_PER_CLOCK_TICK)),
+                    cpuTime("cpu-user-ms", fields[11]),
+                    cpuTime("cpu-system-ms", fields[12]),
+                    cpuTime("cpu-children-user-ms", fields[13]),
+                    cpuTime("cpu-children-system-ms", fields[14]),
                     Item.of(
                             "memory-resident",
                             Long.toString(bytesIn("/proc/self/status", "VmRSS:"))),
@@ -78,6 +79,21 @@ public final class ProcessInfo {
         } catch (IOException notLinux) {
             return List.of();
         }
+    }
+
+    private static Item cpuTime(String name, String ticks) {
+        return Item.of(name, Long.toString(Long.parseLong(ticks) * MILLIS_PER_CLOCK_TICK));
+    }
+
+    /** Returns what is in use of the heap, of the JVM's other pools, and of direct buffers. */
+    private static long allocatedBytes() {
+        MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+        return memory.getHeapMemoryUsage().getUsed()
+                + memory.getNonHeapMemoryUsage().getUsed()
+                + ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+                        .filter(pool -> pool.getName().equals("direct"))
+                        .mapToLong(BufferPoolMXBean::getMemoryUsed)
+                        .sum();
     }
 
     private static long bytesIn(String file, String label) throws IOException {

@@ -315,6 +315,23 @@ class AdministrationTest {
     }
 
     @Test
+    void monitoring_tools_find_the_modules_the_last_save_and_the_memory() throws IOException {
+        long startedAt = server.process().info().startInstant().orElseThrow().getEpochSecond();
+
+        assertThat(info("rdb_last_save_time"))
+                .isBetween(startedAt - 1, info("server_time_usec") / 1_000_000);
+        assertThat(call("LASTSAVE")).isEqualTo(":" + info("rdb_last_save_time") + "\r\n");
+        assertThat(call("INFO"))
+                .containsPattern("mem_fragmentation_ratio:\\d+\\.\\d\\d\r")
+                .contains("module:name=ReJSON,ver=80400,", "module:name=bf,");
+        assertThat(info("allocator_allocated")).isGreaterThan(1 << 20);
+        assertThat(call("MODULE LIST")).startsWith("*2\r\n").contains("ReJSON", "bf");
+        assertThat(call("COMMAND LIST FILTERBY MODULE ReJSON"))
+                .contains("json.get")
+                .doesNotContain("bf.add");
+    }
+
+    @Test
     void inspection_commands_report_real_values() throws IOException {
         call("SET k v");
         assertThat(info("arch_bits")).isEqualTo(64);

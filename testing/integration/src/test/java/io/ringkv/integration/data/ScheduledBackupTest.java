@@ -83,7 +83,7 @@ class ScheduledBackupTest {
         try (RealCluster cluster =
                 RealCluster.start(1, options, RealCluster.embeddedExcept("n1"))) {
             RealServer node = cluster.nodes().get(0);
-            assertThat(call(node, "LASTSAVE")).isEqualTo(":0\r\n");
+            String atStart = call(node, "LASTSAVE");
             assertThat(call(node, "BGSAVE")).contains("kv backup schedule");
             assertThat(kv(node, "backup schedule " + dir).err()).contains("is not allowed");
             assertThat(call(node, "CONFIG SET backup-destination " + dir))
@@ -110,7 +110,9 @@ class ScheduledBackupTest {
             assertThat(dir).isEmptyDirectory();
 
             kv(node, "backup schedule --every=off --wait " + backups).assertSucceeded();
-            assertThat(call(node, "LASTSAVE")).matches(":[0-9]{10}\r\n");
+            assertThat(call(node, "LASTSAVE"))
+                    .matches(":[0-9]{10}\r\n")
+                    .isGreaterThanOrEqualTo(atStart);
             assertThat(kv(node, "status").out())
                     .contains("backup-age-s=", "the last good backup is");
             Instant beforeFlush = Instant.now();
