@@ -8,6 +8,8 @@ public enum PortKind {
     /** Only RESP, inline commands included, as a standalone Redis. */
     REDIS("--redis-port"),
 
+    /** Like {@link #REDIS}, but it refuses {@code CLUSTER}, so that no client switches to cluster mode. */
+    REDIS_WITHOUT_CLUSTER("--redis-port"),
     /** Only RESP, as one node of a Redis Cluster. */
     REDIS_CLUSTER("--cluster-port"),
 

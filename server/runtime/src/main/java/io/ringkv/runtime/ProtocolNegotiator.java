@@ -116,6 +116,9 @@ final class ProtocolNegotiator {
         if (port == PortKind.SENTINEL) {
             client.useSentinel();
         }
+        if (port == PortKind.REDIS_WITHOUT_CLUSTER) {
+            client.hideCluster();
+        }
         codec = new RespCodec(
                 client, login, clientLimits, inputShare::tryHold, System::currentTimeMillis);
     }

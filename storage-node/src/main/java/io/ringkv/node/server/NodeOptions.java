@@ -45,12 +45,19 @@ public final class NodeOptions {
                     + " included. With 6379, redis-cli needs no arguments (default: 0, for none).")
     private String redisPort = "0";
 
+    @Option(
+            names = "--hide-cluster",
+            description =
+                    "Makes the Redis port refuse CLUSTER as a single Redis does, so that clients that probe for a cluster stay in standalone mode.")
+    private boolean hideCluster;
+
     /** For tests, which reach every split and merge of a tree with tiny pages. */
     @Option(names = "--page-bytes", hidden = true)
     private String pageBytes = Integer.toString(NodeBounds.DEFAULT.pageBytes());
 
-    /** For the quickstart, which cannot tell whether a port will still be free when the node has started. */
-    @Option(names = "--redis-port-if-free", hidden = true)
+    @Option(
+            names = "--redis-port-if-free",
+            description = "Starts without the Redis port if another program has it.")
     private boolean redisPortIfFree;
 
     @Option(
@@ -286,7 +293,7 @@ public final class NodeOptions {
             problems.add(
                     "--redis-port=" + standalone + " is also the --cluster-port; choose another");
         }
-        return new RedisPorts.Requested(standalone, redisPortIfFree, cluster);
+        return new RedisPorts.Requested(standalone, redisPortIfFree, hideCluster, cluster);
     }
 
     private SentinelPort.Requested sentinel(Problems problems, Listen listen) {

@@ -30,6 +30,7 @@ record RedisPorts(int standalone, int cluster) {
     record Requested(
             int standalone,
             boolean standaloneIfFree,
+            boolean hidesCluster,
             @Nullable Integer cluster) {}
 
     static RedisPorts open(ServerLoop loop, NodeSettings settings) throws IOException {
@@ -42,7 +43,10 @@ record RedisPorts(int standalone, int cluster) {
             return 0;
         }
         try {
-            return loop.bind(settings.listen().host(), wanted.standalone(), PortKind.REDIS);
+            return loop.bind(
+                    settings.listen().host(),
+                    wanted.standalone(),
+                    wanted.hidesCluster() ? PortKind.REDIS_WITHOUT_CLUSTER : PortKind.REDIS);
         } catch (IOException taken) {
             if (!wanted.standaloneIfFree()) {
                 throw taken;

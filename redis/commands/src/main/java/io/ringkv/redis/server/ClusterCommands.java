@@ -15,6 +15,7 @@ import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ReplyHandler;
 import io.ringkv.redis.session.ReplyHandlers;
+import io.ringkv.redis.session.Session;
 import io.ringkv.redis.session.SessionHandler;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
@@ -88,7 +89,7 @@ public final class ClusterCommands {
     private static ReplyHandler onStorageNode(BiConsumer<Reply, RespWriter> writer) {
         return ReplyHandlers.single((reply, out) -> {
             if (reply.field("node") == null) {
-                out.error("ERR This instance has cluster support disabled");
+                out.error(Session.NO_CLUSTER);
             } else {
                 writer.accept(reply, out);
             }

@@ -81,6 +81,7 @@ public final class ClientState {
     private int lastWriteReplicas;
     private boolean usesText;
     private boolean usesSentinel;
+    private boolean hidesCluster;
     private String lastCommand = "NULL";
     private ReplyMode replyMode = ReplyMode.ON;
     private boolean silent;
@@ -267,6 +268,15 @@ public final class ClientState {
 
     public boolean usesSentinel() {
         return usesSentinel;
+    }
+
+    /** Makes the connection refuse {@code CLUSTER}, as a single Redis does. */
+    public void hideCluster() {
+        hidesCluster = true;
+    }
+
+    boolean hidesCluster() {
+        return hidesCluster;
     }
 
     public boolean usesText() {

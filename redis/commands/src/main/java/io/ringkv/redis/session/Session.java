@@ -35,6 +35,8 @@ public final class Session {
             "TRYAGAIN large commands take too much of this server's memory; nothing was applied."
                     + " Try again with fewer keys at a time, or " + Limits.RAISE_HEAP;
 
+    public static final String NO_CLUSTER = "ERR This instance has cluster support disabled";
+
     private static final Reply REPLY_DROPPED =
             Reply.error(ErrorCode.TIMEOUT, "there was no memory for this reply behind a long one");
 
@@ -211,6 +213,9 @@ public final class Session {
                 transaction.queue(args, limits.transactionBytesMax(), client.isInServer());
                 reply(ReplyHandlers.local(out -> out.simple("QUEUED")), false);
                 return;
+            }
+            if (client.hidesCluster() && args.name().startsWith("cluster|")) {
+                throw new RespException(NO_CLUSTER);
             }
             track(args);
             if (client.isInSubscribedMode() && args.name().equals("ping")) {

@@ -62,6 +62,8 @@ public final class ServerPrograms {
         "--max-store-bytes=N",
         "--eviction=noeviction|allkeys-lru|volatile-lru|volatile-ttl",
         "--redis-port=PORT",
+        "--hide-cluster",
+        "--redis-port-if-free",
         "--cluster-port=PORT",
         "--sentinel-port=PORT",
         "--sentinel-name=NAMES",
