@@ -6,6 +6,7 @@ import com.google.cloud.tools.jib.api.buildplan.AbsoluteUnixPath;
 import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
 import com.google.cloud.tools.jib.api.buildplan.FilePermissions;
 import com.google.cloud.tools.jib.api.buildplan.Platform;
+import com.google.cloud.tools.jib.api.buildplan.Port;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,6 +45,7 @@ public final class Image {
                         HOME + "bin:/opt/java/openjdk/bin:/usr/local/bin:/usr/bin:/bin",
                         "HOME",
                         DATA))
+                .setExposedPorts(Set.of(Port.tcp(6379)))
                 .setVolumes(Set.of(AbsoluteUnixPath.get(DATA)))
                 .setWorkingDirectory(AbsoluteUnixPath.get(DATA))
                 .setUser(USER)

@@ -7,5 +7,7 @@ ENV PATH=/opt/ringkv/bin:$PATH
 USER ringkv
 WORKDIR /var/lib/ringkv
 VOLUME /var/lib/ringkv
+# For a server with --redis-port 6379 --hide-cluster.
+EXPOSE 6379
 ENTRYPOINT ["/opt/ringkv/bin/kv"]
 CMD ["--help"]

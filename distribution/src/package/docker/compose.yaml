@@ -1,6 +1,7 @@
 # A coordinator and three nodes on this machine: docker compose -f docker/compose.yaml up, in the unpacked archive for Linux.
 # All share one network, in which each has the port that this machine has too. So programs on this machine reach every node
 # at the address that the cluster tells them, 127.0.0.1:5001 and so on, and Redis clients can use cluster mode.
+# Other Redis clients connect to 6379, 6380 or 6381. Set REDIS_PORTS to another range if these are taken.
 x-member: &member
   build: { context: .., dockerfile: docker/Dockerfile }
   network_mode: service:network
@@ -20,6 +21,7 @@ services:
     restart: unless-stopped
     ports:
       - "127.0.0.1:5000-5003:5000-5003"
+      - "127.0.0.1:${REDIS_PORTS:-6379-6381}:6379-6381"
       - "127.0.0.1:7000-7003:7000-7003"
       - "127.0.0.1:15001-15003:15001-15003"
   coordinator:
@@ -32,19 +34,19 @@ services:
     <<: *member
     command: >
       node --id n1 --port 5001 --host 0.0.0.0 --advertise 127.0.0.1:5001 --http-host 0.0.0.0
-      --coordinator 127.0.0.1:5000 --data-dir /var/lib/ringkv/data
+      --coordinator 127.0.0.1:5000 --data-dir /var/lib/ringkv/data --redis-port 6379 --hide-cluster
     volumes: ["n1:/var/lib/ringkv"]
   n2:
     <<: *member
     command: >
       node --id n2 --port 5002 --host 0.0.0.0 --advertise 127.0.0.1:5002 --http-host 0.0.0.0
-      --coordinator 127.0.0.1:5000 --data-dir /var/lib/ringkv/data
+      --coordinator 127.0.0.1:5000 --data-dir /var/lib/ringkv/data --redis-port 6380 --hide-cluster
     volumes: ["n2:/var/lib/ringkv"]
   n3:
     <<: *member
     command: >
       node --id n3 --port 5003 --host 0.0.0.0 --advertise 127.0.0.1:5003 --http-host 0.0.0.0
-      --coordinator 127.0.0.1:5000 --data-dir /var/lib/ringkv/data
+      --coordinator 127.0.0.1:5000 --data-dir /var/lib/ringkv/data --redis-port 6381 --hide-cluster
     volumes: ["n3:/var/lib/ringkv"]
 
 volumes: { coordinator: {}, n1: {}, n2: {}, n3: {} }

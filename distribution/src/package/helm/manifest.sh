@@ -4,7 +4,7 @@ set -e
 cat <<'END'
 # A cluster of three servers, each on its own machine; generated from the Helm chart. Before the first start:
 #   kubectl create secret generic ringkv --from-literal=secret="$(head -c 24 /dev/urandom | base64)"
-# Programs in the Kubernetes cluster connect to ringkv-client.NAMESPACE.svc:5000. Without users, each of them can read and
-# change everything.
+# Redis clients in the Kubernetes cluster connect to ringkv-client.NAMESPACE.svc:6379, and kv and the Java library to its
+# port 5000. Without users, each of them can read and change everything.
 END
 helm template ringkv "$(dirname "$0")/ringkv"

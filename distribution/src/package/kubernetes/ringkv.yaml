@@ -1,7 +1,7 @@
 # A cluster of three servers, each on its own machine; generated from the Helm chart. Before the first start:
 #   kubectl create secret generic ringkv --from-literal=secret="$(head -c 24 /dev/urandom | base64)"
-# Programs in the Kubernetes cluster connect to ringkv-client.NAMESPACE.svc:5000. Without users, each of them can read and
-# change everything.
+# Redis clients in the Kubernetes cluster connect to ringkv-client.NAMESPACE.svc:6379, and kv and the Java library to its
+# port 5000. Without users, each of them can read and change everything.
 ---
 # Source: ringkv/templates/services.yaml
 apiVersion: policy/v1
@@ -26,6 +26,7 @@ spec:
   selector: { app: ringkv }
   ports:
     - { name: clients, port: 5000 }
+    - { name: redis, port: 6379, targetPort: redis }
     - { name: redis-cluster, port: 15000 }
     - { name: http, port: 7000 }
 ---
@@ -97,8 +98,11 @@ spec:
             - { name: KV_SECRET_FILE, value: /etc/ringkv/secret }
             - { name: KV_DATA_DIR, value: /var/lib/ringkv/server }
             - { name: KV_LOG_FORMAT, value: json }
+            - { name: KV_REDIS_PORT, value: "6379" }
+            - { name: KV_HIDE_CLUSTER, value: "true" }
           ports:
             - { name: clients, containerPort: 5000 }
+            - { name: redis, containerPort: 6379 }
             - { name: redis-cluster, containerPort: 15000 }
             - { name: http, containerPort: 7000 }
             - { name: http-coord, containerPort: 7100 }

@@ -7,6 +7,7 @@ spec:
   selector: { app: {{ .Release.Name }} }
   ports:
     - { name: clients, port: 5000 }
+    - { name: redis, port: 6379, targetPort: redis }
     - { name: redis-cluster, port: 15000 }
     - { name: http, port: 7000 }
     {{- if .Values.sentinel.enabled }}

@@ -85,6 +85,10 @@ spec:
             - name: RINGKV_PASSWORD
               valueFrom: { secretKeyRef: { name: {{ quote . }}, key: admin } }
             {{- end }}
+            {{- if not (hasKey $.Values.options "redis-port") }}
+            - { name: KV_REDIS_PORT, value: "6379" }
+            - { name: KV_HIDE_CLUSTER, value: "true" }
+            {{- end }}
             {{- if and $isServer $.Values.sentinel.enabled }}
             - { name: KV_SENTINEL_PORT, value: "26379" }
             - { name: KV_SENTINEL_NAME, value: {{ quote $.Values.sentinel.name }} }
@@ -113,6 +117,7 @@ spec:
           {{- end }}
           ports:
             - { name: clients, containerPort: 5000 }
+            - { name: redis, containerPort: {{ get $.Values.options "redis-port" | int | default 6379 }} }
             - { name: redis-cluster, containerPort: 15000 }
             - { name: http, containerPort: 7000 }
             {{- if $isServer }}

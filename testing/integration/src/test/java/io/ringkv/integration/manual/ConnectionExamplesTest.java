@@ -21,7 +21,7 @@ import java.util.List;
 @Tag("machine")
 class ConnectionExamplesTest {
     private static final Page PAGE = new Page("applications/connecting.md");
-    private static final String PORT_IN_PAGE = "5001";
+    private static final String PORT_IN_PAGE = "6379";
 
     /** @param fence the language of its code block */
     private record Example(String language, String fence, String file, List<String> command) {}

@@ -162,7 +162,7 @@ final class Launcher {
         command.addAll(List.of(main, "--port", Integer.toString(port)));
         command.addAll(List.of("--data-dir", home.resolve(DATA).toString()));
         command.addAll(extraOptions);
-        command.addAll(RedisAccess.optionsOf(name));
+        command.addAll(RedisAccess.optionsOf(name, Ports::acceptsConnections));
         command.addAll(SentinelAccess.optionsOf(name));
         File log = log(name).toFile();
         logOffsets.put(name, log.length());

@@ -46,6 +46,14 @@ class RedisAccessTest {
     @Test
     void only_the_first_node_requests_the_redis_port() {
         assertThat(List.of("coordinator", "c1", "n2", "n10", "s2"))
-                .allMatch(name -> RedisAccess.optionsOf(name).isEmpty());
+                .allMatch(name -> RedisAccess.optionsOf(name, port -> false).isEmpty());
+    }
+
+    @Test
+    void the_redis_port_gets_another_number_if_the_default_is_taken() throws IOException {
+        assertThat(RedisAccess.optionsOf("n1", port -> port <= 6380))
+                .contains("--redis-port=6381", "--hide-cluster");
+        assertThat(after("ready node n1 on 127.0.0.1:5001; Redis port 6381\n").command())
+                .isEqualTo("redis-cli -p 6381");
     }
 }
