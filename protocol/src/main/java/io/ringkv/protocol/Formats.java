@@ -99,6 +99,9 @@ public final class Formats {
     /** The first format whose nodes tell each other that a client has flushed a database. */
     public static final int FLUSH_NOTICES = 5;
 
+    /** The first format whose views list the ports on which nodes answer as Redis replicas. */
+    public static final int REPLICA_PORTS = 5;
+
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 
     private Formats() {}

@@ -165,6 +165,7 @@ final class OptionSet {
             FORMAT,
             CLUSTER_PORT,
             SENTINEL_PORT,
+            Option.REPLICA_PORT,
             Option.TRANSACTION_RATE,
             Option.REQUEST_RATE,
             Option.CPU_PERCENT,

@@ -127,6 +127,11 @@ public final class View {
         return sentinels;
     }
 
+    /** Returns the node that the Sentinels name as the master; null if there is none. */
+    public @Nullable Member sentinelMaster() {
+        return sentinels().isEmpty() ? null : member(sentinels().get(0).node());
+    }
+
     public View withSentinels(List<Sentinel> newSentinels) {
         return with(format, newSentinels);
     }

@@ -13,6 +13,8 @@ public enum PortKind {
     /** Only RESP, as one node of a Redis Cluster. */
     REDIS_CLUSTER("--cluster-port"),
 
+    /** Like {@link #REDIS_WITHOUT_CLUSTER}, but it reports the role of a replica, which Sentinel clients check. */
+    REPLICA("--replica-port"),
     /** Only RESP, with the commands of a Redis Sentinel. */
     SENTINEL("--sentinel-port");
 

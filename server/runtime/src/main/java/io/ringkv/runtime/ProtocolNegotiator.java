@@ -116,8 +116,11 @@ final class ProtocolNegotiator {
         if (port == PortKind.SENTINEL) {
             client.useSentinel();
         }
-        if (port == PortKind.REDIS_WITHOUT_CLUSTER) {
+        if (port == PortKind.REDIS_WITHOUT_CLUSTER || port == PortKind.REPLICA) {
             client.hideCluster();
+        }
+        if (port == PortKind.REPLICA) {
+            client.useReplicaRole();
         }
         codec = new RespCodec(
                 client, login, clientLimits, inputShare::tryHold, System::currentTimeMillis);

@@ -206,6 +206,11 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.isolation.onChange(listener);
     }
 
+    /** Sets the listener that learns whether this node is registered with the leading coordinator. Call this before the start. */
+    public void onCoordinatorChange(Consumer<Boolean> listener) {
+        parts.isolation.onCoordinatorChange(listener);
+    }
+
     /** The epoch of this node's current view. */
     public long epoch() {
         return parts.views.epoch();

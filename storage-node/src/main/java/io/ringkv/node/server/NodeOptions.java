@@ -75,6 +75,14 @@ public final class NodeOptions {
                     "Port on which this node answers as a Redis Sentinel, usually 26379 (default: 0, for none).")
     private String sentinelPort = "0";
 
+    @Option(
+            names = "--replica-port",
+            defaultValue = "0",
+            paramLabel = "PORT",
+            description =
+                    "Port that the Sentinels list as a replica, for clients that read from replicas (default: 0, for none).")
+    private String replicaPort = "0";
+
     /** For the quickstart, like {@code --redis-port-if-free}. */
     @Option(names = "--sentinel-port-if-free", hidden = true)
     private boolean sentinelPortIfFree;
@@ -301,9 +309,15 @@ public final class NodeOptions {
         checkSentinelPortIsNot(problems, "--port", Integer.toString(listen.port()));
         checkSentinelPortIsNot(problems, "--redis-port", redisPort);
         checkSentinelPortIsNot(problems, "--cluster-port", clusterPort);
+        checkSentinelPortIsNot(problems, "--replica-port", replicaPort);
         List<String> names = Stream.of(sentinelNames.split(",", -1)).distinct().toList();
         names.forEach(name -> problems.name("--sentinel-name", name));
-        return new SentinelPort.Requested(port, sentinelPortIfFree, names, sentinelAuth);
+        return new SentinelPort.Requested(
+                port,
+                problems.number("--replica-port", replicaPort, 0, Port.MAX),
+                sentinelPortIfFree,
+                names,
+                sentinelAuth);
     }
 
     private void checkSentinelPortIsNot(Problems problems, String option, @Nullable String port) {

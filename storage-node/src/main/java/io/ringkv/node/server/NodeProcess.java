@@ -79,6 +79,7 @@ public final class NodeProcess implements ServerCommand.Running {
                 listen.advertisedAddress(loop.boundPort()),
                 redisPorts.cluster(),
                 sentinel.port(),
+                redisPorts.replica(),
                 new SecureRandom().nextLong(1, 1L << 62),
                 new SharedState(memory, settings.backupDestinations()),
                 event -> {
@@ -134,7 +135,12 @@ public final class NodeProcess implements ServerCommand.Running {
     private void startShards() {
         try {
             shards.startExisting();
-            sentinel.start(openStore.directory().nodeId(), shards::currentView, loop::users);
+            loop.activity().server().useViews(shards::currentView);
+            sentinel.start(
+                    openStore.directory().nodeId(),
+                    shards::currentView,
+                    shards::hasCoordinator,
+                    loop::users);
             history.start();
             backups.start();
             warmUp.start(WarmUp.isEnabled()

@@ -16,8 +16,9 @@ import java.io.IOException;
  *
  * @param standalone the port on which the node serves all keys, as a standalone Redis; 0 for none
  * @param cluster the port on which it is one node of a Redis Cluster
+ * @param replica the port that the Sentinels list as a replica; 0 for none
  */
-record RedisPorts(int standalone, int cluster) {
+record RedisPorts(int standalone, int cluster, int replica) {
     private static final Logger LOG = LoggerFactory.getLogger(RedisPorts.class);
 
     /**
@@ -34,26 +35,29 @@ record RedisPorts(int standalone, int cluster) {
             @Nullable Integer cluster) {}
 
     static RedisPorts open(ServerLoop loop, NodeSettings settings) throws IOException {
-        return new RedisPorts(openStandalone(loop, settings), openCluster(loop, settings));
+        Requested wanted = settings.redisPorts();
+        SentinelPort.Requested sentinel = settings.sentinel();
+        String host = settings.listen().host();
+        PortKind kind = wanted.hidesCluster() ? PortKind.REDIS_WITHOUT_CLUSTER : PortKind.REDIS;
+        return new RedisPorts(
+                openOptional(loop, host, wanted.standalone(), kind, wanted.standaloneIfFree()),
+                openCluster(loop, settings),
+                openOptional(
+                        loop, host, sentinel.replicaPort(), PortKind.REPLICA, sentinel.ifFree()));
     }
 
-    private static int openStandalone(ServerLoop loop, NodeSettings settings) throws IOException {
-        Requested wanted = settings.redisPorts();
-        if (wanted.standalone() == 0) {
-            return 0;
-        }
+    private static int openOptional(
+            ServerLoop loop, String host, int port, PortKind kind, boolean ifFree)
+            throws IOException {
         try {
-            return loop.bind(
-                    settings.listen().host(),
-                    wanted.standalone(),
-                    wanted.hidesCluster() ? PortKind.REDIS_WITHOUT_CLUSTER : PortKind.REDIS);
+            return port == 0 ? 0 : loop.bind(host, port, kind);
         } catch (IOException taken) {
-            if (!wanted.standaloneIfFree()) {
+            if (!ifFree) {
                 throw taken;
             }
             LOG.warn(
                     "port {} is taken, so Redis clients have to use port {}",
-                    wanted.standalone(),
+                    port,
                     loop.boundPort());
             return 0;
         }

@@ -162,6 +162,10 @@ final class RunningShards {
         return running.values().stream().anyMatch(Shard::isIsolated);
     }
 
+    boolean hasCoordinator() {
+        return running.firstEntry().getValue().hasCoordinator();
+    }
+
     /** See {@link Shard#currentView}. */
     View currentView() {
         return running.firstEntry().getValue().currentView();

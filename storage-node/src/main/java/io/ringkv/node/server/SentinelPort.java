@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -30,9 +31,11 @@ final class SentinelPort implements AutoCloseable {
      * The options of the port.
      *
      * @param port 0 for none
-     * @param ifFree whether the node starts without the port if it is taken
+     * @param replicaPort the port that the Sentinels list as a replica; 0 for none
+     * @param ifFree whether the node starts without these ports if they are taken
      */
-    record Requested(int port, boolean ifFree, List<String> names, boolean needsLogin) {}
+    record Requested(
+            int port, int replicaPort, boolean ifFree, List<String> names, boolean needsLogin) {}
 
     private final Requested requested;
     private final @Nullable ServerLoop loop;
@@ -75,7 +78,11 @@ final class SentinelPort implements AutoCloseable {
         return loop == null ? 0 : requested.port;
     }
 
-    void start(String node, Supplier<View> view, Supplier<Users> users) {
+    void start(
+            String node,
+            Supplier<View> view,
+            BooleanSupplier hasCoordinator,
+            Supplier<Users> users) {
         if (loop != null) {
             loop.run(new SentinelActor(
                     node,
@@ -83,6 +90,7 @@ final class SentinelPort implements AutoCloseable {
                     loop.network(),
                     loop.memory(),
                     view,
+                    hasCoordinator,
                     requested.needsLogin ? users : () -> Users.NONE));
         }
     }

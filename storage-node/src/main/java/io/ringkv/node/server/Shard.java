@@ -43,6 +43,7 @@ final class Shard {
             Address advertised,
             int clusterPort,
             int sentinelPort,
+            int replicaPort,
             long incarnation,
             SharedState shared,
             Journal journal) {}
@@ -85,6 +86,7 @@ final class Shard {
     private final BackgroundThreads background;
     private final DiskWatch diskWatch;
     private volatile boolean isIsolated;
+    private volatile boolean hasCoordinator;
 
     /**
      * Reads the whole store once.
@@ -144,6 +146,7 @@ final class Shard {
                 host.advertised.port(),
                 host.clusterPort,
                 host.sentinelPort,
+                host.replicaPort,
                 settings.coordinators(),
                 settings.zone(),
                 settings.weight(),
@@ -180,6 +183,7 @@ final class Shard {
 
     void start() {
         core.onIsolationChange(isolated -> isIsolated = isolated);
+        core.onCoordinatorChange(registered -> hasCoordinator = registered);
         loop.run(core);
         pulseLoop.run(new Pulse(config, pulseLoop.network(), loop::turnAgeNanos, disk::newestView));
         diskWatch.start();
@@ -187,6 +191,10 @@ final class Shard {
 
     boolean isIsolated() {
         return isIsolated;
+    }
+
+    boolean hasCoordinator() {
+        return hasCoordinator;
     }
 
     /** Returns the newest view, or {@link View#none} if this shard may be missing newer ones. Any thread may call it. */

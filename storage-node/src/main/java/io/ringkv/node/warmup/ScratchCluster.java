@@ -142,6 +142,7 @@ final class ScratchCluster implements AutoCloseable {
                 self.port(),
                 0,
                 0,
+                0,
                 List.of(new NodeConfig.Endpoint(Address.LOOPBACK, coordinatorPort)),
                 "",
                 1,

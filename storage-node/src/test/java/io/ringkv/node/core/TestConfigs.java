@@ -108,6 +108,7 @@ public final class TestConfigs {
                 5000,
                 0,
                 0,
+                0,
                 coordinators.stream()
                         .map(host -> new NodeConfig.Endpoint(host, 5000))
                         .toList(),

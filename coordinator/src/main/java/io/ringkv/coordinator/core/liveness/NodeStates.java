@@ -41,6 +41,9 @@ public final class NodeStates {
         /** The node's port for Sentinel clients; 0 for none, and -1 before its first heartbeat. */
         int sentinelPort = -1;
 
+        /** The node's port for Sentinel clients that read from replicas; 0 for none. */
+        int replicaPort;
+
         /** How many shards the node is configured with; 0 if unknown. Only the state of its first shard has this. */
         public int shards;
 

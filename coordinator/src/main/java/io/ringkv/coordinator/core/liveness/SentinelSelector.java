@@ -29,7 +29,7 @@ public final class SentinelSelector {
             int port = states.of(listed.node()).sentinelPort;
             // A new leader has no heartbeats yet, which is no reason to move clients.
             if ((port < 0 || port == listed.port()) && canServe(view, states, listed.node())) {
-                selected.add(listed);
+                selected.add(port < 0 ? listed : reported(view, states, listed.node()));
             }
         }
         for (Member member : view.members()) {
@@ -39,7 +39,7 @@ public final class SentinelSelector {
                     && node.isRegistered(member.incarnation())
                     && node.unconnectedPeers.isKnown()
                     && canServe(view, states, member.id())) {
-                selected.add(new Sentinel(member.id(), node.sentinelPort));
+                selected.add(reported(view, states, member.id()));
             }
         }
         if (selected.stream().anyMatch(each -> !hasBrokenLink(view, states, each.node()))) {
@@ -52,6 +52,14 @@ public final class SentinelSelector {
         return next.equals(view.sentinels())
                 ? List.of()
                 : List.of(new MetadataRecord.SentinelsChanged(next));
+    }
+
+    private static Sentinel reported(View view, NodeStates states, String id) {
+        NodeStates.Node node = states.of(id);
+        return new Sentinel(
+                id,
+                node.sentinelPort,
+                view.format() < Formats.REPLICA_PORTS ? 0 : node.replicaPort);
     }
 
     private static boolean canServe(View view, NodeStates states, String node) {

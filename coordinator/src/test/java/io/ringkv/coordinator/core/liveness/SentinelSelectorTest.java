@@ -82,7 +82,7 @@ class SentinelSelectorTest {
         state("n1").sentinelPort = 26_380;
         state("n2").sentinelPort = 0;
         assertThat(select()).containsExactly("n3", "n1");
-        assertThat(cluster.view().sentinels()).contains(new Sentinel("n1", 26_380));
+        assertThat(cluster.view().sentinels()).contains(new Sentinel("n1", 26_380, 0));
     }
 
     @Test
@@ -97,5 +97,18 @@ class SentinelSelectorTest {
         restored.restore(cluster.metadata.snapshot());
         assertThat(restored.view().sentinels()).isEqualTo(cluster.view().sentinels());
         assertThat(SentinelSelector.records(restored.view(), new NodeStates())).isEmpty();
+    }
+
+    @Test
+    void a_replica_port_waits_for_its_format_and_does_not_move_the_name() {
+        state("n1").replicaPort = 6380;
+        select();
+        assertThat(cluster.view().sentinels().get(0)).hasToString("n1:26379");
+
+        cluster.apply(List.of(new MetadataRecord.FormatRaised(Formats.REPLICA_PORTS)));
+
+        assertThat(select()).containsExactly("n1", "n2", "n3");
+        assertThat(Sentinel.parse(cluster.view().sentinels().get(0).toString()))
+                .isEqualTo(new Sentinel("n1", 26_379, 6380));
     }
 }

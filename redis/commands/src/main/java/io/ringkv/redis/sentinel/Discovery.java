@@ -25,15 +25,14 @@ import java.util.stream.Stream;
  *
  * @param self the id of the answering node
  * @param names the master names, which all stand for the same node
+ * @param canFailOver whether a coordinator leads, which alone can name another master
  */
-record Discovery(String self, List<String> names, View view, Member master) {
+record Discovery(String self, List<String> names, View view, Member master, boolean canFailOver) {
 
     /** Returns null if the view names no node. */
-    static @Nullable Discovery of(String self, List<String> names, View view) {
-        Member master = view.sentinels().isEmpty()
-                ? null
-                : view.member(view.sentinels().get(0).node());
-        return master == null ? null : new Discovery(self, names, view, master);
+    static @Nullable Discovery of(String self, List<String> names, View view, boolean canFailOver) {
+        Member master = view.sentinelMaster();
+        return master == null ? null : new Discovery(self, names, view, master, canFailOver);
     }
 
     void answer(Args args, RespWriter out) {
@@ -75,17 +74,54 @@ record Discovery(String self, List<String> names, View view, Member master) {
             for (Sentinel other : others()) {
                 write(fields(other.node(), memberOf(other), other.port(), "sentinel"), out);
             }
+        } else if (subject.equals("ckquorum")) {
+            checkQuorum(out);
         } else {
-            // Clients would expect the role "slave" of a listed replica.
-            out.array(0);
+            out.array(replicas().size());
+            replicas().forEach(replica -> writeReplica(replica, out));
         }
+    }
+
+    private void checkQuorum(RespWriter out) {
+        String usable = (others().size() + 1) + " usable Sentinels. ";
+        if (canFailOver) {
+            out.simple("OK " + usable + "Quorum and failover authorization can be reached");
+        } else {
+            out.error(
+                    "NOQUORUM " + usable
+                            + "This node reaches no leading coordinator, which a failover needs; see: kv status");
+        }
+    }
+
+    /** The master's node is listed too, so that a single node has a replica. */
+    private List<Sentinel> replicas() {
+        return view.sentinels().stream()
+                .filter(each -> each.replicaPort() != 0 && view.member(each.node()) != null)
+                .toList();
+    }
+
+    private String nameOf(Sentinel replica) {
+        return memberOf(replica).host() + ":" + replica.replicaPort();
+    }
+
+    private void writeReplica(Sentinel replica, RespWriter out) {
+        Map<String, Object> fields =
+                fields(nameOf(replica), memberOf(replica), replica.replicaPort(), "slave");
+        fields.put("role-reported", "slave");
+        fields.put("master-link-down-time", 0);
+        fields.put("master-link-status", "ok");
+        fields.put("master-host", master.host());
+        fields.put("master-port", master.port());
+        fields.put("slave-priority", 100);
+        fields.put("slave-repl-offset", 0);
+        write(fields, out);
     }
 
     private void writeMaster(String name, RespWriter out) {
         Map<String, Object> fields = fields(name, master, master.port(), "master");
         fields.put("role-reported", "master");
         fields.put("config-epoch", view.epoch());
-        fields.put("num-slaves", 0);
+        fields.put("num-slaves", replicas().size());
         fields.put("num-other-sentinels", others().size());
         fields.put("quorum", 1);
         write(fields, out);
@@ -118,7 +154,8 @@ record Discovery(String self, List<String> names, View view, Member master) {
         lines.add("").add("# Sentinel").add("sentinel_masters:" + names.size());
         for (int i = 0; i < names.size(); i++) {
             lines.add("master" + i + ":name=" + names.get(i) + ",status=ok,address="
-                    + master.address() + ",slaves=0,sentinels=" + (others().size() + 1));
+                    + master.address() + ",slaves=" + replicas().size() + ",sentinels="
+                    + (others().size() + 1));
         }
         return lines.toString();
     }
@@ -156,19 +193,41 @@ record Discovery(String self, List<String> names, View view, Member master) {
         List<Message> events = switchFrom(before.master);
         for (Sentinel other : others()) {
             if (!before.view.sentinels().contains(other)) {
-                names.forEach(name -> events.add(event(
-                        "+sentinel",
-                        "sentinel",
-                        other.node(),
-                        memberOf(other).host(),
-                        other.port(),
-                        "@",
-                        name,
-                        master.host(),
-                        master.port())));
+                addEvents(events, "+sentinel", "sentinel", other.node(), other, other.port());
             }
         }
+        addReplicaEvents(events, "+slave", before);
+        before.addReplicaEvents(events, "+sdown", this);
         return events;
+    }
+
+    /** Adds events for the replicas that the other view lacks. */
+    private void addReplicaEvents(List<Message> events, String channel, Discovery other) {
+        for (Sentinel replica : replicas()) {
+            if (!other.replicas().contains(replica)) {
+                addEvents(
+                        events, channel, "slave", nameOf(replica), replica, replica.replicaPort());
+            }
+        }
+    }
+
+    private void addEvents(
+            List<Message> events,
+            String channel,
+            String role,
+            String title,
+            Sentinel node,
+            int port) {
+        names.forEach(name -> events.add(event(
+                channel,
+                role,
+                title,
+                memberOf(node).host(),
+                port,
+                "@",
+                name,
+                master.host(),
+                master.port())));
     }
 
     private static Message event(String channel, Object... words) {

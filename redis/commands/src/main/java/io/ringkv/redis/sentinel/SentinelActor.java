@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -34,6 +35,7 @@ public final class SentinelActor implements Actor {
     private final Network network;
     private final Reservation memory;
     private final Supplier<View> view;
+    private final BooleanSupplier hasCoordinator;
     private final Supplier<Users> users;
     private final Map<Long, EventSubscriptions> subscribers = new TreeMap<>();
 
@@ -53,7 +55,9 @@ public final class SentinelActor implements Actor {
             Network network,
             MemoryAccount memory,
             Supplier<View> view,
+            BooleanSupplier hasCoordinator,
             Supplier<Users> users) {
+        this.hasCoordinator = hasCoordinator;
         this.self = self;
         this.names = List.copyOf(names);
         this.network = network;
@@ -79,7 +83,7 @@ public final class SentinelActor implements Actor {
 
     private void refresh() {
         Discovery before = discovery;
-        Discovery current = Discovery.of(self, names, view.get());
+        Discovery current = Discovery.of(self, names, view.get(), hasCoordinator.getAsBoolean());
         discovery = current;
         if (current == null) {
             network.redisClients(true).forEach(network::abort);

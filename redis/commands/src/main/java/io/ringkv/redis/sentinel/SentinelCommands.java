@@ -37,8 +37,9 @@ public final class SentinelCommands {
                     query("MASTER name", 3).summary("Describes that node."),
                     query("MASTERS", 2).summary("Describes that node once for each name."),
                     query("SENTINELS name", 3).summary("Lists the other live Sentinels."),
-                    query("REPLICAS name", 3).summary("Returns an empty list."),
-                    query("SLAVES name", 3).summary("Returns an empty list."),
+                    query("REPLICAS name", 3).summary("Lists the replica ports of the live nodes."),
+                    query("SLAVES name", 3).summary("Is an older name of REPLICAS."),
+                    query("CKQUORUM name", 3).summary("Checks whether a failover is possible."),
                     query("MYID", 2).summary("Returns the id of this node.")));
 
     public static final CommandTable TABLE = new CommandTable(Stream.concat(

@@ -159,7 +159,7 @@ public final class ConnectionCommands {
         out.bulk("mode");
         out.bulk(mode);
         out.bulk("role");
-        out.bulk("master");
+        out.bulk(client.hasReplicaRole() ? "replica" : "master");
         out.bulk("modules");
         RedisModule.write(client.usesSentinel() ? List.of() : client.server().modules(), out);
     }

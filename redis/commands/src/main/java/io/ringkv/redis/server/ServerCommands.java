@@ -13,10 +13,12 @@ import static io.ringkv.redis.session.SessionHandler.session;
 
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Member;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.session.Call;
+import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.InfoCommand;
 import io.ringkv.redis.session.RedisModule;
 import io.ringkv.redis.session.ReplyHandlers;
@@ -43,9 +45,10 @@ public final class ServerCommands {
                     .flags(LOADING, STALE, FAST, DANGEROUS)
                     .summary(
                             "Returns the time of the last good backup in seconds since 1970, or else that of the node's start."),
-            local("ROLE", 1, (args, nowMs, out) -> role(out))
+            session("ROLE", 1, call -> call.reply(out -> role(call.client(), out)))
                     .flags(NOSCRIPT, LOADING, STALE, FAST, UNRESTRICTED)
-                    .summary("Returns master, because every node accepts writes."),
+                    .summary(
+                            "Returns master, because every node accepts writes; on the replica port, slave."),
             local("TIME", 1, ServerCommands::time)
                     .flags(LOADING, STALE, FAST, UNRESTRICTED)
                     .summary("Returns the time in seconds and microseconds since 1970."),
@@ -83,7 +86,17 @@ public final class ServerCommands {
                         out.simple("Background saving " + (isRunning ? "scheduled" : "started"))));
     }
 
-    private static void role(RespWriter out) {
+    private static void role(ClientState client, RespWriter out) {
+        if (client.hasReplicaRole()) {
+            Member master = client.server().sentinelMaster();
+            out.array(5);
+            out.bulk("slave");
+            out.bulk(master == null ? "?" : master.host());
+            out.integer(master == null ? 0 : master.port());
+            out.bulk(master == null ? "connect" : "connected");
+            out.integer(0);
+            return;
+        }
         out.array(3);
         out.bulk("master");
         out.integer(0);

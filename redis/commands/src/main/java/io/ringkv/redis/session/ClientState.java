@@ -82,6 +82,7 @@ public final class ClientState {
     private boolean usesText;
     private boolean usesSentinel;
     private boolean hidesCluster;
+    private boolean hasReplicaRole;
     private String lastCommand = "NULL";
     private ReplyMode replyMode = ReplyMode.ON;
     private boolean silent;
@@ -277,6 +278,15 @@ public final class ClientState {
 
     boolean hidesCluster() {
         return hidesCluster;
+    }
+
+    /** Makes the server report itself as a replica to this client. It serves the client all the same. */
+    public void useReplicaRole() {
+        hasReplicaRole = true;
+    }
+
+    public boolean hasReplicaRole() {
+        return hasReplicaRole;
     }
 
     public boolean usesText() {

@@ -6,6 +6,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.BackupSchedule;
+import io.ringkv.protocol.view.Member;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
@@ -272,7 +273,16 @@ public final class InfoCommand {
 
     /** The replicas of a slot are not replicas in Redis' sense, to which a client could connect. */
     private void replication() {
-        field("role", "master");
+        field("role", client.hasReplicaRole() ? "slave" : "master");
+        if (client.hasReplicaRole()) {
+            Member master = client.server().sentinelMaster();
+            if (master != null) {
+                field("master_host", master.host());
+                field("master_port", master.port());
+            }
+            field("master_link_status", master == null ? "down" : "up");
+            absent("master_sync_in_progress", "slave_repl_offset", "slave_read_only");
+        }
         absent("connected_slaves", "master_repl_offset", "repl_backlog_active");
     }
 

@@ -4,10 +4,15 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.access.BackupSchedule;
 import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.access.Settings;
+import io.ringkv.protocol.view.Member;
+import io.ringkv.protocol.view.View;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** What the connections of one server process share besides the data. Thread-safe. */
 public final class ServerState {
@@ -21,6 +26,7 @@ public final class ServerState {
     private volatile NodeReport atReset = NodeReport.EMPTY;
     private volatile BackupSchedule backups = Settings.NONE.backups();
     private volatile int format = Formats.NEWEST;
+    private volatile Supplier<View> views = View::none;
 
     public ServerState(long startedAtMs) {
         this.startedAtMs = startedAtMs;
@@ -44,6 +50,15 @@ public final class ServerState {
     /** Returns the modules of Redis whose data types are available. */
     public List<RedisModule> modules() {
         return format < Formats.REDIS_8_VALUES ? List.of() : List.of(RedisModule.values());
+    }
+
+    public void useViews(Supplier<View> current) {
+        views = current;
+    }
+
+    /** Returns null while the node may have an outdated view. */
+    public @Nullable Member sentinelMaster() {
+        return views.get().sentinelMaster();
     }
 
     public void useFormat(int enabled) {

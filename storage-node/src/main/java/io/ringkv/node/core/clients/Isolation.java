@@ -35,6 +35,8 @@ public final class Isolation {
     private final Peers peers;
     private final CoordinatorLink coordinator;
     private Consumer<Boolean> onChange = isolated -> {};
+    private Consumer<Boolean> onCoordinatorChange = registered -> {};
+    private boolean hadCoordinator;
     private Set<Long> closeNext = new TreeSet<>();
     private boolean isIsolated;
     private long connectedAt;
@@ -58,7 +60,15 @@ public final class Isolation {
         onChange = listener;
     }
 
+    public void onCoordinatorChange(Consumer<Boolean> listener) {
+        onCoordinatorChange = listener;
+    }
+
     public void tick(long now) {
+        if (coordinator.registered() != hadCoordinator) {
+            hadCoordinator = coordinator.registered();
+            onCoordinatorChange.accept(hadCoordinator);
+        }
         if (!isInMinority()) {
             connectedAt = now;
         }

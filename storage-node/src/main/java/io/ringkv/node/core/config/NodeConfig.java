@@ -15,6 +15,7 @@ import java.util.List;
  * @param shards how many shards the node is configured with; the data of any further ones moves away
  * @param clusterPort the port for Redis Cluster clients; 0 for none
  * @param sentinelPort the port for Sentinel clients; 0 for none
+ * @param replicaPort the port for Sentinel clients that read from replicas; 0 for none
  * @param incarnation unique id of this run of the process
  * @param previous the incarnation that last registered with this disk, 0 for none; a coordinator that knows a later one
  *     recognises the disk as an old copy
@@ -36,6 +37,7 @@ public record NodeConfig(
         int port,
         int clusterPort,
         int sentinelPort,
+        int replicaPort,
         List<Endpoint> coordinators,
         String zone,
         int weight,
@@ -85,6 +87,7 @@ public record NodeConfig(
                 port,
                 clusterPort,
                 sentinelPort,
+                replicaPort,
                 coordinators,
                 zone,
                 weight,

@@ -97,6 +97,9 @@ public final class HeartbeatContent {
         if (config.sentinelPort() != 0 && coordinatorFormat >= Formats.SENTINELS) {
             heartbeat.option(Option.SENTINEL_PORT, config.sentinelPort());
         }
+        if (config.replicaPort() != 0 && coordinatorFormat >= Formats.REPLICA_PORTS) {
+            heartbeat.option(Option.REPLICA_PORT, config.replicaPort());
+        }
         if (coordinatorFormat >= Formats.COLOCATION) {
             state.load.addTo(heartbeat);
         }

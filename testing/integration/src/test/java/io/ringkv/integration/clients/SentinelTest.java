@@ -2,6 +2,11 @@ package io.ringkv.integration.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lettuce.core.ReadFrom;
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.codec.StringCodec;
+import io.lettuce.core.masterreplica.MasterReplica;
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.Http;
 import io.ringkv.integration.harness.RealCluster;
@@ -22,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 
@@ -33,6 +39,8 @@ class SentinelTest {
 
     private final Sentinels sentinels = new Sentinels();
 
+    private final Map<String, Integer> replicaPorts = new TreeMap<>();
+
     private RealCluster start(int nodes, String... options) throws IOException {
         return RealCluster.start(
                 nodes,
@@ -40,7 +48,9 @@ class SentinelTest {
                 new RealCluster.Machines() {
                     @Override
                     public List<String> launcher(String process) {
-                        return List.of("KV_SENTINEL_PORT=" + sentinels.portOf(process));
+                        return List.of(
+                                "KV_SENTINEL_PORT=" + sentinels.portOf(process),
+                                "KV_REPLICA_PORT=" + replicaPorts.getOrDefault(process, 0));
                     }
 
                     @Override
@@ -112,6 +122,59 @@ class SentinelTest {
         assertThat(wire.call("PSUBSCRIBE", "*")).startsWith("-ERR");
         assertThat(words(wire.call("UNSUBSCRIBE", "c1"))).isEqualTo("unsubscribe c1 :63");
         assertThat(words(wire.call("PSUBSCRIBE", "*"))).isEqualTo("psubscribe * :64");
+    }
+
+    @Test
+    void replicas_serve_reads_and_the_quorum_needs_a_coordinator() throws IOException {
+        List.of("n1", "n2", "n3").forEach(node -> replicaPorts.put(node, Tool.freePort()));
+        try (RealCluster cluster = start(3)) {
+            RealServer master = sentinels.awaitAgreement(cluster.nodes());
+            RealServer other = cluster.others(master).get(0);
+            int port = replicaPorts.getOrDefault(other.name(), 0);
+            try (RespWire data = new RespWire(master.port());
+                    RespWire sentinel = sentinelOf(master);
+                    RespWire events = sentinelOf(master);
+                    RespWire replica = new RespWire(port)) {
+                Await.until(
+                        "three replicas are listed",
+                        Tool.TIMEOUT,
+                        () -> sentinel.call("SENTINEL", "REPLICAS", "mymaster").startsWith("*3\r"));
+                assertThat(words(sentinel.call("SENTINEL", "SLAVES", "mymaster")))
+                        .contains("ip 127.0.0.1 port " + port + " runid " + other.name()
+                                + " flags slave");
+                assertThat(words(replica.call("ROLE")))
+                        .isEqualTo("slave 127.0.0.1 :" + master.port() + " connected :0");
+                assertThat(replica.call("INFO", "replication"))
+                        .contains("role:slave", "master_link_status:up");
+                assertThat(data.call("SET", "k", "v")).isEqualTo(OK);
+                assertThat(words(replica.call("GET", "k"))).isEqualTo("v");
+                assertThat(readWithLettuce(master, "k")).isEqualTo("v");
+                assertThat(sentinel.call("SENTINEL", "CKQUORUM", "mymaster"))
+                        .startsWith("+OK 3 usable Sentinels.");
+
+                events.call("SUBSCRIBE", "+sdown");
+                assertThat(other.stop(Tool.TIMEOUT)).isZero();
+                assertThat(words(events.readReply())).contains("slave 127.0.0.1:" + port);
+
+                RealServer.abort(cluster.coordinators());
+                Await.until(
+                        "no failover is possible",
+                        Tool.TIMEOUT,
+                        () -> sentinel.call("SENTINEL", "CKQUORUM", "mymaster")
+                                .startsWith("-NOQUORUM"));
+            }
+        }
+    }
+
+    private String readWithLettuce(RealServer sentinel, String key) {
+        RedisURI uri = RedisURI.Builder.sentinel(
+                        "127.0.0.1", sentinels.portOf(sentinel.name()), "mymaster")
+                .build();
+        try (RedisClient client = RedisClient.create();
+                var connection = MasterReplica.connect(client, StringCodec.UTF8, uri)) {
+            connection.setReadFrom(ReadFrom.REPLICA);
+            return connection.sync().get(key);
+        }
     }
 
     @Test

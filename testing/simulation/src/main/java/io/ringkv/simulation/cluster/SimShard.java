@@ -116,6 +116,7 @@ final class SimShard {
                 host.port(),
                 0,
                 start.sentinelPort,
+                0,
                 start.coordinators.stream()
                         .map(coordinator ->
                                 new NodeConfig.Endpoint(coordinator.name(), coordinator.port()))

@@ -75,6 +75,7 @@ final class CoreNode implements Network, NodeDisk {
                 5000,
                 0,
                 0,
+                0,
                 List.of(new NodeConfig.Endpoint("coordinator", 5000)),
                 "",
                 1,

@@ -6,6 +6,7 @@ import java.util.List;
 final class SentinelAccess {
 
     private static final int FIRST_PORT = 26_379;
+    private static final int REPLICA_PORT_OFFSET = 1_000;
 
     private SentinelAccess() {}
 
@@ -19,9 +20,14 @@ final class SentinelAccess {
     /** Returns the extra command-line options for this server. */
     static List<String> optionsOf(String name) {
         int port = portOf(name);
+        int replicaPort = port + REPLICA_PORT_OFFSET;
         return port == 0 || Ports.acceptsConnections(port)
                 ? List.of()
-                : List.of("--sentinel-port=" + port, "--sentinel-port-if-free");
+                : List.of(
+                        "--sentinel-port=" + port,
+                        "--replica-port="
+                                + (Ports.acceptsConnections(replicaPort) ? 0 : replicaPort),
+                        "--sentinel-port-if-free");
     }
 
     static String explanation(StartedServers servers, Launcher launcher) {

@@ -66,6 +66,7 @@ public final class ServerPrograms {
         "--redis-port-if-free",
         "--cluster-port=PORT",
         "--sentinel-port=PORT",
+        "--replica-port=PORT",
         "--sentinel-name=NAMES",
         "--sentinel-auth",
         "--sweep-interval=TIME",
