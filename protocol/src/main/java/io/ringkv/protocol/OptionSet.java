@@ -171,6 +171,7 @@ final class OptionSet {
             Option.CPU_PERCENT,
             Option.SHARDS,
             Option.USERS);
+    static final OptionSet SLOWLOG = of(Option.PACKED);
     static final OptionSet HOT_KEYS = of(Option.CROSS_SLOT);
     static final OptionSet CHANGE = of(PLAN, IF_EPOCH);
     static final OptionSet DRAIN = of(CANCEL, PLAN, IF_EPOCH);

@@ -31,7 +31,7 @@ public enum Verb {
     HELP(ANY, EVERYONE, OTHER, Shape.words(0, 1), OptionSet.NONE, NOW),
     INFO(ANY, EVERYONE, OTHER, Shape.words(0, 1), OptionSet.NONE, NOW),
     QUIT(ANY, EVERYONE, OTHER, Shape.words(0, 0), OptionSet.NONE, NOW),
-    SLOWLOG(ANY, EVERYONE, OTHER, Shape.words(0, 1), OptionSet.NONE, NOW),
+    SLOWLOG(ANY, EVERYONE, OTHER, Shape.words(0, 1), OptionSet.SLOWLOG, NOW),
     HISTORY(ANY, EVERYONE, OTHER, Shape.words(0, 1), OptionSet.NONE, NOW),
     EVENTS(ANY, EVERYONE, OTHER, Shape.words(0, 1), OptionSet.NONE, NOW),
     HOT_KEYS(ANY, EVERYONE, OTHER, Shape.words(0, 0), OptionSet.HOT_KEYS, NOW),

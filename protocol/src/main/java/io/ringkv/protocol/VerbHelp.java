@@ -46,8 +46,8 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "OK");
             case SLOWLOG ->
                 help(
-                        "SLOWLOG [count|RESET]",
-                        "Lists the most recent slow requests on this server, newest first, or clears the list.",
+                        "SLOWLOG [--packed] [count|RESET]",
+                        "Lists the most recent slow requests on this server, newest first, or clears the list. --packed lists only those of clients, with the words of each Redis command as a RESP array.",
                         "SLOWLOG 1",
                         "* PUT user:alice at-ms=1760000000000 took-us=131072 status=OK"
                                 + " from=10.0.0.7:51034\nOK slow-after-ms=100");

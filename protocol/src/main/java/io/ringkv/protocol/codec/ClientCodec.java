@@ -35,6 +35,11 @@ public interface ClientCodec {
         return true;
     }
 
+    /** Whether the last request from {@link #next} was made for a Redis command, instead of being sent by the client. */
+    default boolean isPartOfCommand() {
+        return false;
+    }
+
     /** Whether a reply needs more requests from {@link #next} even without input, such as that for its next chunk. */
     default boolean isInReply() {
         return false;

@@ -137,6 +137,11 @@ public final class RespCodec implements ClientCodec {
     }
 
     @Override
+    public boolean isPartOfCommand() {
+        return true;
+    }
+
+    @Override
     public boolean isBetweenCommands() {
         return !session.hasRequests();
     }

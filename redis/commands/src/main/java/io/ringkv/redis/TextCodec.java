@@ -73,6 +73,7 @@ public final class TextCodec implements ClientCodec {
     private boolean isRepeating;
 
     private boolean allowsOutOfOrder;
+    private boolean isPartOfCommand;
 
     /** Whether the next request must wait for the reads that may be repeated. */
     private boolean keepsOrder;
@@ -118,6 +119,7 @@ public final class TextCodec implements ClientCodec {
                 if (isUntagged(found)) {
                     owners.add(PLAIN);
                 }
+                isPartOfCommand = false;
                 return found;
             }
         }
@@ -127,6 +129,7 @@ public final class TextCodec implements ClientCodec {
             return null;
         }
         owners.add(part.owner);
+        isPartOfCommand = true;
         return part.inbound instanceof Request request
                 ? TextTransactionGuard.inheritOptions(part.owner.options, request)
                 : part.inbound;
@@ -334,6 +337,11 @@ public final class TextCodec implements ClientCodec {
     @Override
     public boolean isInReply() {
         return isRepeating;
+    }
+
+    @Override
+    public boolean isPartOfCommand() {
+        return isPartOfCommand;
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.ringkv.redis.OrderingBarrier;
 import io.ringkv.redis.VerbPermissions;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.runtime.flow.Pipeline;
+import io.ringkv.runtime.stats.RequestTimes;
 import io.ringkv.runtime.tls.CertifiedUser;
 import io.ringkv.runtime.tls.TlsDetector;
 import io.ringkv.transport.ReadSlice;
@@ -85,18 +86,20 @@ final class AcceptedConnection extends PausableConnection {
         this.connectionLimit = owner.shards().connectionLimit();
         this.inputShare = owner.inputBudget().share(this);
         this.admission = new Admission(owner.users());
+        RequestTimes times = owner.requestTimes(clientAddress);
         this.negotiator = new ProtocolNegotiator(
                 clusterMode -> {
                     ClientState client = owner.newClient(id, channel, clusterMode);
                     client.useBuffers(
                             () -> received().readableBytes(), () -> responder().unsentBytes());
+                    client.observeWith(times.commands());
                     return client;
                 },
                 admission.login(),
                 limits,
                 inputShare,
                 owner.clientCounts());
-        this.responder = new Responder(this, owner, negotiator, limits, clientAddress);
+        this.responder = new Responder(this, owner, negotiator, limits, times);
         this.pipeline = responder.pipeline();
         this.transportRequests =
                 new TransportRequests(this, owner, admission.login(), clientAddress, loopback);

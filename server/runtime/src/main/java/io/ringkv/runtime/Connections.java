@@ -25,6 +25,7 @@ import io.ringkv.runtime.auth.PasswordRequests;
 import io.ringkv.runtime.auth.PasswordWorker;
 import io.ringkv.runtime.flow.GlobalInFlightLimit;
 import io.ringkv.runtime.stats.ClientCounts;
+import io.ringkv.runtime.stats.CommandCounts;
 import io.ringkv.runtime.stats.Latencies;
 import io.ringkv.runtime.stats.LoopStats;
 import io.ringkv.runtime.stats.RequestCounts;
@@ -65,6 +66,7 @@ final class Connections implements Network {
     private final ClientCounts clientCounts = new ClientCounts();
     private final Latencies latencies = new Latencies();
     private final RequestCounts counts = new RequestCounts(Verb.GET, Verb.PUT, Verb.DELETE);
+    private final CommandCounts commandCounts = new CommandCounts();
     private final LocalReplies localReplies;
     private final MemoryAccount memory;
     private final OutputBudget outputBudget;
@@ -103,6 +105,7 @@ final class Connections implements Network {
                 latencies,
                 clientCounts,
                 counts,
+                commandCounts,
                 shards.activity(),
                 shards.connectionLimit());
         this.loop = actorLoop.eventLoop();
@@ -195,7 +198,7 @@ final class Connections implements Network {
     }
 
     RequestTimes requestTimes(String from) {
-        return new RequestTimes(slowLog, latencies, counts, shards.activity(), from);
+        return new RequestTimes(slowLog, latencies, counts, commandCounts, shards.activity(), from);
     }
 
     LocalReplies localReplies() {

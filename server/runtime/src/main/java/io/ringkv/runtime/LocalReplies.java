@@ -15,6 +15,7 @@ import io.ringkv.redis.command.Command;
 import io.ringkv.runtime.auth.PasswordHash;
 import io.ringkv.runtime.stats.Activity;
 import io.ringkv.runtime.stats.ClientCounts;
+import io.ringkv.runtime.stats.CommandCounts;
 import io.ringkv.runtime.stats.Latencies;
 import io.ringkv.runtime.stats.ProcessInfo;
 import io.ringkv.runtime.stats.RequestCounts;
@@ -44,6 +45,7 @@ final class LocalReplies {
     private final Latencies latencies;
     private final ClientCounts clients;
     private final RequestCounts counts;
+    private final CommandCounts commands;
     private final Activity activity;
     private final ConnectionLimit limit;
     private Settings settings = Settings.NONE;
@@ -53,11 +55,13 @@ final class LocalReplies {
             Latencies latencies,
             ClientCounts clients,
             RequestCounts counts,
+            CommandCounts commands,
             Activity activity,
             ConnectionLimit limit) {
         this.limit = limit;
         this.activity = activity;
         this.counts = counts;
+        this.commands = commands;
         this.clients = clients;
         this.slowLog = slowLog;
         this.latencies = latencies;
@@ -117,7 +121,8 @@ final class LocalReplies {
             case Settings.SECTION -> settings();
             case PASSWORD ->
                 Reply.ok().withItem(Item.of(PASSWORD, PasswordHash.randomHex(PASSWORD_BYTES)));
-            case RequestCounts.SECTION -> counts.reply();
+            case CommandCounts.SECTION ->
+                commands.reply().with(CommandCounts.REQUESTS_FIELD, counts.total());
             case Latencies.SECTION -> latencies.reply(System.nanoTime());
             default -> null;
         };

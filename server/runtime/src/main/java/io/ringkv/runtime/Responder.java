@@ -42,18 +42,19 @@ final class Responder {
 
     private boolean isSilent;
     private boolean isAbandoned;
+    private boolean isServer;
 
     Responder(
             PausableConnection connection,
             Connections owner,
             ProtocolNegotiator negotiator,
             Limits limits,
-            String clientAddress) {
+            RequestTimes times) {
         this.connection = connection;
         this.negotiator = negotiator;
         this.clock = owner.turns().clock();
         this.pipeline = new Pipeline(limits, owner.inFlightLimit(), this::write);
-        this.times = owner.requestTimes(clientAddress);
+        this.times = times;
         this.share = owner.outputBudget().share(connection, this);
         this.mailbox = owner.mailboxes().of(connection);
     }
@@ -64,6 +65,9 @@ final class Responder {
 
     /** Records that the actor gets a client's request. */
     void started(long sequence, long now, Request request) {
+        if (!isServer && negotiator.codec().isPartOfCommand()) {
+            times.commands().started(sequence, request);
+        }
         if (request.invocation() instanceof Args args
                 && args.blocks()
                 && !request.has(Option.WAITER)) {
@@ -112,10 +116,16 @@ final class Responder {
         }
         Reply bounded = share.replyOrError(times.inFlight(sequence), reply);
         long before = pipeline.parkedBytes() + connection.outBytes();
-        pipeline.complete(sequence, bounded);
         times.finished(sequence, clock.now(), bounded);
+        pipeline.complete(sequence, bounded);
         share.grew(pipeline.parkedBytes() + connection.outBytes() - before);
         connection.scheduleFlush();
+    }
+
+    private void write(long sequence, Reply reply) {
+        times.commands().writing(sequence, reply);
+        write(reply);
+        times.commands().written();
     }
 
     private void write(Reply reply) {
@@ -141,6 +151,7 @@ final class Responder {
     /** Stops the accounting that is only for clients. */
     void useServerLimits() {
         times.fromServer();
+        isServer = true;
         share.useServerLimits();
     }
 
@@ -217,6 +228,7 @@ final class Responder {
 
     void release() {
         mailbox.clear();
+        times.commands().clientDisconnected(negotiator.client(), times.longestWaitNanos());
         times.clientDisconnected();
         pipeline.release();
         share.release();

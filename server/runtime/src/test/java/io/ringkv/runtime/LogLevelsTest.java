@@ -8,6 +8,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.runtime.stats.Activity;
 import io.ringkv.runtime.stats.ClientCounts;
+import io.ringkv.runtime.stats.CommandCounts;
 import io.ringkv.runtime.stats.Latencies;
 import io.ringkv.runtime.stats.RequestCounts;
 import io.ringkv.runtime.stats.SlowLog;
@@ -26,6 +27,7 @@ class LogLevelsTest {
             new Latencies(),
             new ClientCounts(),
             new RequestCounts(),
+            new CommandCounts(),
             new Activity(),
             new ConnectionLimit());
 

@@ -170,7 +170,7 @@ class OverloadTest {
     void a_closed_pipeline_is_subtracted_from_the_global_count_once() {
         GlobalInFlightLimit limit = new GlobalInFlightLimit();
         limit.add(GlobalInFlightLimit.IN_FLIGHT_MAX - 1);
-        Pipeline pipeline = new Pipeline(Limits.DEFAULT, limit, reply -> {});
+        Pipeline pipeline = new Pipeline(Limits.DEFAULT, limit, (sequence, reply) -> {});
         pipeline.arrived(Request.of(Verb.PING));
         assertThat(limit.throttles(DEPTH)).isTrue();
         assertThat(limit.throttles(1)).isFalse();

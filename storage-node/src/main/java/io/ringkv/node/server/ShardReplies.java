@@ -3,6 +3,7 @@ package io.ringkv.node.server;
 import io.ringkv.protocol.Fields;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Line;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.memory.MemoryBudget;
@@ -84,7 +85,8 @@ final class ShardReplies {
         return replies.get(0)
                 .withItems(replies.stream()
                         .flatMap(reply -> reply.items().stream())
-                        .sorted(Comparator.comparingLong((Item item) -> item.longField("at-ms", 0))
+                        .sorted(Comparator.comparingLong((Item item) -> item.longField(
+                                        request.has(Option.PACKED) ? "id" : "at-ms", 0))
                                 .reversed())
                         .limit(Math.min(
                                 wanted, replies.get(0).longField(SlowLog.LENGTH_MAX_FIELD, 0)))

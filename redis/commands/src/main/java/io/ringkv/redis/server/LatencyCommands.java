@@ -8,6 +8,7 @@ import static io.ringkv.redis.command.Flag.STALE;
 import static io.ringkv.redis.session.SessionHandler.session;
 
 import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.value.WholeNumber;
@@ -35,7 +36,7 @@ public final class LatencyCommands {
                             "SLOWLOG",
                             session("GET [count]", -2, LatencyCommands::slowlogGet)
                                     .flags(ADMIN)
-                                    .summary("Lists slow requests."),
+                                    .summary("Lists slow commands."),
                             session("LEN", 2, LatencyCommands::slowlogLength)
                                     .flags(ADMIN)
                                     .summary("Returns the length of the slow log."),
@@ -68,7 +69,7 @@ public final class LatencyCommands {
                             session("HISTOGRAM [command...]", -2, LatencyCommands::histogram)
                                     .flags(ADMIN)
                                     .summary(
-                                            "Returns the cumulative latency distribution of commands on keys."))
+                                            "Returns the cumulative latency distribution of commands."))
                     .flags(NOSCRIPT, LOADING, STALE)
                     .summary("Reads the latency monitor of this node."));
 
@@ -178,9 +179,15 @@ public final class LatencyCommands {
         }
     }
 
+    /** The server of a client's own session may be too old for the option. */
+    private static Request.Builder slowlog(Call call) {
+        Request.Builder request = Request.builder(Verb.SLOWLOG);
+        return call.client().isInServer() ? request.option(Option.PACKED) : request;
+    }
+
     private static void slowlogLength(Call call) {
         call.send(
-                Request.builder(Verb.SLOWLOG),
+                slowlog(call),
                 ReplyHandlers.single((reply, out) -> out.integer(reply.items().size())));
     }
 
@@ -192,7 +199,7 @@ public final class LatencyCommands {
             throw new RespException("ERR count should be greater than or equal to -1");
         }
         long count = call.count() == 2 ? SLOWLOG_DEFAULT_COUNT : call.integer(2);
-        Request.Builder request = Request.builder(Verb.SLOWLOG);
+        Request.Builder request = slowlog(call);
         call.send(
                 count < 0 ? request : request.argument(Long.toString(Math.min(count, 999_999))),
                 ReplyHandlers.single((reply, out) -> {
@@ -205,12 +212,17 @@ public final class LatencyCommands {
     private static void writeSlowlogEntry(Item entry, RespWriter out) {
         long atMs = entry.longField("at-ms", 0);
         out.array(6);
-        out.integer(atMs);
+        out.integer(entry.longField("id", atMs));
         out.integer(atMs / 1000);
         out.integer(entry.longField("took-us", 0));
-        out.array(entry.words().size());
-        entry.words().forEach(out::bulk);
+        byte[] command = entry.block();
+        if (command == null) {
+            out.array(entry.words().size());
+            entry.words().forEach(out::bulk);
+        } else {
+            out.raw(command, 0, command.length);
+        }
         out.bulk(Objects.requireNonNullElse(entry.field("from"), ""));
-        out.bulk("");
+        out.bulk(Objects.requireNonNullElse(entry.field("name"), ""));
     }
 }

@@ -12,6 +12,7 @@ import io.ringkv.redis.command.Flag;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
@@ -68,6 +69,8 @@ public final class ClientState {
     private LongSupplier inputBytes = () -> 0;
     private LongSupplier outputBytes = () -> 0;
     private @Nullable Transaction transaction;
+    private @Nullable PendingReplies pending;
+    private @Nullable CommandObserver observer;
     private long bytesReceived;
     private long bytesSent;
     private long commands;
@@ -153,6 +156,10 @@ public final class ClientState {
         busyScripts = byDatabase;
     }
 
+    public String address() {
+        return address;
+    }
+
     String localAddress() {
         return localAddress;
     }
@@ -163,8 +170,26 @@ public final class ClientState {
         outputBytes = output;
     }
 
-    void use(Transaction ofSession) {
-        transaction = ofSession;
+    void useSession(Transaction itsTransaction, PendingReplies itsPending) {
+        transaction = itsTransaction;
+        pending = itsPending;
+    }
+
+    public void observeWith(CommandObserver commandObserver) {
+        observer = commandObserver;
+    }
+
+    void ended(Args command, List<Args> queued, boolean failed) {
+        if (observer != null) {
+            observer.ended(this, command, queued, failed);
+        }
+    }
+
+    /** Reports the command that the client was waiting for when it left. */
+    public void left() {
+        if (pending != null) {
+            pending.abandonOldest();
+        }
     }
 
     public void countTraffic(long received, long sent) {

@@ -2,11 +2,15 @@ package io.ringkv.redis.session;
 
 import io.netty.buffer.ByteBuf;
 import io.ringkv.protocol.Reply;
+import io.ringkv.redis.command.Args;
 import io.ringkv.redis.wire.RespWriter;
+
+import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 
 /** The commands of a connection that have no reply yet, in order, and the memory that the large ones hold. */
 final class PendingReplies {
@@ -21,8 +25,14 @@ final class PendingReplies {
         /** Whether the client has turned the reply off with {@code CLIENT REPLY}. */
         final boolean silent;
 
+        /** Null for a command that is rejected or queued, and for a request that the session adds. */
+        @Nullable
+        Args command;
+
+        List<Args> queued = List.of();
         long bytes;
         boolean hasWritten;
+        boolean failed;
 
         Pending(ReplyHandler handler, boolean resp3, boolean silent) {
             this.silent = silent;
@@ -35,13 +45,36 @@ final class PendingReplies {
     private final RespWriter writer = new RespWriter();
     private final Deque<Pending> queue = new ArrayDeque<>();
     private long bytes;
+    private @Nullable Args nextCommand;
+    private List<Args> nextQueued = List.of();
 
     PendingReplies(ClientState client) {
         this.client = client;
     }
 
+    /** Names the command whose reply the next handler writes. */
+    void expect(Args command, List<Args> queued) {
+        nextCommand = command;
+        nextQueued = queued;
+    }
+
     void add(ReplyHandler handler) {
-        queue.add(new Pending(handler, client.resp3(), client.isSilent()));
+        Pending added = new Pending(handler, client.resp3(), client.isSilent());
+        added.command = nextCommand;
+        added.queued = nextQueued;
+        nextCommand = null;
+        nextQueued = List.of();
+        queue.add(added);
+    }
+
+    void abandonOldest() {
+        queue.stream().filter(each -> each.command != null).findFirst().ifPresent(this::report);
+    }
+
+    private void report(Pending ended) {
+        if (ended.command != null) {
+            client.ended(ended.command, ended.queued, ended.failed);
+        }
     }
 
     void moveOldestToEnd() {
@@ -79,13 +112,16 @@ final class PendingReplies {
         }
         int start = out.writerIndex();
         boolean isComplete = oldest.handler.accept(reply, writer.to(out, oldest.resp3));
-        if (isComplete
-                && !oldest.hasWritten
-                && out.writerIndex() > start
-                && out.getByte(start) == '-') {
-            client.server().countError(errorCode(out, start + 1));
+        if (!oldest.hasWritten && out.writerIndex() > start) {
+            oldest.hasWritten = true;
+            oldest.failed = out.getByte(start) == '-';
+            if (oldest.failed && isComplete) {
+                client.server().countError(errorCode(out, start + 1));
+            }
+            if (!oldest.queued.isEmpty() && !isArray(out, start)) {
+                oldest.queued = List.of();
+            }
         }
-        oldest.hasWritten |= out.writerIndex() > start;
         if (oldest.silent) {
             out.writerIndex(start);
         }
@@ -94,7 +130,13 @@ final class PendingReplies {
         }
         queue.remove();
         bytes -= oldest.bytes;
+        report(oldest);
         return true;
+    }
+
+    /** A transaction that was not executed has an error or nil as its reply. */
+    private static boolean isArray(ByteBuf out, int at) {
+        return out.getByte(at) == '*' && out.getByte(at + 1) != '-';
     }
 
     /** Returns the first word of an error if that is a code, and otherwise ERR. */

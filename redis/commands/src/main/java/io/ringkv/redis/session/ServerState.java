@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /** What the connections of one server process share besides the data. Thread-safe. */
@@ -23,6 +24,7 @@ public final class ServerState {
     private final AclLog aclLog = new AclLog();
     private final LatencyMonitor latency = new LatencyMonitor();
     private final long startedAtMs;
+    private final AtomicLong slowLogIds = new AtomicLong();
     private volatile NodeReport atReset = NodeReport.EMPTY;
     private volatile BackupSchedule backups = Settings.NONE.backups();
     private volatile int format = Formats.NEWEST;
@@ -91,6 +93,10 @@ public final class ServerState {
     /** Returns the newest Redis version whose data commands are all available. Clients choose their commands by it. */
     public String redisVersion() {
         return format < Formats.REDIS_8_VALUES ? "7.2.0" : "8.4.0";
+    }
+
+    public long nextSlowLogId() {
+        return slowLogIds.getAndIncrement();
     }
 
     public AclLog aclLog() {

@@ -94,7 +94,7 @@ public final class Session {
         this.clock = clock;
         this.pending = new PendingReplies(client);
         this.splitReads = new SplitReads(outbox, pending);
-        client.use(transaction);
+        client.useSession(transaction, pending);
     }
 
     long nowMs() {
@@ -214,10 +214,13 @@ public final class Session {
                 reply(ReplyHandlers.local(out -> out.simple("QUEUED")), false);
                 return;
             }
+            track(args);
+            if (!isPreparingExec()) {
+                pending.expect(args, isExec(args) ? transaction.commands() : List.of());
+            }
             if (client.hidesCluster() && args.name().startsWith("cluster|")) {
                 throw new RespException(NO_CLUSTER);
             }
-            track(args);
             if (client.isInSubscribedMode() && args.name().equals("ping")) {
                 reply(ReplyHandlers.local(out -> MessageWriter.writePong(args, out)), false);
             } else if (handler instanceof Handler.Data) {

@@ -71,6 +71,10 @@ public final class Transaction {
         return queued.size();
     }
 
+    List<Args> commands() {
+        return List.copyOf(queued);
+    }
+
     int watchCount() {
         return watches.size();
     }

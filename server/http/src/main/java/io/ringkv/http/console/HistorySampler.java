@@ -5,9 +5,9 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.stats.CommandCounts;
 import io.ringkv.runtime.stats.Latencies;
 import io.ringkv.runtime.stats.ProcessInfo;
-import io.ringkv.runtime.stats.RequestCounts;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,14 +55,10 @@ public final class HistorySampler implements AutoCloseable {
 
     private Item sample() throws InterruptedException, ExecutionException, TimeoutException {
         Reply stats = ask(Request.of(Verb.STATS));
-        Reply commands = info(RequestCounts.SECTION);
+        Reply commands = info(CommandCounts.SECTION);
         Runtime runtime = Runtime.getRuntime();
         return Item.of("SAMPLE")
-                .with(
-                        "requests",
-                        commands.items().stream()
-                                .mapToLong(item -> item.longField("calls", 0))
-                                .sum())
+                .with("requests", commands.longField(CommandCounts.REQUESTS_FIELD, 0))
                 .with("p99-us", info(Latencies.SECTION).longField("p99-us", 0))
                 .with("keys-primary", item(stats, "keys-primary"))
                 .with("clients", item(info(ProcessInfo.SECTION), "clients"))

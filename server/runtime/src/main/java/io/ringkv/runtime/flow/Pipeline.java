@@ -7,8 +7,6 @@ import io.ringkv.protocol.actor.ReplyOrder;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.function.Consumer;
-
 /**
  * Tracks the requests of one connection from their arrival until their replies are sent, and decides whether more may
  * be read.
@@ -18,7 +16,7 @@ public final class Pipeline {
     private final ReplyOrder.OrderedReplySink sender = this::send;
     private final PipelineBudget budget;
     private final GlobalInFlightLimit inFlightLimit;
-    private final Consumer<Reply> out;
+    private final ReplyOrder.OrderedReplySink out;
     private long parkedBytes;
     private long countedReplyBytes;
     private int countedRequests;
@@ -26,7 +24,8 @@ public final class Pipeline {
     private boolean released;
 
     /** @param out receives each reply when it is next in order */
-    public Pipeline(Limits limits, GlobalInFlightLimit inFlightLimit, Consumer<Reply> out) {
+    public Pipeline(
+            Limits limits, GlobalInFlightLimit inFlightLimit, ReplyOrder.OrderedReplySink out) {
         this.budget = new PipelineBudget(limits.pipelineRequestsMax(), limits.pipelineBytesMax());
         this.inFlightLimit = inFlightLimit;
         this.out = out;
@@ -80,7 +79,7 @@ public final class Pipeline {
         budget.sent(sequence);
         countRequests();
         parkedBytes -= reply.blockBytes();
-        out.accept(reply);
+        out.send(sequence, reply);
     }
 
     /** Returns the bytes of the values in replies that wait for earlier ones. */

@@ -2,12 +2,10 @@ package io.ringkv.runtime.stats;
 
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Invocation;
-import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
-import io.ringkv.redis.server.LatencyCommands;
 import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
@@ -17,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /**
@@ -25,9 +22,6 @@ import java.util.stream.LongStream;
  * thread.
  */
 public final class RequestCounts {
-    /** The section of {@code INFO} with the counts. */
-    public static final String SECTION = "commands";
-
     private static final long[] BUCKET_BOUNDS_MICROS =
             LoopStats.BOUNDS_MICROS.stream().mapToLong(Long::longValue).toArray();
 
@@ -55,9 +49,6 @@ public final class RequestCounts {
         final long[] errors = new long[ErrorClass.values().length];
         final long[] buckets = new long[BUCKET_BOUNDS_MICROS.length + 1];
         long nanos;
-
-        /** The errors that scripts have returned. Those are results, so the metrics count them as successes. */
-        long scriptErrors;
     }
 
     private CommandCounters of(Verb verb) {
@@ -81,57 +72,28 @@ public final class RequestCounts {
         if (error == null && command != null && RespValue.errorIn(reply.block()) != null) {
             error = ErrorClass.FATAL;
         }
-        if (request.verb() == Verb.EVAL && RespValue.errorIn(reply.block()) != null) {
-            counts.scriptErrors++;
-        }
         if (error == null) {
             counts.statuses[status.ordinal()]++;
         } else {
             counts.errors[error.ordinal()]++;
         }
+        counts.buckets[bucketOf(tookNanos)]++;
+        counts.nanos += tookNanos;
+    }
+
+    static int bucketOf(long tookNanos) {
         long micros = tookNanos / 1_000;
         int bucket = 0;
         while (bucket < BUCKET_BOUNDS_MICROS.length && micros > BUCKET_BOUNDS_MICROS[bucket]) {
             bucket++;
         }
-        counts.buckets[bucket]++;
-        counts.nanos += tookNanos;
+        return bucket;
     }
 
-    /** Returns an item for each command that was used. {@code PUT} counts as {@code SET}, whose short path it is. */
-    public Reply reply() {
-        Map<String, Map<String, Long>> sums = new TreeMap<>();
-        byName.forEach((name, counts) -> {
-            if (LongStream.of(counts.buckets).sum() > 0) {
-                addTo(
-                        sums.computeIfAbsent(
-                                name.equals("put") ? "set" : name, any -> new LinkedHashMap<>()),
-                        counts);
-            }
-        });
-        List<Item> items = new ArrayList<>();
-        sums.forEach((name, counters) -> {
-            Item item = Item.of(name);
-            for (Map.Entry<String, Long> counter : counters.entrySet()) {
-                item = item.with(counter.getKey(), counter.getValue());
-            }
-            items.add(item);
-        });
-        return Reply.ok().withItems(items).with("section", SECTION);
-    }
-
-    private static void addTo(Map<String, Long> sums, CommandCounters counts) {
-        sums.merge("calls", LongStream.of(counts.buckets).sum(), Long::sum);
-        sums.merge("took-us", counts.nanos / 1_000, Long::sum);
-        sums.merge("failed", LongStream.of(counts.errors).sum() + counts.scriptErrors, Long::sum);
-        for (int i = 0; i < BUCKET_BOUNDS_MICROS.length; i++) {
-            if (counts.buckets[i] > 0) {
-                sums.merge(
-                        LatencyCommands.BUCKET_PREFIX + BUCKET_BOUNDS_MICROS[i],
-                        counts.buckets[i],
-                        Long::sum);
-            }
-        }
+    public long total() {
+        return byName.values().stream()
+                .flatMapToLong(counts -> LongStream.of(counts.buckets))
+                .sum();
     }
 
     public List<LoopStats.CommandStats> read() {

@@ -1,11 +1,18 @@
 package io.ringkv.runtime.stats;
 
+import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
+import io.ringkv.protocol.Verb;
+import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * Records, in a ring buffer, when each pending request of one connection reached the actor. It feeds the latency
@@ -13,15 +20,19 @@ import org.jspecify.annotations.Nullable;
  * anyway.
  */
 public final class RequestTimes {
-    /** The slow log status of a request whose client disconnected before the reply. */
-    private static final String CLIENT_LEFT_STATUS = "LEFT";
-
     /** Must be a power of two. Most connections have one request in flight at a time. */
     private static final int INITIAL_CAPACITY = 4;
+
+    /** {@code PUT} counts as {@code SET}, whose short path it is. */
+    private static final List<String> VERB_NAMES = Stream.of(Verb.values())
+            .map(verb -> verb == Verb.PUT ? "set" : verb.name().toLowerCase(Locale.ROOT))
+            .toList();
 
     private final SlowLog log;
     private final Latencies latencies;
     private final RequestCounts counts;
+    private final CommandCounts commandCounts;
+    private final CommandTimes commands;
     private final Activity activity;
     private final String from;
     private @Nullable Request[] requests = new @Nullable Request[INITIAL_CAPACITY];
@@ -36,13 +47,21 @@ public final class RequestTimes {
             SlowLog log,
             Latencies latencies,
             RequestCounts counts,
+            CommandCounts commandCounts,
             Activity activity,
             String from) {
         this.activity = activity;
         this.log = log;
         this.latencies = latencies;
         this.counts = counts;
+        this.commandCounts = commandCounts;
+        this.commands = new CommandTimes(log, commandCounts);
         this.from = from;
+    }
+
+    /** The requests that are started there too are logged and counted as their command. */
+    public CommandTimes commands() {
+        return commands;
     }
 
     /** Marks the connection as coming from another server, which has already counted the requests that it forwards. */
@@ -78,10 +97,15 @@ public final class RequestTimes {
         requests[indexOf(sequence)] = null;
         inFlight--;
         long took = now - started[indexOf(sequence)];
+        commands.finished(sequence, took);
+        boolean isOwn = !commands.has(sequence);
         if (request.verb().isData()) {
             latencies.add(now, took);
             if (!fromServer && !isRepeated(request, reply)) {
                 counts.record(request, reply, took);
+                if (isOwn) {
+                    countAsCommand(request, reply, took);
+                }
                 activity.hotKeys().sample(now, request);
                 activity.prefixes().sample(now, request, reply);
             }
@@ -91,14 +115,25 @@ public final class RequestTimes {
                 && activity.server().latency().isSpike(took / 1_000_000)) {
             activity.server().latency().add(System.currentTimeMillis(), took / 1_000_000);
         }
-        if (log.isSlow(took)) {
-            String code = reply.errorCode();
-            String status = code == null ? reply.line().words().get(0) : code;
-            log.add(SlowRequest.of(request, took, status, from));
+        if (isOwn && log.isSlow(took)) {
+            log(request, took, SlowRequest.statusOf(reply));
         }
         while (first < next && requests[indexOf(first)] == null) {
             first++;
         }
+    }
+
+    private void log(Request request, long took, String status) {
+        log.add(SlowRequest.of(activity.server().nextSlowLogId(), request, took, status, from));
+    }
+
+    private void countAsCommand(Request request, Reply reply, long took) {
+        Invocation command = request.invocation();
+        boolean hasRespReply = command != null || request.verb() == Verb.EVAL;
+        commandCounts.record(
+                command == null ? VERB_NAMES.get(request.verb().ordinal()) : command.name(),
+                took,
+                reply.isError() || hasRespReply && RespValue.errorIn(reply.block()) != null);
     }
 
     /** The client never sees this conflict, and the next attempt of its command is counted. */
@@ -120,8 +155,8 @@ public final class RequestTimes {
                 inFlight--;
                 requests[indexOf(sequence)] = null;
                 long took = now - started[indexOf(sequence)];
-                if (log.isSlow(took)) {
-                    log.add(SlowRequest.of(request, took, CLIENT_LEFT_STATUS, from));
+                if (!commands.has(sequence) && log.isSlow(took)) {
+                    log(request, took, SlowRequest.CLIENT_LEFT);
                 }
             }
         }

@@ -1,6 +1,7 @@
 package io.ringkv.runtime.stats;
 
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Setting;
@@ -21,12 +22,15 @@ public final class SlowLog {
     /** The reply field with {@code slowlog-max-len}. */
     public static final String LENGTH_MAX_FIELD = "length-max";
 
+    private static final int COMMAND_BYTES_MAX = 4 << 20;
+
     /** The newest is first. */
     private final Deque<SlowRequest> requests = new ArrayDeque<>();
 
     private final long defaultNanos;
     private long slowAfterNanos;
     private long lengthMax;
+    private long commandBytes;
 
     /** @param slowAfter applies unless the cluster has a setting; zero keeps every request */
     public SlowLog(Duration slowAfter) {
@@ -52,12 +56,13 @@ public final class SlowLog {
 
     void add(SlowRequest request) {
         requests.addFirst(request);
+        commandBytes += request.commandBytes();
         trim();
     }
 
     private void trim() {
-        while (requests.size() > lengthMax) {
-            requests.removeLast();
+        while (requests.size() > lengthMax || commandBytes > COMMAND_BYTES_MAX) {
+            commandBytes -= requests.removeLast().commandBytes();
         }
     }
 
@@ -69,6 +74,7 @@ public final class SlowLog {
     public Reply reply(Request request) {
         if (isReset(request)) {
             requests.clear();
+            commandBytes = 0;
             return Reply.ok();
         }
         String count =
@@ -78,10 +84,12 @@ public final class SlowLog {
                     ErrorCode.BAD_ARGUMENT,
                     "SLOWLOG needs a whole number: how many requests to list");
         }
+        boolean packed = request.has(Option.PACKED);
         return Reply.ok()
                 .withItems(requests.stream()
+                        .filter(each -> !packed || !each.forwarded())
                         .limit(Long.parseLong(count))
-                        .map(SlowRequest::item)
+                        .map(each -> packed ? each.packedItem() : each.item())
                         .toList())
                 .with("slow-after-ms", Math.floorDiv(slowAfterNanos, 1_000_000))
                 .with(LENGTH_MAX_FIELD, lengthMax);

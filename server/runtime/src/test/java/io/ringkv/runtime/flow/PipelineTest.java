@@ -23,7 +23,7 @@ class PipelineTest {
     private final GlobalInFlightLimit limit = new GlobalInFlightLimit();
 
     private Pipeline withRepliesOf(int bytes) {
-        Pipeline pipeline = new Pipeline(Limits.DEFAULT, limit, reply -> {});
+        Pipeline pipeline = new Pipeline(Limits.DEFAULT, limit, (sequence, reply) -> {});
         Reply reply = Reply.value(new byte[bytes]);
         for (int i = 0; i < 100; i++) {
             pipeline.complete(pipeline.arrived(GET), reply);

@@ -23,8 +23,8 @@ class RequestTimesTest {
 
     private final SlowLog log = new SlowLog(Duration.ofMinutes(1));
     private final RequestCounts counts = new RequestCounts();
-    private final RequestTimes times =
-            new RequestTimes(log, new Latencies(), counts, new Activity(), "10.0.0.7:4711");
+    private final RequestTimes times = new RequestTimes(
+            log, new Latencies(), counts, new CommandCounts(), new Activity(), "10.0.0.7:4711");
 
     private static Request get(String key) {
         return Request.builder(Verb.GET).argument(key).build();
@@ -87,9 +87,7 @@ class RequestTimesTest {
         times.finished(0, System.nanoTime(), Reply.conflict());
         times.started(1, LONG_AGO, attempt);
         times.finished(1, System.nanoTime(), Reply.ok());
-        assertThat(counts.reply().items())
-                .singleElement()
-                .matches(item -> item.longField("calls", 0) == 1);
+        assertThat(counts.total()).isOne();
     }
 
     @Test

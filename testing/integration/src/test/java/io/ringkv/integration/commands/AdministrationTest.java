@@ -6,6 +6,7 @@ import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.Tool;
+import io.ringkv.redis.wire.RespValue;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -16,10 +17,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Settings and administrative commands, on a server with two shards. */
 @Tag("process")
@@ -235,6 +239,71 @@ class AdministrationTest {
         assertThat(call("CONFIG RESETSTAT")).isEqualTo(OK);
         assertThat(call("SLOWLOG GET")).doesNotContain("logged");
         assertThat(call("INFO commandstats")).doesNotContain("cmdstat_incr:");
+    }
+
+    /** Returns the commands of the slow log, the oldest first. */
+    private List<String> slowCommands() throws IOException {
+        List<String> commands = new ArrayList<>();
+        RespValue.parse(call("SLOWLOG GET -1").getBytes(StandardCharsets.ISO_8859_1))
+                .elements()
+                .forEach(entry -> commands.add(
+                        0,
+                        entry.elements().get(3).elements().stream()
+                                .map(RespValue::text)
+                                .collect(Collectors.joining(" "))));
+        return commands;
+    }
+
+    @Test
+    void the_slow_log_and_the_counters_have_what_the_client_sent() throws IOException {
+        call("CONFIG SET slowlog-log-slower-than 0 slowlog-max-len 128");
+        call("CONFIG RESETSTAT");
+        call("SLOWLOG RESET");
+
+        for (String command : List.of(
+                "KEYS zz*",
+                "ZRANGE z 0 -1",
+                "MGET a b c",
+                "MULTI",
+                "SET a 1",
+                "INCR b",
+                "EXEC",
+                "AUTH nobody hunter2",
+                "HELLO 2 AUTH nobody hunter2",
+                "ACL SETUSER nobody >hunter2",
+                "ACL DELUSER nobody",
+                "CLIENT SETNAME me",
+                "SET a " + "v".repeat(130),
+                "SADD s" + " m".repeat(40))) {
+            call(command);
+        }
+
+        assertThat(slowCommands())
+                .containsExactly(
+                        "SLOWLOG RESET",
+                        "KEYS zz*",
+                        "ZRANGE z 0 -1",
+                        "MGET a b c",
+                        "MULTI",
+                        "SET a 1",
+                        "INCR b",
+                        "AUTH (redacted) (redacted)",
+                        "HELLO" + " (redacted)".repeat(4),
+                        "ACL SETUSER (redacted) (redacted)",
+                        "ACL DELUSER nobody",
+                        "CLIENT SETNAME me",
+                        "SET a " + "v".repeat(128) + "... (2 more bytes)",
+                        "SADD s" + " m".repeat(29) + " ... (11 more arguments)");
+        assertThat(call("SLOWLOG GET 1")).endsWith("$2\r\nme\r\n");
+        assertThat(call("INFO commandstats"))
+                .contains(
+                        "cmdstat_keys:calls=1,",
+                        "cmdstat_mget:calls=1,",
+                        "cmdstat_exec:calls=1,",
+                        "cmdstat_incr:calls=1,",
+                        "cmdstat_set:calls=2,")
+                .containsPattern("cmdstat_auth:calls=1,.*failed_calls=1")
+                .doesNotContain("cmdstat_scan", "cmdstat_batch", "cmdstat_get:");
     }
 
     @Test
