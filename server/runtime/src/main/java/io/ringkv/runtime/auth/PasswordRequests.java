@@ -31,6 +31,9 @@ public final class PasswordRequests {
     private static final StoredPassword DECOY =
             new StoredPassword(100_000, "0".repeat(32), "0".repeat(64));
 
+    /** Logins that wait for the check of an earlier one with the same credentials. */
+    private static final int JOINED_MAX = 20_000;
+
     private final PasswordWorker worker;
     private final VerifiedPasswordCache verified = new VerifiedPasswordCache();
     /**
@@ -42,6 +45,8 @@ public final class PasswordRequests {
 
     private final Map<String, Long> failures =
             new TreeMap<>(Map.of("password", 0L, "user", 0L, "busy", 0L));
+
+    private int joined;
 
     public PasswordRequests(PasswordWorker worker) {
         this.worker = worker;
@@ -130,6 +135,10 @@ public final class PasswordRequests {
             Consumer<@Nullable StoredPassword> callback) {
         List<Consumer<@Nullable StoredPassword>> others = pendingChecks.get(attempt);
         if (others != null) {
+            if (joined == JOINED_MAX) {
+                return false;
+            }
+            joined++;
             others.add(callback);
             return true;
         }
@@ -139,6 +148,7 @@ public final class PasswordRequests {
             }
             List<Consumer<@Nullable StoredPassword>> all = pendingChecks.remove(attempt);
             if (all != null) {
+                joined -= all.size() - 1;
                 all.forEach(one -> one.accept(matching.isEmpty() ? null : matching.get(0)));
             }
         });

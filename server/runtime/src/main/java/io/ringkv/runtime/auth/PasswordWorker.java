@@ -1,7 +1,10 @@
 package io.ringkv.runtime.auth;
 
-import java.util.HashMap;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -10,18 +13,25 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Hashes passwords on a separate thread, one at a time, so that other requests never wait for hashing. Only a few jobs
- * per client address may be queued, so a client that tries many passwords delays nobody else. For the event loop thread
- * only.
+ * Hashes passwords on a separate thread, one at a time, so that other requests never wait for hashing, and guessing is slow.
+ * Client addresses take turns, so one that tries many passwords delays another by one check. For the event loop thread only.
  */
 public final class PasswordWorker implements AutoCloseable {
-    private static final int WAITING_MAX = 500;
-    private static final int WAITING_PER_ADDRESS_MAX = 4;
+    private static final int WAITING_MAX = 2_500;
+    private static final int WAITING_PER_ADDRESS_MAX = 1_000;
+
+    /** The last places are kept for addresses with few jobs, so that two long queues lock nobody out. */
+    private static final int RESERVED = 500;
+
+    private static final int FEW_JOBS = 4;
     private static final long IDLE_SECONDS = 10;
 
     private final Executor loop;
     private final ThreadPoolExecutor thread;
-    private final Map<String, Integer> waiting = new HashMap<>();
+
+    /** The addresses in the order of their turns. The first job of the first one is running. */
+    private final Map<String, Deque<Supplier<Runnable>>> waiting = new LinkedHashMap<>();
+
     private int allWaiting;
 
     /** @param loop runs the callbacks on the event loop thread */
@@ -38,21 +48,53 @@ public final class PasswordWorker implements AutoCloseable {
 
     /** Returns false, and does nothing, if the queue or this address's share of it is full. */
     <T> boolean submit(String address, Supplier<T> work, Consumer<T> callback) {
-        int waitingForAddress = waiting.getOrDefault(address, 0);
-        if (allWaiting >= WAITING_MAX || waitingForAddress >= WAITING_PER_ADDRESS_MAX) {
+        int own = waiting.containsKey(address) ? waiting.get(address).size() : 0;
+        if (own >= WAITING_PER_ADDRESS_MAX
+                || allWaiting >= WAITING_MAX - (own < FEW_JOBS ? 0 : RESERVED)) {
             return false;
         }
-        allWaiting++;
-        waiting.put(address, waitingForAddress + 1);
-        thread.execute(() -> {
+        waiting.computeIfAbsent(address, any -> new ArrayDeque<>()).add(() -> {
             T result = work.get();
+            return () -> callback.accept(result);
+        });
+        if (++allWaiting == 1) {
+            startNext();
+        }
+        return true;
+    }
+
+    private void startNext() {
+        String address = waiting.keySet().iterator().next();
+        Supplier<Runnable> job = waiting.values().iterator().next().element();
+        thread.execute(() -> {
+            Runnable callback = resultOf(job);
             loop.execute(() -> {
-                allWaiting--;
-                waiting.computeIfPresent(address, (any, count) -> count > 1 ? count - 1 : null);
-                callback.accept(result);
+                endTurnOf(address);
+                callback.run();
             });
         });
-        return true;
+    }
+
+    /** A bug is thrown on the event loop. On this thread it would leave all later jobs waiting, unnoticed. */
+    private static Runnable resultOf(Supplier<Runnable> job) {
+        try {
+            return job.get();
+        } catch (RuntimeException bug) {
+            return () -> {
+                throw bug;
+            };
+        }
+    }
+
+    private void endTurnOf(String address) {
+        Deque<Supplier<Runnable>> jobs = Objects.requireNonNull(waiting.remove(address));
+        jobs.remove();
+        if (!jobs.isEmpty()) {
+            waiting.put(address, jobs);
+        }
+        if (--allWaiting > 0) {
+            startNext();
+        }
     }
 
     @Override
