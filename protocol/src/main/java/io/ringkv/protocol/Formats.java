@@ -102,6 +102,9 @@ public final class Formats {
     /** The first format whose views list the ports on which nodes answer as Redis replicas. */
     public static final int REPLICA_PORTS = 5;
 
+    /** The first format whose heartbeats report how many clients a node can take. */
+    public static final int CLIENT_CAPACITY = 5;
+
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 
     private Formats() {}

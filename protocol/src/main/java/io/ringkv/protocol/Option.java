@@ -119,6 +119,8 @@ public enum Option {
     SENTINEL_PORT(OptionKind.NUMBER),
     /** The port on which the sender answers as a Redis replica, if it has one. */
     REPLICA_PORT(OptionKind.NUMBER),
+    /** How many clients the sender's node can take. */
+    CLIENT_CAPACITY(OptionKind.NUMBER),
     /** The cross-slot transactions per second that the sender's clients begin in database 0. */
     TRANSACTION_RATE(OptionKind.NUMBER),
     /** The other requests per second that the sender executes as a primary in database 0. */

@@ -166,6 +166,7 @@ final class OptionSet {
             CLUSTER_PORT,
             SENTINEL_PORT,
             Option.REPLICA_PORT,
+            Option.CLIENT_CAPACITY,
             Option.TRANSACTION_RATE,
             Option.REQUEST_RATE,
             Option.CPU_PERCENT,

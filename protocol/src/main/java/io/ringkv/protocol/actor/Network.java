@@ -115,6 +115,11 @@ public interface Network extends ClientNetwork {
         // A process that accepts no connections has nothing to configure.
     }
 
+    /** Returns the highest {@code maxclients} that this process can honor; 0 if it has no limit. */
+    default int clientCapacity() {
+        return 0;
+    }
+
     /** From now on, clients are told of the commands that this format has. */
     default void useFormat(int format) {
         // A process that accepts no connections tells nobody.

@@ -4,6 +4,7 @@ import java.util.Locale;
 
 /** What memory is reserved for. */
 public enum Purpose {
+    CONNECTIONS(4, "open connections"),
     INPUT(4, "incomplete requests and open transactions"),
     REQUESTS(4, "requests in flight"),
     COMMANDS(7, "large commands, scripts and transactions"),

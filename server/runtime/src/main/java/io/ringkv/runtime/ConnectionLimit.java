@@ -1,7 +1,5 @@
 package io.ringkv.runtime;
 
-import com.sun.management.UnixOperatingSystemMXBean;
-
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -12,28 +10,32 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.codec.ReplyEncoder;
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.redis.session.ClientState;
+import io.ringkv.runtime.stats.ProcessInfo;
 
-import java.lang.management.ManagementFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts the sockets of a {@link ShardGroup}. The limit covers inbound and outbound connections together, because each
- * costs a file descriptor.
+ * Counts the sockets of a {@link ShardGroup}, and limits them by the open files and the memory budget of the process, and by
+ * {@code maxclients}.
  */
 final class ConnectionLimit {
-    /** Ten thousand for clients, and some for other servers. */
-    static final int MAX = (int) Math.min(10_240, filesForConnections());
+    private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimit.class);
 
     /** Above the limit only other servers are accepted, so clients that keep connections open cannot partition a cluster. */
     static final int RESERVED_FOR_SERVERS = 256;
 
     static final Reply EXCEEDED = Reply.error(
                     ErrorCode.OVERLOADED,
-                    "max number of clients reached; close some connections, share them, or raise maxclients, which allows at most "
-                            + MAX + " connections")
+                    "max number of clients reached; close some connections, share them, or raise maxclients")
             .with("retry-after", "1s");
 
     /** Redis clients recognize this text. */
@@ -42,18 +44,36 @@ final class ConnectionLimit {
 
     private final AtomicInteger open = new AtomicInteger();
     private final AtomicLong rejected = new AtomicLong();
-    private volatile long clientsMax = MAX;
+    /** Inbound and outbound connections together, because each costs a file descriptor. */
+    private final int socketsMax;
 
-    /**
-     * The remaining file descriptors are for the store, the log and libraries. Also, a process may have two roles that
-     * accept connections.
-     */
-    private static long filesForConnections() {
-        long files = ManagementFactory.getOperatingSystemMXBean()
-                        instanceof UnixOperatingSystemMXBean system
-                ? system.getMaxFileDescriptorCount()
-                : Long.MAX_VALUE / 2;
-        return Math.max(64, files / 4 * 3 - 512);
+    private final int capacity;
+    private final AtomicLong wanted = new AtomicLong(Long.MAX_VALUE);
+
+    ConnectionLimit(MemoryBudget memory) {
+        this(memory, ProcessInfo.openFilesMax());
+    }
+
+    /** @param files -1 if there is no limit */
+    ConnectionLimit(MemoryBudget memory, long files) {
+        // The remaining files are for the store, the log and libraries.
+        long sockets = files < 0 ? Long.MAX_VALUE : Math.max(64, files - files / 8 - 512);
+        long clients = Math.min(
+                sockets - sockets / 16,
+                memory.limitAlone(Purpose.CONNECTIONS) / ClientState.IDLE_BYTES);
+        capacity = (int) Math.min(clients, Integer.MAX_VALUE / 2);
+        // The difference is for the connections between servers.
+        socketsMax =
+                (int) Math.min(sockets, capacity + Math.max(RESERVED_FOR_SERVERS, capacity / 15L));
+    }
+
+    /** Returns the highest {@code maxclients} that this process can honor. */
+    int capacity() {
+        return capacity;
+    }
+
+    int clientsMax() {
+        return (int) Math.min(capacity, wanted.get());
     }
 
     void add(int connections) {
@@ -61,13 +81,18 @@ final class ConnectionLimit {
     }
 
     void use(Settings settings) {
-        clientsMax =
-                Math.min(MAX, settings.orElse(Setting.MAXCLIENTS, MAX).number(Setting.MAXCLIENTS));
+        long setting = settings.orElse(Setting.MAXCLIENTS, capacity).number(Setting.MAXCLIENTS);
+        if (wanted.getAndSet(setting) != setting && setting > capacity) {
+            LOG.warn(
+                    "maxclients is {}, but this server can take only {}; raise its limit on open files, or its heap",
+                    setting,
+                    capacity);
+        }
     }
 
     /** @param clients the connections of clients, the new one included */
     boolean admitsClient(long clients) {
-        return open.get() < MAX && clients <= clientsMax;
+        return open.get() < socketsMax && clients <= clientsMax();
     }
 
     void countRejection() {
@@ -77,13 +102,13 @@ final class ConnectionLimit {
     /** Returns its part of {@code INFO process}. */
     List<Item> items() {
         return List.of(
-                Item.of("clients-max", Long.toString(clientsMax)),
+                Item.of("clients-max", Long.toString(clientsMax())),
                 Item.of("connections-rejected", Long.toString(rejected.get())));
     }
 
     /** Closes a new connection, with an error in the protocol of its port, if there is no room even for a server. */
     boolean refuses(Channel channel, PortKind port) {
-        if (open.get() < MAX + (port == PortKind.MAIN ? RESERVED_FOR_SERVERS : 0)) {
+        if (open.get() < socketsMax + (port == PortKind.MAIN ? RESERVED_FOR_SERVERS : 0)) {
             return false;
         }
         countRejection();

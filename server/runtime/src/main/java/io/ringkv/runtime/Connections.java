@@ -17,6 +17,7 @@ import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.CommandMonitor;
@@ -69,6 +70,7 @@ final class Connections implements Network {
     private final CommandCounts commandCounts = new CommandCounts();
     private final LocalReplies localReplies;
     private final MemoryAccount memory;
+    private final Reservation connectionMemory;
     private final OutputBudget outputBudget;
     private final InputBudget inputBudget;
     private final Mailboxes mailboxes;
@@ -115,6 +117,7 @@ final class Connections implements Network {
         this.shards = shards;
         this.links = new ShardLinks(loop, turns, shards, table::newId);
         this.memory = shards.memory().openAccount();
+        this.connectionMemory = memory.reservation(Purpose.CONNECTIONS);
         this.outputBudget = new OutputBudget(memory, stallClock);
         this.mailboxes = new Mailboxes(memory, limits);
         this.inputBudget = new InputBudget(memory, stallClock);
@@ -230,6 +233,11 @@ final class Connections implements Network {
     }
 
     @Override
+    public int clientCapacity() {
+        return shards.connectionLimit().capacity();
+    }
+
+    @Override
     public void useFormat(int format) {
         shards.activity().server().useFormat(format);
     }
@@ -262,6 +270,7 @@ final class Connections implements Network {
         outputBudget.tick();
         mailboxes.tick();
         clientCounts.tick(now);
+        connectionMemory.resize((long) clientCounts.clients() * ClientState.IDLE_BYTES);
         resumeIfDue(now);
         if (idleNanosMax > 0 && now - idleCheckedAt >= TimeUnit.SECONDS.toNanos(1)) {
             idleCheckedAt = now;
@@ -296,7 +305,7 @@ final class Connections implements Network {
         return new LoopStats(
                 clients,
                 table.all().size() - clients,
-                ConnectionLimit.MAX,
+                shards.connectionLimit().capacity(),
                 1,
                 cpuNanos(),
                 counts.read(),

@@ -21,7 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** The listening sockets of an event loop. New connections are distributed among the loops of its {@link ShardGroup}. */
 final class Listeners {
     /** A client that does not fit retries only after a second or more. The kernel may allow fewer. */
-    private static final int BACKLOG = ConnectionLimit.MAX;
+    private static final int BACKLOG = 65_535;
 
     /** With Netty's 16, a busy event loop takes seconds for a full backlog, as when all clients reconnect after a failover. */
     private static final int ACCEPTS_PER_ITERATION = 256;

@@ -97,8 +97,8 @@ final class LocalReplies {
 
     /** Returns each setting that has a value here. */
     private Reply settings() {
-        Settings values =
-                slowLog.withDefaults(settings).orElse(Setting.MAXCLIENTS, ConnectionLimit.MAX);
+        Settings values = slowLog.withDefaults(settings)
+                .with(Setting.MAXCLIENTS, Integer.toString(limit.clientsMax()));
         List<Item> items = new ArrayList<>();
         for (Setting setting : Setting.values()) {
             String value = values.find(setting);

@@ -30,7 +30,7 @@ public final class ShardGroup {
     private int lastChosen;
 
     public ShardGroup(MemoryBudget memory) {
-        this(memory, new ConnectionLimit());
+        this(memory, new ConnectionLimit(memory));
     }
 
     private ShardGroup(MemoryBudget memory, ConnectionLimit connectionLimit) {

@@ -6,6 +6,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.runtime.stats.Activity;
 import io.ringkv.runtime.stats.ClientCounts;
 import io.ringkv.runtime.stats.CommandCounts;
@@ -29,7 +30,7 @@ class LogLevelsTest {
             new RequestCounts(),
             new CommandCounts(),
             new Activity(),
-            new ConnectionLimit());
+            new ConnectionLimit(new MemoryBudget(1 << 20)));
 
     private Reply setLevel(boolean trusted, String... words) {
         Request.Builder request = Request.builder(Verb.LOG_LEVEL);

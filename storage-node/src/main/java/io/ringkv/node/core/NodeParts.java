@@ -335,6 +335,7 @@ final class NodeParts {
         coordinator = new CoordinatorLink(
                 config, network, views, heartbeat, clock, moveThrottle, ports.journal());
         heartbeat.countWrites(requests.writes.committer::count);
+        heartbeat.reportClientCapacity(network.clientCapacity());
         users = new UserSync(network, ports.disk(), coordinator, this::usersChanged);
         requests.scripts.functions().use(users);
         backups = new Backups(

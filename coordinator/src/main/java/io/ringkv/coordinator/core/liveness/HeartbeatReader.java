@@ -24,6 +24,7 @@ public final class HeartbeatReader {
         node.clusterPort = (int) heartbeat.longOption(Option.CLUSTER_PORT, 0);
         node.sentinelPort = (int) heartbeat.longOption(Option.SENTINEL_PORT, 0);
         node.replicaPort = (int) heartbeat.longOption(Option.REPLICA_PORT, 0);
+        node.clientCapacity = heartbeat.longOption(Option.CLIENT_CAPACITY, 0);
         node.usersVersion = heartbeat.longOption(Option.USERS, 0);
         node.load = ShardLoad.of(heartbeat);
         node.suspects = ids(heartbeat, Option.SUSPECTS);

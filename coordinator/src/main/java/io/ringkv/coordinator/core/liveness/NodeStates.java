@@ -44,6 +44,9 @@ public final class NodeStates {
         /** The node's port for Sentinel clients that read from replicas; 0 for none. */
         int replicaPort;
 
+        /** The highest {@code maxclients} that the node can honor; 0 if unknown. */
+        public long clientCapacity;
+
         /** How many shards the node is configured with; 0 if unknown. Only the state of its first shard has this. */
         public int shards;
 

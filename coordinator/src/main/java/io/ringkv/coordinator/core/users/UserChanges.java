@@ -1,6 +1,7 @@
 package io.ringkv.coordinator.core.users;
 
 import io.ringkv.coordinator.core.group.FormatUpgrade;
+import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
@@ -11,8 +12,11 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.LibraryChange;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.view.Member;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,6 +30,7 @@ public final class UserChanges {
     private static final int FORMAT_OF_LIBRARIES = 3;
 
     private final Metadata metadata;
+    private final NodeStates nodeStates;
     private final Proposals proposals;
     private final FormatUpgrade formatUpgrade;
     private final UserPropagation propagation;
@@ -33,12 +38,14 @@ public final class UserChanges {
 
     public UserChanges(
             Metadata metadata,
+            NodeStates nodeStates,
             Proposals proposals,
             FormatUpgrade formatUpgrade,
             UserPropagation propagation,
             AccessWarnings accessWarnings) {
         this.accessWarnings = accessWarnings;
         this.metadata = metadata;
+        this.nodeStates = nodeStates;
         this.proposals = proposals;
         this.formatUpgrade = formatUpgrade;
         this.propagation = propagation;
@@ -93,6 +100,7 @@ public final class UserChanges {
     private Decision decideSetting(Request request) {
         try {
             Users next = metadata.users().with(metadata.users().settings().with(request));
+            requireCapacity(next.settings());
             if (metadata.view().format() < next.settings().format()) {
                 return upgradePending("this setting");
             }
@@ -102,6 +110,22 @@ public final class UserChanges {
                     : new Decision(List.of(new MetadataRecord.UsersChanged(next)), done);
         } catch (IllegalArgumentException e) {
             return Decision.refused(e.getMessage() + "; nothing was changed");
+        }
+    }
+
+    /** A node that joins later with a lower capacity does not keep other settings from changing. */
+    private void requireCapacity(Settings next) {
+        String wanted = next.find(Setting.MAXCLIENTS);
+        if (wanted == null || wanted.equals(metadata.users().settings().find(Setting.MAXCLIENTS))) {
+            return;
+        }
+        for (Member member : metadata.view().members()) {
+            long capacity = nodeStates.of(member.id()).clientCapacity;
+            if (member.isUp() && capacity > 0 && capacity < Long.parseLong(wanted)) {
+                throw new IllegalArgumentException(
+                        "maxclients: " + member.node() + " can take at most " + capacity
+                                + " clients. Raise its limit on open files, or its heap");
+            }
         }
     }
 

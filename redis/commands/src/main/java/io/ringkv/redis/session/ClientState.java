@@ -20,8 +20,8 @@ import java.util.function.LongSupplier;
 
 /** The settings of one client connection, such as its name, its protocol version and its selected database. */
 public final class ClientState {
-    /** The heap of an idle connection, with its socket. */
-    public static final int IDLE_BYTES = 4 << 10;
+    /** The heap of an idle connection, with its socket, as {@code idle-connections.py} measures it. */
+    public static final int IDLE_BYTES = 5 << 10;
 
     /** The modes of {@code CLIENT REPLY}. */
     public enum ReplyMode {

@@ -111,7 +111,7 @@ public final class ProcessInfo {
     }
 
     /** Returns how many files and sockets the process may have open, or -1 if the system does not say. */
-    private static long openFilesMax() {
+    public static long openFilesMax() {
         return ManagementFactory.getOperatingSystemMXBean()
                         instanceof com.sun.management.UnixOperatingSystemMXBean unix
                 ? unix.getMaxFileDescriptorCount()

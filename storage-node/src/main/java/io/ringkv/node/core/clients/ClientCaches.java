@@ -59,6 +59,9 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
     /** For each tracking connection, the one that receives its invalidations. */
     private final Map<Long, Long> receivers = new LinkedHashMap<>();
 
+    /** Those of {@link #receivers} that name another connection, so that a disconnect need not search all. */
+    private final Map<Long, Long> redirects = new LinkedHashMap<>();
+
     /** The tracking connections with {@code BCAST}, which learn of a flush from the primaries. */
     private final Set<Long> broadcasting = new LinkedHashSet<>();
 
@@ -89,6 +92,9 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
             broadcasting.add(client.connection());
         }
         receivers.put(client.connection(), receiver);
+        redirects.compute(
+                client.connection(),
+                (connection, earlier) -> receiver == connection ? null : receiver);
         writers.compute(
                 client.connection(),
                 (connection, earlier) -> options.noLoop() ? client.id() : null);
@@ -96,6 +102,7 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
 
     void disable(long connection) {
         receivers.remove(connection);
+        redirects.remove(connection);
         writers.remove(connection);
         broadcasting.remove(connection);
     }
@@ -339,7 +346,7 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
     /** A client whose receiver is gone would never learn of changes, so it is disconnected too. */
     void disconnected(long connection) {
         disable(connection);
-        for (Map.Entry<Long, Long> entry : receivers.entrySet().stream()
+        for (Map.Entry<Long, Long> entry : redirects.entrySet().stream()
                 .filter(each -> each.getValue() == connection)
                 .toList()) {
             network.disconnect(

@@ -34,6 +34,7 @@ public final class HeartbeatContent {
     private long reportedWrites;
     private boolean leaving;
     private long coordinatorFormat;
+    private int clientCapacity;
 
     public HeartbeatContent(NodeConfig config, DurableView views, Supplier<Health> health) {
         this.config = config;
@@ -60,6 +61,10 @@ public final class HeartbeatContent {
 
     void reportUsersVersion(LongSupplier enforced) {
         users = enforced;
+    }
+
+    public void reportClientCapacity(int clients) {
+        clientCapacity = clients;
     }
 
     void reportLeaving() {
@@ -99,6 +104,9 @@ public final class HeartbeatContent {
         }
         if (config.replicaPort() != 0 && coordinatorFormat >= Formats.REPLICA_PORTS) {
             heartbeat.option(Option.REPLICA_PORT, config.replicaPort());
+        }
+        if (clientCapacity > 0 && coordinatorFormat >= Formats.CLIENT_CAPACITY) {
+            heartbeat.option(Option.CLIENT_CAPACITY, clientCapacity);
         }
         if (coordinatorFormat >= Formats.COLOCATION) {
             state.load.addTo(heartbeat);

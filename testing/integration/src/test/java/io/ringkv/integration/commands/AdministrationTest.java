@@ -209,6 +209,17 @@ class AdministrationTest {
     }
 
     @Test
+    void maxclients_above_what_the_node_can_take_is_refused() throws IOException {
+        kv("config", "reset", "maxclients").assertSucceeded();
+        long capacity = info("maxclients");
+
+        assertThat(call("CONFIG SET maxclients " + (capacity + 1)))
+                .startsWith("-ERR")
+                .contains("can take at most " + capacity + " clients");
+        assertThat(call("CONFIG SET maxclients " + capacity)).isEqualTo(OK);
+    }
+
+    @Test
     void a_pause_of_writes_lets_reads_through_and_ends_on_request() throws IOException {
         try (RespWire writer = new RespWire(server.port(), Tool.TIMEOUT)) {
             assertThat(call("CLIENT PAUSE 600000 WRITE")).isEqualTo(OK);

@@ -43,8 +43,12 @@ class MixedMemoryTest {
     private static final Pattern TRY_AGAIN =
             Pattern.compile("-(TRYAGAIN|CLUSTERDOWN|UNKNOWN|.* did not finish in time)");
     private static final String MALFORMED = "^-(WRONGTYPE|ERR (syntax|wrong number|unknown))";
-    private static final Set<String> CACHES =
-            Set.of("memory-row-cache", "memory-log-tail", "memory-deltas", "memory-scripts");
+    private static final Set<String> CACHES = Set.of(
+            "memory-connections",
+            "memory-row-cache",
+            "memory-log-tail",
+            "memory-deltas",
+            "memory-scripts");
 
     private final ExecutorService hungryClients = Executors.newCachedThreadPool();
     private final ExecutorService tableClients = Executors.newFixedThreadPool(6);

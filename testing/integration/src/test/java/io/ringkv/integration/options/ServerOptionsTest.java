@@ -259,19 +259,26 @@ class ServerOptionsTest {
 
     @Test
     void aConnectionOverTheLimitGetsAnErrorAndTheOthersContinue() throws IOException {
+        int clientsMax;
+        try (Wire wire = node(2).wire()) {
+            clientsMax = wire.call("INFO process").items().stream()
+                    .filter(item -> item.word(0).equals("clients-max"))
+                    .mapToInt(item -> Integer.parseInt(item.word(1)))
+                    .sum();
+        }
+        assertThat(clientsMax).isGreaterThan(10_240);
         List<Socket> all = new ArrayList<>();
         try {
-            for (int i = 0; i < 10_240; i++) {
+            for (int i = 0; i <= clientsMax; i++) {
                 all.add(new Socket("127.0.0.1", node(2).port()));
             }
-            // The cluster's own connections count as well, so the last connections exceed the
-            // limit.
+
             Socket last = all.get(all.size() - 1);
             BufferedReader response = new BufferedReader(
                     new InputStreamReader(last.getInputStream(), StandardCharsets.UTF_8));
             assertThat(response.readLine())
                     .startsWith("ERR BUSY OVERLOADED retry-after=1s")
-                    .contains("max number of clients reached", "close some", "10240 connections");
+                    .contains("max number of clients reached", "close some", "maxclients");
             assertThat(response.readLine()).isNull();
             Socket first = all.get(0);
             first.getOutputStream().write("GET absent\n".getBytes(StandardCharsets.US_ASCII));
