@@ -141,7 +141,7 @@ class SentinelClientsTest extends FaultTestBase {
         String config =
                 new Page("operating/load-balancers.md").codeBlocks("haproxy").get(0);
         for (int i = 0; i < 3; i++) {
-            String example = "10.0.0." + (i + 1) + ":5001 port 7001";
+            String example = "10.0.0." + (i + 1) + ":6379 port 7001";
             assertThat(config).contains(example);
             config = config.replace(example, node(i).address() + " port " + node(i).httpPort());
         }

@@ -287,6 +287,12 @@ class KubernetesTest {
                                         + " -p 26379 sentinel get-master-addr-by-name shop")
                         .out())
                 .contains(DOMAIN);
+        assertThat(shell(
+                                inPod,
+                                "REDISCLI_AUTH=$RINGKV_PASSWORD redis-cli --tls --insecure --user admin -h "
+                                        + address(0) + " cluster slots")
+                        .out())
+                .contains("cluster support disabled");
         // The probes and the PodMonitor connect to the pod's address.
         for (String target : List.of(
                 address(0) + ":7000/readyz",
