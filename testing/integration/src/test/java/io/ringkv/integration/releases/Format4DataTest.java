@@ -125,11 +125,8 @@ class Format4DataTest {
             incremental = folders.max(Path::compareTo).orElseThrow();
         }
         assertThat(incremental.resolve("manifest.json")).content().contains("\"parent\"");
-        // The backup has its sparse string as one value, which the default for a small heap
-        // refuses.
-        RealCluster.Options largeValues =
-                new RealCluster.Options(Map.of(), List.of(), List.of("--max-value-bytes=10000001"));
-        try (RealCluster cluster = RealCluster.embedded(1, largeValues);
+        // The backup has its sparse string as one value, which is above this cluster's limit.
+        try (RealCluster cluster = RealCluster.embedded(1);
                 RespWire wire = new RespWire(cluster.nodes().get(0).port());
                 InputStream dump = Release.V0_4_0.open("dump.bin")) {
             kv(cluster, "backup", "verify", incremental.toString());

@@ -12,13 +12,16 @@ import io.ringkv.client.command.rdb.LeftOut;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.keys.PartBuilder;
+import io.ringkv.protocol.value.Extent;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.record.ValueType;
 
-import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -31,14 +34,19 @@ import java.util.Map;
  * error that is not about its key, such as a full or unavailable cluster, ends the restore.
  */
 final class RestoreWriter implements BackupChain.Entries, RequestPipeline.ReplyHandler {
-    private record Name(int database, ByteBuffer key) {
+    /** @param key one character for each byte */
+    private record Name(int database, String key) {
         Name(int database, byte[] key) {
-            this(database, ByteBuffer.wrap(key));
+            this(database, new String(key, StandardCharsets.ISO_8859_1));
+        }
+
+        byte[] bytes() {
+            return key.getBytes(StandardCharsets.ISO_8859_1);
         }
 
         @Override
         public String toString() {
-            return LeftOut.name(database, key.array());
+            return LeftOut.name(database, bytes());
         }
     }
 
@@ -71,9 +79,30 @@ final class RestoreWriter implements BackupChain.Entries, RequestPipeline.ReplyH
 
     @Override
     public void string(int database, Request put) {
-        if (scope.hasKey(put.key()) && BackupChain.isLive(BackupChain.expiryMs(put), nowMs)) {
+        long expiryMs = BackupChain.expiryMs(put);
+        if (!scope.hasKey(put.key()) || !BackupChain.isLive(expiryMs, nowMs)) {
+            return;
+        }
+        Extent value = new Extent(0, put.requiredValue());
+        if (value.end() > Limits.DEFAULT.valueBytesMax()
+                && format >= Formats.PAGED_STRINGS
+                && value.isSparse(PartBuilder.HOLE_BYTES_MIN)) {
+            writeExtents(database, new PartBuilder(put.key(), ValueType.STRING, expiryMs), value);
+        } else {
             send(new Sent(new Name(database, put.key()), true, true), put);
         }
+    }
+
+    /** A bitmap may be far longer than the largest value that this cluster takes at once. */
+    private void writeExtents(int database, PartBuilder parts, Extent value) {
+        parts.add(Extent.lastZero(value.end()).toCommand());
+        value.split(PartBuilder.HOLE_BYTES_MIN, PartBuilder.BYTES, extent -> {
+            if (parts.isFull()) {
+                part(database, parts.build(true));
+            }
+            parts.add(extent.toCommand());
+        });
+        part(database, parts.build(false));
     }
 
     @Override
@@ -108,7 +137,7 @@ final class RestoreWriter implements BackupChain.Entries, RequestPipeline.ReplyH
     }
 
     private void delete(Name name) {
-        send(new Sent(name, true, false), Request.of(Verb.DELETE, name.key.array(), null));
+        send(new Sent(name, true, false), Request.of(Verb.DELETE, name.bytes(), null));
     }
 
     private void send(Sent entry, Request request) {
