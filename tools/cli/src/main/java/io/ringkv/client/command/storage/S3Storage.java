@@ -11,6 +11,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.NoSuchUploadException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.sts.model.StsException;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,6 +28,10 @@ import java.util.regex.Pattern;
 final class S3Storage implements Storage {
     private static final Pattern ADDRESS =
             Pattern.compile("s3://([A-Za-z0-9._-]+)((?:/[^/\\p{Cntrl}]+){0,64})/?");
+
+    /** The errors of Alibaba's and of Tencent's store. */
+    private static final List<String> PATH_STYLE_REFUSED =
+            List.of("SecondLevelDomainForbidden", "PathStyleDomainForbidden");
 
     private final S3Client client;
     private final String bucket;
@@ -61,6 +66,11 @@ final class S3Storage implements Storage {
             String what = "S3 answers " + e.statusCode() + " "
                     + Objects.requireNonNullElse(error.errorCode(), "without a code") + " for "
                     + this;
+            if (PATH_STYLE_REFUSED.contains(String.valueOf(error.errorCode()))) {
+                throw new CommandException(
+                        ExitCode.REJECTED,
+                        what + "; set " + S3Clients.ADDRESSING_STYLE + "=virtual");
+            }
             if (e.statusCode() == HttpStatusCode.FORBIDDEN
                     || e.statusCode() == HttpStatusCode.UNAUTHORIZED) {
                 throw new CommandException(
@@ -75,6 +85,12 @@ final class S3Storage implements Storage {
                             + (isTemporary
                                     ? "; try again later"
                                     : "; check the bucket, AWS_REGION and AWS_ENDPOINT_URL"));
+        } catch (StsException e) {
+            throw new CommandException(
+                    ExitCode.NOT_ALLOWED,
+                    "the token service answers " + e.statusCode() + " "
+                            + e.awsErrorDetails().errorCode()
+                            + "; check the role, its trust policy and AWS_ENDPOINT_URL_STS");
         } catch (SdkException | UncheckedIOException e) {
             throw unreachable(e);
         }
@@ -157,8 +173,19 @@ final class S3Storage implements Storage {
 
     @Override
     public void delete(String folder, String name) {
-        var unused =
-                call(s3 -> s3.deleteObject(delete -> delete.bucket(bucket).key(key(folder, name))));
+        var unused = call(s3 -> {
+            try {
+                return Optional.of(
+                        s3.deleteObject(delete -> delete.bucket(bucket).key(key(folder, name))));
+            } catch (S3Exception e) {
+                // Unlike S3, Google Cloud Storage reports an object that is gone already.
+                if (e.statusCode() == HttpStatusCode.NOT_FOUND
+                        && !"NoSuchBucket".equals(e.awsErrorDetails().errorCode())) {
+                    return Optional.empty();
+                }
+                throw e;
+            }
+        });
     }
 
     /** Also aborts the uploads that a killed process has left, because their parts are stored and billed. */

@@ -1,0 +1,4 @@
+@NullMarked
+package io.ringkv.client.command.storage;
+
+import org.jspecify.annotations.NullMarked;
