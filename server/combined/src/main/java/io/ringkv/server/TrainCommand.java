@@ -42,6 +42,10 @@ public final class TrainCommand implements Callable<Integer> {
     private static final long STEP_MINUTES_MAX = 5;
     private static final int LOG_LINES_SHOWN = 10;
 
+    /** Java 25 would cache machine code without checking the CPU, and a cache in an image could crash on another machine. */
+    private static final String NO_MACHINE_CODE =
+            " -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching";
+
     /** The launcher sets both. */
     private final String launcher = System.getProperty("kv.command", "");
 
@@ -84,7 +88,9 @@ public final class TrainCommand implements Callable<Integer> {
         awaitWarmUp(work, server);
         server.destroy();
         awaitSuccess(work, server);
-        awaitSuccess(work, start(work, "-XX:AOTMode=create -XX:AOTCache=kv.aot", List.of()));
+        awaitSuccess(
+                work,
+                start(work, "-XX:AOTMode=create -XX:AOTCache=kv.aot" + NO_MACHINE_CODE, List.of()));
         // A power cut must not leave the name with a part of the bytes.
         try (FileChannel created = FileChannel.open(work.resolve("kv.aot"))) {
             created.force(true);

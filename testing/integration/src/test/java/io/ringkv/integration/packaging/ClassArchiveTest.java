@@ -85,6 +85,8 @@ class ClassArchiveTest {
                         home,
                         "",
                         "env",
+                        // A service's environment differs from that of the shell.
+                        "TZ=UTC-13",
                         "KV_JAVA_OPTS=-XX:+PrintFlagsFinal " + options,
                         "sh",
                         "bin/kv",

@@ -43,6 +43,10 @@ class TrainTest {
         assertThat(home.resolve("cds").toFile().list())
                 .containsExactly(String.valueOf(cache.getFileName()));
         assertThat(classesOfANode("")).contains("NodeOptions source: shared objects file");
+        assertThat(onJava25("KV_JAVA_OPTS=-Xlog:aot+codecache+init sh bin/kv node --version 2>&1")
+                        .out())
+                .as("machine code would tie the cache to this CPU")
+                .contains("AOT Code Cache is empty");
         for (String options : List.of("-XX:+UseZGC", "-Xmx40g")) {
             assertThat(classesOfANode(options))
                     .contains("NodeOptions source: file:")
