@@ -7,4 +7,5 @@ cat <<'END'
 # Redis clients in the Kubernetes cluster connect to ringkv-client.NAMESPACE.svc:6379, and kv and the Java library to its
 # port 5000. Without users, each of them can read and change everything.
 END
-helm template ringkv "$(dirname "$0")/ringkv"
+# The manifest must suit the oldest Kubernetes that the chart supports.
+helm template ringkv "$(dirname "$0")/ringkv" --kube-version 1.25.0

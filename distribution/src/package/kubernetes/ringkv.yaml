@@ -118,14 +118,17 @@ spec:
             httpGet: { path: /readyz, port: http, scheme: HTTP }
             periodSeconds: 5
             timeoutSeconds: 5
+            # Before Kubernetes 1.34, an update of parallel pods ignores minReadySeconds.
+            initialDelaySeconds: 35
           lifecycle:
             preStop:
-              # An update stops the next server only once the others can do without it, or after a minute.
+              # An update stops the next server only once the others can do without it, or after a minute. The rest of
+              # the grace period is for the handoff.
               exec:
                 command:
                   - sh
                   - -c
-                  - for i in $(seq 30); do kv safe-to-stop "$KV_ID" && break; sleep 1; done
+                  - timeout 60 sh -c 'until kv safe-to-stop "$KV_ID"; do sleep 1; done'
           resources:
             requests: { cpu: "1", memory: 2048Mi }
             limits: { memory: 2048Mi }

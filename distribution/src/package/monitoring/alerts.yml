@@ -1,4 +1,5 @@
-# Alerts for Prometheus. Each says what to do first. One Prometheus is taken to watch one cluster.
+# Alerts for Prometheus. Each says what to do first. They assume that Prometheus watches one cluster; the Helm chart
+# restricts them to its release.
 groups:
   - name: ringkv
     rules:

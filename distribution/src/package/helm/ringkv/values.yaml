@@ -15,6 +15,8 @@ separateMachines: true
 nodeSelector: {}
 tolerations: []
 serviceAccountName: ""
+# The user and group of the pods. With 0 the platform chooses them, as OpenShift requires.
+userId: 10001
 
 # For each pod. The limits of the JVM are derived from the memory.
 cpu: "1"
@@ -30,6 +32,8 @@ clusterSecret: ""
 
 # More options of the servers and nodes, such as "durability: fsync".
 options: {}
+# Their further environment variables, such as HTTPS_PROXY.
+env: {}
 
 tls:
   # A Secret with tls.crt, tls.key (PKCS #8) and ca.crt. Plaintext connections are then refused.
@@ -52,12 +56,13 @@ backups:
   every: 1h
   fullEvery: 1d
   keep: 7d
-  # The part of memoryMi that is left for the process of a backup. Values of many megabytes need 1200.
-  memoryMi: 400
+  # The part of memoryMi to which the process of a backup is limited. With 0 it is 400, 700 or 1200, by the largest value
+  # that the heap allows.
+  memoryMi: 0
   region: us-east-1
   # For a store other than Amazon's.
   endpoint: ""
-  # A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+  # A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. A service account with a role (IRSA) needs none.
   secret: ""
   # Takes the credentials from EKS Pod Identity or the machine's role instead.
   instanceMetadata: false

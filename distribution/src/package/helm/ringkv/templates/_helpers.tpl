@@ -12,9 +12,11 @@ matchExpressions:
 {{- define "ringkv.pod" -}}
 securityContext:
   runAsNonRoot: true
-  runAsUser: 10001
-  runAsGroup: 10001
-  fsGroup: 10001
+  {{- with int (hasKey .Values "userId" | ternary .Values.userId 10001) }}
+  runAsUser: {{ . }}
+  runAsGroup: {{ . }}
+  fsGroup: {{ . }}
+  {{- end }}
   seccompProfile: { type: RuntimeDefault }
 {{- with .Values.serviceAccountName }}
 serviceAccountName: {{ quote . }}
@@ -43,10 +45,16 @@ tolerations: {{ toJson . }}
 {{- end }}
 {{- end }}
 
+{{/* From these sizes on, the heap allows values of 16 and of 64 MiB. A JVM needs at least 256 MiB. */}}
+{{- define "ringkv.backupMemoryMi" -}}
+{{- $memory := int .Values.memoryMi -}}
+{{ max 256 (.Values.backups.memoryMi | default (ternary 1200 (ternary 700 400 (ge $memory 3200)) (ge $memory 6400))) }}
+{{- end }}
+
 {{/* A quarter of the memory is heap. The JVM itself needs 384 MiB. */}}
 {{- define "ringkv.javaOptions" -}}
 {{- $heap := div .Values.memoryMi 4 -}}
-{{- $backup := ternary 0 .Values.backups.memoryMi (empty .Values.backups.destination) -}}
+{{- $backup := ternary 0 (include "ringkv.backupMemoryMi" .) (empty .Values.backups.destination) -}}
 {{- $direct := sub .Values.memoryMi (add $heap 384 $backup) -}}
 {{- if lt $direct 128 }}{{ fail "backups.memoryMi leaves the server too little: raise memoryMi" }}{{ end -}}
 -Xmx{{ $heap }}m -XX:MaxDirectMemorySize={{ $direct }}m

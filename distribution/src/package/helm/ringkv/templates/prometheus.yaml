@@ -10,8 +10,8 @@ spec:
   podMetricsEndpoints:
     {{- range list "http" "http-coord" }}
     - port: {{ . }}
-      # The alerts select this job.
-      relabelings: [{ targetLabel: job, replacement: ringkv }]
+      # The alerts select these labels, and the namespace.
+      relabelings: [{ targetLabel: job, replacement: ringkv }, { targetLabel: release, replacement: {{ quote $.Release.Name }} }]
       {{- with $.Values.tls.secret }}
       scheme: https
       tlsConfig:
@@ -26,5 +26,9 @@ metadata:
   name: {{ .Release.Name }}
   labels: {{ toJson .Values.prometheus.labels }}
 spec:
-  {{- .Files.Get "files/alerts.yml" | nindent 2 }}
+  {{- /* Rules see the series of all releases, so each selector is restricted to this one. */}}
+  {{- $selector := printf "namespace=%q,release=%q," .Release.Namespace .Release.Name }}
+  {{- $labels := printf "labels: {namespace: %q, release: %q, " .Release.Namespace .Release.Name }}
+  {{- $rules := regexReplaceAll `(ringkv_[a-z_]+)([^a-z_{])` (.Files.Get "files/alerts.yml") `${1}{}${2}` }}
+  {{- regexReplaceAll `(ringkv_[a-z_]+|\bup)\{` $rules (print `${1}{` $selector) | replace "labels: {" $labels | nindent 2 }}
 {{- end }}

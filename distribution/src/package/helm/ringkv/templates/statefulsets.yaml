@@ -91,16 +91,20 @@ spec:
             {{- end }}
             {{- if and $isServer $.Values.sentinel.enabled }}
             - { name: KV_SENTINEL_PORT, value: "26379" }
+            {{- if not (hasKey $.Values.options "replica-port") }}
+            - { name: KV_REPLICA_PORT, value: "6380" }
+            {{- end }}
             - { name: KV_SENTINEL_NAME, value: {{ quote $.Values.sentinel.name }} }
             {{- end }}
             {{- with $.Values.backups }}
             {{- if .destination }}
-            {{- if not (or .secret .instanceMetadata) }}
-            {{- fail "backups need credentials: set backups.secret or backups.instanceMetadata" }}
+            {{- if not (or .secret .instanceMetadata $.Values.serviceAccountName) }}
+            {{- fail "backups need credentials: set backups.secret, serviceAccountName or backups.instanceMetadata" }}
             {{- end }}
             {{- if not (hasKey $.Values.options "backup-destinations") }}
             - { name: KV_BACKUP_DESTINATIONS, value: {{ quote .destination }} }
             {{- end }}
+            - { name: KV_BACKUP_MEMORY_MIB, value: "{{ include "ringkv.backupMemoryMi" $ }}" }
             - { name: AWS_REGION, value: {{ quote .region }} }
             {{- with .endpoint }}
             - { name: AWS_ENDPOINT_URL, value: {{ quote . }} }
@@ -110,6 +114,9 @@ spec:
             {{- end }}
             {{- range $option, $value := $.Values.options }}
             - { name: KV_{{ $option | upper | replace "-" "_" }}, value: {{ kindIs "string" $value | ternary $value (toJson $value) | quote }} }
+            {{- end }}
+            {{- range $name, $value := $.Values.env }}
+            - { name: {{ quote $name }}, value: {{ quote $value }} }
             {{- end }}
           {{- with $.Values.backups.secret }}
           envFrom:
@@ -138,14 +145,19 @@ spec:
             httpGet: { path: /readyz, port: http, scheme: {{ $scheme }} }
             periodSeconds: 5
             timeoutSeconds: 5
+            {{- if and (gt $count 1) (semverCompare "<1.34.0-0" $.Capabilities.KubeVersion.Version) }}
+            # Before Kubernetes 1.34, an update of parallel pods ignores minReadySeconds.
+            initialDelaySeconds: 35
+            {{- end }}
           lifecycle:
             preStop:
-              # An update stops the next {{ $role }} only once the others can do without it, or after a minute.
+              # An update stops the next {{ $role }} only once the others can do without it, or after a minute. The rest of
+              # the grace period is for the handoff.
               exec:
                 command:
                   - sh
                   - -c
-                  - for i in $(seq 30); do kv safe-to-stop "$KV_ID" && break; sleep 1; done
+                  - timeout 60 sh -c 'until kv safe-to-stop "$KV_ID"; do sleep 1; done'
           resources:
             requests: { cpu: {{ quote $.Values.cpu }}, memory: {{ int $.Values.memoryMi }}Mi }
             limits: { memory: {{ int $.Values.memoryMi }}Mi }

@@ -31,10 +31,11 @@ final class BackupProcess implements AutoCloseable {
     /** It is part of the command line, which every package has beside the server. */
     private static final String MAIN_CLASS = "io.ringkv.client.command.backup.ScheduledBackup";
 
-    /** The heap grows to its limit only for values of many megabytes. */
+    /** What the JVM takes besides its heap and its direct buffers. */
+    private static final int JVM_MIB = 128;
+
     private static final List<String> JVM_OPTIONS = List.of(
             "-Xms32m",
-            "-Xmx1g",
             "-XX:+UseSerialGC",
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:+IgnoreUnrecognizedVMOptions",
@@ -56,18 +57,25 @@ final class BackupProcess implements AutoCloseable {
     private long savedAtMs;
     private String lastMessage = "";
 
-    /** @param scratch the directory for temporary files */
-    BackupProcess(Path scratch) throws IOException {
-        this(MAIN_CLASS, scratch, SILENCE_MAX);
+    /**
+     * @param scratch the directory for temporary files
+     * @param memoryMib the process fails by itself before it takes more. A container's limit would kill the node too
+     */
+    BackupProcess(Path scratch, int memoryMib) throws IOException {
+        this(MAIN_CLASS, scratch, memoryMib, SILENCE_MAX);
     }
 
     /** @param silenceMax the process is stopped when it has reported no progress for this long */
-    BackupProcess(String mainClass, Path scratch, Duration silenceMax) throws IOException {
+    BackupProcess(String mainClass, Path scratch, int memoryMib, Duration silenceMax)
+            throws IOException {
         this.silenceMax = silenceMax;
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JVM_OPTIONS);
+        int directMib = (memoryMib - JVM_MIB) / 3;
         command.addAll(List.of(
+                "-Xmx" + 2 * directMib + "m",
+                "-XX:MaxDirectMemorySize=" + directMib + "m",
                 "-D" + BackupJob.SCRATCH_PROPERTY + "=" + scratch,
                 "-cp",
                 System.getProperty("java.class.path"),
@@ -109,7 +117,7 @@ final class BackupProcess implements AutoCloseable {
                 exitCode == BackupJob.FAILED
                         ? lastMessage
                         : "the backup process has ended with the code " + exitCode
-                                + "; see the node's log, and check its memory");
+                                + "; see the node's log, and raise --backup-memory-mib if it lacked memory");
     }
 
     private void take(String line) {

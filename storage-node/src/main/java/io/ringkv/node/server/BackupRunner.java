@@ -128,7 +128,8 @@ final class BackupRunner implements AutoCloseable {
                 String.valueOf(destination.parentAmong(settings.backupDestinations())),
                 schedule.fullInterval(),
                 schedule.retention());
-        try (BackupProcess started = new BackupProcess(listen.dataDir())) {
+        try (BackupProcess started =
+                new BackupProcess(listen.dataDir(), settings.backupMemoryMib())) {
             process = started;
             return started.run(job, () -> destination.equals(schedule().destination()));
         } catch (IOException e) {

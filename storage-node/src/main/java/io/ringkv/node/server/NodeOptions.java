@@ -209,6 +209,14 @@ public final class NodeOptions {
                     "Folders and s3://bucket/prefix addresses in which this node may write and delete scheduled backups (default: none).")
     private @Nullable String backupDestinations;
 
+    @Option(
+            names = "--backup-memory-mib",
+            defaultValue = "1664",
+            paramLabel = "N",
+            description =
+                    "Memory limit for the process of a scheduled backup, in MiB (default: 1664).")
+    private String backupMemoryMib = "1664";
+
     private final Heap heap;
 
     public NodeOptions() {
@@ -262,6 +270,7 @@ public final class NodeOptions {
                         "a scrub reads every row; give 1m or more"),
                 gossipSettings(problems),
                 backupDestinations(problems),
+                problems.number("--backup-memory-mib", backupMemoryMib, 256, 1 << 20),
                 heap);
     }
 

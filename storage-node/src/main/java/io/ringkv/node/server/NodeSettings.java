@@ -46,6 +46,7 @@ public record NodeSettings(
         long scrubIntervalNanos,
         GossipSettings gossip,
         List<BackupDestination> backupDestinations,
+        int backupMemoryMib,
         Heap heap) {
     private static final int RESERVE_DIVISOR = 8;
 

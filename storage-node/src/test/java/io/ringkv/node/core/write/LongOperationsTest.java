@@ -260,8 +260,11 @@ class LongOperationsTest {
     }
 
     @Test
-    void a_batch_that_rewrites_a_value_many_times_runs_in_the_background_beyond_the_default_timeout() {
-        node.client(Request.builder(Verb.PUT).argument(A).value("x".repeat(1_000_000).getBytes(UTF_8)));
+    void
+            a_batch_that_rewrites_a_value_many_times_runs_in_the_background_beyond_the_default_timeout() {
+        node.client(Request.builder(Verb.PUT)
+                .argument(A)
+                .value("x".repeat(1_000_000).getBytes(UTF_8)));
         primary.send("BATCH --count=149" + "\nCOPY {user:alice}a {user:alice}b".repeat(149));
         assertThat(recordsOfKeys()).hasSize(1);
         primary.acknowledgeAndConfirm();

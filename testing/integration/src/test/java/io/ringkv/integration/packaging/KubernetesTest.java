@@ -140,6 +140,37 @@ class KubernetesTest {
         assertThat(generated).contains("image: ringkv:" + Version.number());
     }
 
+    private String rendered(String release, String... options) {
+        List<String> command = new ArrayList<>(
+                List.of("helm", "template", release, home.resolve("helm/ringkv").toString()));
+        command.addAll(List.of(options));
+        return Tool.run(dir, "", Tool.TIMEOUT, command).assertSucceeded().out();
+    }
+
+    @Test
+    void theChartAdaptsToThePlatform() {
+        assertThat(rendered("ringkv", "--kube-version=1.33.0"))
+                .contains("initialDelaySeconds: 35", "runAsUser: 10001");
+        assertThat(rendered("ringkv", "--kube-version=1.34.0", "--set=userId=0"))
+                .doesNotContain("initialDelaySeconds", "runAsUser", "fsGroup");
+        assertThat(
+                        rendered(
+                                "ringkv",
+                                "--set=memoryMi=8192,backups.destination=s3://b,serviceAccountName=backups"))
+                .contains("KV_BACKUP_MEMORY_MIB, value: \"1200\"", "MaxDirectMemorySize=4560m");
+    }
+
+    @Test
+    void aHealthyReleaseDoesNotSilenceTheAlertsOfAnother() throws IOException {
+        String all = rendered("production", "--namespace=shop", "--set=prometheus.enabled=true");
+        Files.writeString(
+                dir.resolve("rules.yml"),
+                all.substring(all.indexOf("  groups:")).split("---", 2)[0]);
+        Files.copy(RESOURCES.resolve("two-releases-test.yml"), dir.resolve("test.yml"));
+
+        Tool.run(dir, "", "promtool", "test", "rules", "test.yml").assertSucceeded();
+    }
+
     @Test
     void aClusterOfTheEarlierManifestAcceptsTheNewOneAndTheChart() throws IOException {
         List<String> variables;
@@ -164,7 +195,7 @@ class KubernetesTest {
                             "--force-conflicts")
                     .assertSucceeded();
             variables = api.variables("statefulset/ringkv");
-            assertThat(variables).isEqualTo(earlier);
+            assertThat(variables).containsAll(earlier);
         }
 
         String inside = hosts("inside", names(DOMAIN) + names(SHORT_DOMAIN));

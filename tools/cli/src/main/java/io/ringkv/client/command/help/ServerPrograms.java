@@ -72,7 +72,8 @@ public final class ServerPrograms {
         "--sweep-interval=TIME",
         "--gossip-interval=TIME",
         "--gossip-fanout=N",
-        "--backup-destinations=PATH[,...]"
+        "--backup-destinations=PATH[,...]",
+        "--backup-memory-mib=N"
     };
 
     /** The programs by name. */
