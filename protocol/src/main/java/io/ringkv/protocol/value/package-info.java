@@ -1,4 +1,4 @@
-/** Parsing and arithmetic for values that hold numbers. */
+/** The content of values: numbers, the extents of long strings, and JSON text. */
 @NullMarked
 package io.ringkv.protocol.value;
 

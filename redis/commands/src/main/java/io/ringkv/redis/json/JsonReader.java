@@ -10,6 +10,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 
+import io.ringkv.protocol.value.HalfSurrogates;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;

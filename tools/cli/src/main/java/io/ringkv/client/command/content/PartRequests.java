@@ -7,8 +7,8 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.value.HalfSurrogates;
 import io.ringkv.redis.call.ClientCall;
-import io.ringkv.redis.json.HalfSurrogates;
 import io.ringkv.redis.rdb.Payload;
 
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package io.ringkv.redis.json;
+package io.ringkv.protocol.value;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
