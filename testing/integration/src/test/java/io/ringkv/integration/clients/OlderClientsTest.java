@@ -33,18 +33,6 @@ class OlderClientsTest {
     private static final Path PROGRAMS =
             Tool.ROOT.resolve("testing/integration/src/test/resources/resp/older");
 
-    private static final String POM = """
-            <project>
-              <modelVersion>4.0.0</modelVersion>
-              <groupId>com.example</groupId>
-              <artifactId>older</artifactId>
-              <version>1</version>
-              <dependencies>
-                <dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>
-              </dependencies>
-            </project>
-            """;
-
     private static EmbeddedRingKv server;
 
     @TempDir
@@ -122,7 +110,17 @@ class OlderClientsTest {
         "OlderLettuce, io.lettuce, lettuce-core, 6.9.0.RELEASE"
     })
     void java(String program, String group, String artifact, String version) throws IOException {
-        Files.writeString(dir.resolve("pom.xml"), String.format(POM, group, artifact, version));
+        Files.writeString(dir.resolve("pom.xml"), """
+            <project>
+              <modelVersion>4.0.0</modelVersion>
+              <groupId>com.example</groupId>
+              <artifactId>older</artifactId>
+              <version>1</version>
+              <dependencies>
+                <dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>
+              </dependencies>
+            </project>
+            """.formatted(group, artifact, version));
         Tool.run(
                         dir,
                         "",

@@ -31,6 +31,14 @@ class QuickstartTest extends QuickstartTestBase {
             assertThat(all.out())
                     .contains("healthy", "PUT demo:first", "killed n", "started n")
                     .contains("GET demo:second    written while");
+            String redisCli =
+                    all.out().replaceAll("(?s).*\\n  (redis-cli[^\\n]*) set greeting.*", "$1");
+            assertThat(Tool.run(dir, "SET a 1\nSET b 2\n", "sh", "-c", redisCli + " --pipe")
+                            .out())
+                    .contains("errors: 0, replies: 2");
+            assertThat(Tool.run(dir, "", "sh", "-c", redisCli + " cluster slots")
+                            .out())
+                    .contains("cluster support disabled");
         }
         assertThat(dir.resolve("ringkv-data")).isDirectory();
         Await.until(
