@@ -53,6 +53,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** No event loop turn reads more than a few chunks' worth of rows, however large the slot is, or keeps a cursor open over writes. */
@@ -69,6 +70,7 @@ class LargeSlotTest {
     private Replica target = new Replica(new MemoryStore());
     private final TransferReader reader = new TransferReader(source.rows, CHUNK_BYTES, 1 << 20);
     private long sequence;
+    private Supplier<ReplicatedRecord> betweenChunks = () -> put((int) (sequence * 31 % KEYS));
 
     /** One node's replica of the slot, on a store that counts reads. */
     private static final class Replica {
@@ -177,9 +179,9 @@ class LargeSlotTest {
         return write(key, Row.tombstone(SLOT, key.bytes(), nextVersion(), null), null);
     }
 
-    private void purgeAll() {
+    private ReplicatedRecord purgeAll() {
         Version through = new Version(TERM, sequence);
-        write(NO_KEY, Row.purge(SLOT, NO_KEY.bytes(), nextVersion(), through), null);
+        return write(NO_KEY, Row.purge(SLOT, NO_KEY.bytes(), nextVersion(), through), null);
     }
 
     /** Returns what the target has afterwards. */
@@ -214,8 +216,7 @@ class LargeSlotTest {
                 after = chunk.through();
             }
             if (after != null) {
-                assertThat(target.staged.add(target.slot, put((int) (sequence * 31 % KEYS))))
-                        .isTrue();
+                assertThat(target.staged.add(target.slot, betweenChunks.get())).isTrue();
             }
         } while (after != null);
         target.installer.begin(target.slot, matches -> assertThat(matches).isTrue());
@@ -293,6 +294,20 @@ class LargeSlotTest {
         }
         SyncedRange synced = new SyncedRange(null, new Version(TERM, sequence));
         purgeAll();
+
+        stage(synced);
+        target.finishWork();
+
+        assertInSync();
+    }
+
+    @Test
+    void so_does_a_purge_during_the_transfer() {
+        for (int i = 0; i < KEYS; i++) {
+            target.apply(delete(i));
+        }
+        SyncedRange synced = new SyncedRange(null, new Version(TERM, sequence));
+        betweenChunks = this::purgeAll;
 
         stage(synced);
         target.finishWork();

@@ -77,12 +77,15 @@ class LongScriptScenarioTest extends Scenario {
                 .limit(200)
                 .toList();
 
-        keys.forEach(key -> client.send(
-                "EVAL", "for i = 1, 40000 do end return redis.call('incr', KEYS[1])", "1", key));
+        String lock = "for i = 1, 40000 do end return redis.call('set', KEYS[1], 1, 'EX', 3)";
+        keys.forEach(key -> client.send("EVAL", lock, "1", key));
 
         script.waitFor("half of the replies", () -> client.received().size() >= keys.size() / 2);
         script.waitFor("all replies", () -> client.received().size() == keys.size());
-        assertThat(client.received()).containsOnly("1");
+        assertThat(client.received()).containsOnly("OK");
+        assertThat(script.redis(primary, "EXISTS " + String.join(" ", keys)))
+                .as("the wait does not count toward a TTL")
+                .isNotEqualTo("0");
     }
 
     @Test

@@ -191,6 +191,22 @@ class MaintenanceScenarioTest {
     }
 
     @Test
+    void writes_to_an_unlocked_slot_do_not_make_a_later_long_read_hold_it() {
+        for (int batch = 0; batch < 200; batch++) {
+            script.redis(primary(), "MSET" + keys(batch, " x"));
+        }
+        script.redis(primary(), "FLUSHDB");
+        script.redis(primary(), "EVAL_RO", LONG_LOOP, "1", TAG);
+        script.seconds(0.2);
+        peak(new Loop(primary(), 1, n -> List.of("MSET" + keys(-1, " x"))), 20);
+
+        script.redis(primary(), "EVAL_RO", LONG_LOOP, "1", TAG);
+
+        assertThat(sum("flushed-keys")).isPositive();
+        assertThat(sum("maintenance-delays")).isZero();
+    }
+
+    @Test
     void pages_and_their_tombstones_stay_bounded_while_long_scripts_rewrite_a_hash() {
         String rewrite =
                 "for i = 1, 150 do redis.call('HSET', KEYS[1], i, ARGV[1]:rep(8)) end return 1";

@@ -5,11 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.simulation.world.SimHost;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** A deleted key stays deleted, and its tombstone is eventually purged. */
 class PurgeScenarioTest extends Scenario {
@@ -48,6 +55,30 @@ class PurgeScenarioTest extends Scenario {
                 "the tombstone to be purged",
                 () -> replicas.stream().allMatch(node -> rows(node) == 0));
         assertThat(script.get(downNode, KEY).status().name()).isEqualTo("NOT_FOUND");
+    }
+
+    @Test
+    void a_delete_at_level_all_is_not_purged_before_every_replica_has_it() {
+        ask(put("first"));
+        script.cutOneWay(replicas.get(0), replicas.get(2));
+        Supplier<@Nullable Reply> deleted = script.begin(
+                replicas.get(0), delete().option(Option.LEVEL, "all").build());
+        script.seconds(0.01);
+        String many = IntStream.range(0, 300)
+                .mapToObj(i -> " {" + KEY + "}" + i)
+                .collect(Collectors.joining());
+        script.redis(replicas.get(0), "MSET" + many.replace(" {", " x {").substring(2) + " x");
+        assertThat(script.redis(replicas.get(0), "DEL" + many)).isEqualTo("300");
+        script.seconds(0.3);
+
+        assertThat(deleted.get()).isNull();
+        assertThat(script.stat(replicas.get(0), "tombstones")).isEqualTo(301);
+
+        script.heal();
+        script.waitFor("the reply", () -> deleted.get() != null);
+        assertThat(Objects.requireNonNull(deleted.get()).field("acks")).isEqualTo("3/3");
+        script.seconds(0.3);
+        assertThat(script.stat(replicas.get(0), "tombstones")).isLessThan(150);
     }
 
     @Test

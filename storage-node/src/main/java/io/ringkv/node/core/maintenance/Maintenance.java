@@ -45,12 +45,8 @@ public final class Maintenance implements StatsSource {
     public void tick(long now) {
         boolean isSpaceShort = context.writes().admission.full();
         jobs.forEach(job -> job.tick(now, isSpaceShort));
-        claims.tick(this::isQueued);
+        claims.tick();
         trend.tick(now, this::backlog);
-    }
-
-    private boolean isQueued(PrimaryRole role) {
-        return jobs.stream().anyMatch(job -> job.isQueued(role));
     }
 
     private long backlog() {

@@ -9,7 +9,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Queues maintenance for slots that long operations and transactions lock. They follow each other without a pause, so it would
@@ -28,6 +27,9 @@ final class SlotClaims {
         boolean mustYield;
 
         boolean isDelaying;
+
+        /** Whether the slot was found locked since the last tick. */
+        boolean isRenewed;
 
         Claim(PrimaryRole role) {
             credit = WORK_PER_ROW * role.lastSequence();
@@ -75,7 +77,7 @@ final class SlotClaims {
     }
 
     void claim(PrimaryRole role) {
-        claims.computeIfAbsent(role, Claim::new);
+        claims.computeIfAbsent(role, Claim::new).isRenewed = true;
         waiting.add(role);
     }
 
@@ -127,12 +129,15 @@ final class SlotClaims {
         writes.maintenanceLocks.unlock(role.slotNumber());
     }
 
-    /** Drops the claims of slots that need no more work. */
-    void tick(Predicate<PrimaryRole> hasWork) {
+    /** Drops the claims that were not renewed. Writes to a slot that is not locked pay for their work in their own turn. */
+    void tick() {
         waiting.removeIf(PrimaryRole::hasEnded);
-        claims.keySet()
-                .removeIf(role ->
-                        !held.contains(role) && !waiting.contains(role) && !hasWork.test(role));
+        claims.entrySet()
+                .removeIf(claim -> !claim.getValue().isRenewed
+                        && !held.contains(claim.getKey())
+                        && !waiting.contains(claim.getKey()));
+        claims.forEach(
+                (role, claim) -> claim.isRenewed = held.contains(role) || waiting.contains(role));
     }
 
     /** Returns how often requests had to wait for more than one turn. */

@@ -29,7 +29,11 @@ public final class AppliedRecord {
         if (row.isFloor()) {
             WatermarkCleanup.raise(rows, slot, slot.watermarks().withFloor(row.floorMs()));
         } else if (row.isPurge()) {
-            WatermarkCleanup.raise(rows, slot, slot.watermarks().withPurged(row.purgeMark()));
+            // In a transfer this may be a long way. The last chunk has the mark too, and takes it
+            // in steps.
+            if (!slot.awaitsLastChunk()) {
+                WatermarkCleanup.raise(rows, slot, slot.watermarks().withPurged(row.purgeMark()));
+            }
         } else if (row.isFlushMark()) {
             slot.setFlushMark(
                     row.version(), slot.counts().keys() + slot.counts().flushedKeys());

@@ -217,6 +217,10 @@ public final class Slot {
                 && Arrays.compareUnsigned(key, transferredThrough) > 0;
     }
 
+    boolean awaitsLastChunk() {
+        return transferring && transferredThrough != null;
+    }
+
     /** Whether the transfer continues with the chunk after this key. */
     public boolean isTransferredThrough(byte @Nullable [] key) {
         return Arrays.equals(key, transferredThrough);

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.write;
 
+import io.ringkv.node.core.cluster.ClusterClock;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodePorts;
@@ -75,6 +76,7 @@ public final class LongOperations {
     private final NodeBounds bounds;
     private final Rows rows;
     private final DurableView views;
+    private final ClusterClock clock;
     private final OperationReplies replies;
     private final Committer committer;
 
@@ -100,6 +102,7 @@ public final class LongOperations {
             NodeBounds bounds,
             Rows rows,
             DurableView views,
+            ClusterClock clock,
             OperationReplies replies,
             Committer committer) {
         this.background = ports.background();
@@ -107,6 +110,7 @@ public final class LongOperations {
         this.bounds = bounds;
         this.rows = rows;
         this.views = views;
+        this.clock = clock;
         this.replies = replies;
         this.committer = committer;
     }
@@ -114,7 +118,6 @@ public final class LongOperations {
     /** An operation that has locked its slot. Its attempt is delayed while too many others are running, or memory is short. */
     private static final class SlotLock {
         final PrimaryRole role;
-        final long nowMs;
         Operation operation;
         long checkedAt;
         SlotLogPosition position;
@@ -133,13 +136,12 @@ public final class LongOperations {
         @Nullable
         Attempt attempt;
 
-        SlotLock(long now, Operation operation, PrimaryRole role, long nowMs) {
+        SlotLock(long now, Operation operation, PrimaryRole role) {
             this.waitedUntil = now;
             this.checkedAt = now;
             this.operation = operation;
             this.role = role;
             this.position = SlotLogPosition.of(role);
-            this.nowMs = nowMs;
         }
 
         /** Neither the wait for a thread nor the run time counts toward the default timeout, which is meant for faults. */
@@ -167,6 +169,7 @@ public final class LongOperations {
 
     private final class Attempt implements Background.Work {
         private final SlotLock slotLock;
+        private final long nowMs;
         private final Scripts scripts;
         private final boolean mayLeaveSlot;
         private final boolean findsStoreFull;
@@ -182,7 +185,9 @@ public final class LongOperations {
         private MultiKeyEvaluator.@Nullable Decision decision;
         private boolean isFinished;
 
-        Attempt(SlotLock slotLock) {
+        /** @param nowMs the single timestamp at which the whole operation happens (rule G6) */
+        Attempt(SlotLock slotLock, long nowMs) {
+            this.nowMs = nowMs;
             Scripts idleEngine = idleEngines.poll();
             this.slotLock = slotLock;
             this.mayLeaveSlot = Objects.requireNonNull(writes).mayLeaveSlot(slotLock.operation);
@@ -237,7 +242,7 @@ public final class LongOperations {
             OperationRows operationRows = new OperationRows(
                     new BackgroundRowReader(rows, slotLock.role.slot(), core),
                     slotLock.position,
-                    slotLock.nowMs,
+                    nowMs,
                     limits,
                     new BackgroundAudience(
                             keyEvents, Objects.requireNonNull(writes).audience(), core));
@@ -277,7 +282,7 @@ public final class LongOperations {
             } else {
                 finish(now, slotLock, decision);
             }
-            startNext();
+            startNext(now);
         }
 
         /** The last ones are left to the commit, so that the reply waits for all deletes. */
@@ -323,17 +328,13 @@ public final class LongOperations {
         return !locks.isEmpty() && locks.containsKey(slot);
     }
 
-    /**
-     * Locks the slot for an operation, which then waits for a thread. The admission of requests bounds their number.
-     *
-     * @param nowMs the single timestamp at which the whole operation happens (rule G6)
-     */
-    void lock(long now, Operation operation, PrimaryRole role, long nowMs) {
-        locks.put(operation.slot(), new SlotLock(now, operation, role, nowMs));
-        startNext();
+    /** Locks the slot for an operation, which then waits for a thread. The admission of requests bounds their number. */
+    void lock(long now, Operation operation, PrimaryRole role) {
+        locks.put(operation.slot(), new SlotLock(now, operation, role));
+        startNext(now);
     }
 
-    private void startNext() {
+    private void startNext(long now) {
         for (SlotLock each : locks.values()) {
             // An operation holds its memory until its pages are appended.
             if (stopping || running + writing.size() >= background.concurrency()) {
@@ -341,7 +342,7 @@ public final class LongOperations {
             }
             if (each.attempt == null
                     && account.budget().fitsInSteps(Purpose.COMMANDS, each.wantedBytes)) {
-                Attempt attempt = new Attempt(each);
+                Attempt attempt = new Attempt(each, clock.millis(now));
                 each.attempt = attempt;
 
                 // Counts as a pending read, which delays a handoff of the slot unless that is
@@ -419,7 +420,7 @@ public final class LongOperations {
             release(lock);
             Objects.requireNonNull(listener).slotUnlocked(now);
         }
-        startNext();
+        startNext(now);
     }
 
     private boolean isStillValid(SlotLock lock) {
@@ -437,7 +438,7 @@ public final class LongOperations {
                 Objects.requireNonNull(listener).restart(now, lock.operation);
             }
         }
-        startNext();
+        startNext(now);
     }
 
     /** Kills all scripts that run in the background. Returns their number. */

@@ -122,7 +122,7 @@ public final class MultiKeyWrites {
             }
             bulkWrites.wasTooLong(now, operation);
         }
-        longOperations.lock(now, operation, role, nowMs);
+        longOperations.lock(now, operation, role);
     }
 
     boolean isKnownToBeLong(long now, Operation operation) {

@@ -56,7 +56,7 @@ public final class WritePath {
                 log, admission, requestIds, replyCache, messages, internal, reads, replies);
         scripts = new Scripts(bounds, ports.memory());
         largeReplies = new LargeReplies(ports.memory(), ports.journal());
-        longOperations = new LongOperations(ports, bounds, rows, views, replies, committer);
+        longOperations = new LongOperations(ports, bounds, rows, views, clock, replies, committer);
         multiKey = new MultiKeyWrites(
                 rows,
                 committer,
