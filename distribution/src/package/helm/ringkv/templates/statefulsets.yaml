@@ -107,7 +107,7 @@ spec:
             - { name: KV_BACKUP_MEMORY_MIB, value: "{{ include "ringkv.backupMemoryMi" $ }}" }
             - { name: AWS_REGION, value: {{ quote .region }} }
             {{- with .endpoint }}
-            - { name: AWS_ENDPOINT_URL, value: {{ quote . }} }
+            - { name: AWS_ENDPOINT_URL_S3, value: {{ quote . }} }
             {{- end }}
             - { name: RINGKV_S3_INSTANCE_METADATA, value: {{ quote .instanceMetadata }} }
             {{- end }}

@@ -14,12 +14,12 @@ import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.keys.PartBuilder;
-import io.ringkv.protocol.value.Extent;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.protocol.keys.PartBuilder;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.value.Extent;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;

@@ -44,14 +44,14 @@ final class Proxies {
     private static URI parse(String proxy) {
         try {
             URI address = URI.create(proxy.contains("://") ? proxy : "http://" + proxy);
-            if (address.getHost() != null) {
+            if (address.getHost() != null && "http".equalsIgnoreCase(address.getScheme())) {
                 return address;
             }
         } catch (IllegalArgumentException e) {
             // Its message quotes the address, which may have a password.
         }
         throw AwsEnvironment.usage(
-                "HTTPS_PROXY or HTTP_PROXY is not the address of a proxy; write http://HOST:PORT");
+                "HTTPS_PROXY or HTTP_PROXY is not the address of a proxy without TLS; write http://HOST:PORT");
     }
 
     /** @param exceptions hosts, domains and subnets, separated by commas; or {@code *} */

@@ -176,6 +176,10 @@ class S3StorageTest {
         assertThat(Proxies.of(both, URI.create("http://store")))
                 .extracting("host", "port")
                 .containsExactly("plain", 80);
+        AwsEnvironment encrypted = new AwsEnvironment(Map.of("HTTPS_PROXY", "https://u:secret@p"));
+        assertThatThrownBy(() -> Proxies.of(encrypted, URI.create("https://store")))
+                .hasMessageContaining("write http://HOST:PORT")
+                .hasMessageNotContaining("secret");
     }
 
     @Test
