@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /** What the connections of one server process share besides the data. Thread-safe. */
@@ -24,11 +23,12 @@ public final class ServerState {
     private final AclLog aclLog = new AclLog();
     private final LatencyMonitor latency = new LatencyMonitor();
     private final long startedAtMs;
-    private final AtomicLong slowLogIds = new AtomicLong();
+
     private volatile NodeReport atReset = NodeReport.EMPTY;
     private volatile BackupSchedule backups = Settings.NONE.backups();
     private volatile int format = Formats.NEWEST;
     private volatile Supplier<View> views = View::none;
+    private long slowLogIds;
 
     public ServerState(long startedAtMs) {
         this.startedAtMs = startedAtMs;
@@ -95,8 +95,8 @@ public final class ServerState {
         return format < Formats.REDIS_8_VALUES ? "7.2.0" : "8.4.0";
     }
 
-    public long nextSlowLogId() {
-        return slowLogIds.getAndIncrement();
+    public synchronized long nextSlowLogId() {
+        return slowLogIds++;
     }
 
     public AclLog aclLog() {

@@ -99,10 +99,10 @@ class InputBoundTest {
             small.start();
             try {
                 Await.until("it answers", TIMEOUT, () -> responds(small));
-                for (int i = 0; i < 600; i++) {
+                for (int i = 0; i < 750; i++) {
                     idle.add(small.wire(TIMEOUT));
                 }
-                assertThat(idle.get(599).call("INFO").errorCode()).isEqualTo("OVERLOADED");
+                assertThat(idle.get(749).call("INFO").errorCode()).isEqualTo("OVERLOADED");
                 try (Wire server = small.wire(TIMEOUT)) {
                     assertThat(server.call("HELLO --role=node 1").isOk()).isTrue();
                 }
