@@ -159,10 +159,12 @@ class S3StorageTest {
         replyWith(200, "");
         environment.put("RINGKV_S3_ADDRESSING_STYLE", "virtual");
 
-        list();
+        try (S3Storage storage = new S3Storage("s3://bucket", environment)) {
+            storage.delete("folder", "file");
+        }
 
         assertThat(received.get(0).target).startsWith("http://store.test/bucket?");
-        assertThat(received.get(1).target).startsWith("http://bucket.store.test/?");
+        assertThat(received.get(1).target).isEqualTo("http://bucket.store.test/folder/file");
     }
 
     @Test
