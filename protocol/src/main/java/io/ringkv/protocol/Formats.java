@@ -14,7 +14,7 @@ public final class Formats {
      * operations, databases and users. Format 3 adds collections, shards, cross-slot transactions and ACL rules that name
      * any Redis command, and forwards Redis commands unchanged to their primary. Format 4 adds ACL rules for databases,
      * the reply cache, log tails, Sentinels, colocation, paged strings, deltas, settings, and the values of Redis 8.
-     * Format 5 adds {@code JSON.NUMPOWBY}.
+     * Format 5 adds {@code JSON.NUMPOWBY}, forced stream ids, short cursors, flush notices, replica ports and client capacity.
      */
     public static final int NEWEST = 5;
 
