@@ -1,11 +1,11 @@
 package io.ringkv.client.command.storage;
 
-import io.netty.util.NetUtil;
-
 import software.amazon.awssdk.http.urlconnection.ProxyConfiguration;
 
 import java.math.BigInteger;
+import java.net.InetAddress;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -72,12 +72,20 @@ final class Proxies {
             return false;
         }
         String[] parts = entry.split("/", 2);
-        byte[] address = NetUtil.createByteArrayFromIpAddressString(host);
-        byte[] subnet = NetUtil.createByteArrayFromIpAddressString(parts[0]);
-        return address != null
-                && subnet != null
-                && address.length == subnet.length
-                && new BigInteger(1, address).xor(new BigInteger(1, subnet)).bitLength()
-                        <= Byte.SIZE * address.length - Integer.parseInt(parts[1]);
+        try {
+            byte[] address = bytesOf(host);
+            byte[] subnet = bytesOf(parts[0]);
+            return address.length == subnet.length
+                    && new BigInteger(1, address).xor(new BigInteger(1, subnet)).bitLength()
+                            <= Byte.SIZE * address.length - Integer.parseInt(parts[1]);
+        } catch (UnknownHostException notAnAddress) {
+            return false;
+        }
+    }
+
+    /** In brackets, only an IPv6 literal is accepted, so that no name is resolved. One with IPv4 inside has four bytes. */
+    private static byte[] bytesOf(String literal) throws UnknownHostException {
+        return InetAddress.getByName("[" + (literal.contains(":") ? "" : "::ffff:") + literal + "]")
+                .getAddress();
     }
 }

@@ -204,6 +204,8 @@ class S3StorageTest {
         "minio:9000, http://minio:9001, false",
         "10.96.0.0/12, http://10.111.255.1, true",
         "10.96.0.0/12, http://10.112.0.1, false",
+        "10.96.0.0/12, http://minio.svc, false",
+        "fd00::/8, http://[fd12::1], true",
         "::1, http://[::1]:9000, true",
         "*, https://any, true",
         "'', https://any, false"
