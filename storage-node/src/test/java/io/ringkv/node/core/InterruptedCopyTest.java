@@ -26,7 +26,7 @@ class InterruptedCopyTest {
     private static Request.Builder put(int number) {
         return Request.builder(Verb.PUT)
                 .argument("{" + KEY + "}" + number)
-                .value(new byte[300 << 10]);
+                .value("v".repeat(300 << 10).getBytes(StandardCharsets.US_ASCII));
     }
 
     private void replyToDigest(boolean transferring) {

@@ -133,9 +133,9 @@ class MemoryPressureTest {
 
     @Test
     void a_late_replica_is_dropped_when_the_backlogs_of_all_shards_exceed_the_budget() {
-
+        byte[] value = "v".repeat(1 << 20).getBytes(UTF_8);
         for (int i = 0; i < 2; i++) {
-            node.client(Request.builder(Verb.PUT).argument(KEY).value(new byte[1 << 20]));
+            node.client(Request.builder(Verb.PUT).argument(KEY).value(value));
         }
         primary.runFor(3);
         assertThat(node.core.backlog().peerBytes()).isPositive();

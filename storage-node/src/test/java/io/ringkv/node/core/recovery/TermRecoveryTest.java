@@ -20,6 +20,7 @@ import io.ringkv.protocol.memory.Purpose;
 
 import org.junit.jupiter.api.Test;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Term recovery: n1 starts term 5 of the slot as its primary, with n2 and n3 as its replicas (rules T1 to T3). */
@@ -69,7 +70,7 @@ class TermRecoveryTest {
 
     @Test
     void the_values_of_waiting_writes_are_bounded() {
-        byte[] value = new byte[1 << 20];
+        byte[] value = "v".repeat(1 << 20).getBytes(StandardCharsets.US_ASCII);
         for (int i = 0; i <= node.memory.budget().limitAlone(Purpose.REQUESTS) >> 20; i++) {
             node.client(Request.builder(Verb.PUT).argument(ScriptedNode.KEY).value(value));
         }

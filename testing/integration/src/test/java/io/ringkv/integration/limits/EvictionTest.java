@@ -31,7 +31,7 @@ class EvictionTest {
     private static Reply put(Wire wire, String key) throws IOException {
         return wire.call(Request.builder(Verb.PUT)
                 .key(key.getBytes(StandardCharsets.US_ASCII))
-                .value(new byte[VALUE_BYTES])
+                .value("v".repeat(VALUE_BYTES).getBytes(StandardCharsets.US_ASCII))
                 .build());
     }
 

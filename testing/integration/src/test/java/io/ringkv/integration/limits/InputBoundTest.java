@@ -47,7 +47,7 @@ class InputBoundTest {
     private static void putUntilServed(RealServer node) {
         Request put = Request.builder(Verb.PUT)
                 .key("large".getBytes(StandardCharsets.US_ASCII))
-                .value(new byte[VALUE_BYTES])
+                .value("v".repeat(VALUE_BYTES).getBytes(StandardCharsets.US_ASCII))
                 .build();
         Await.until("a large value is stored", TIMEOUT, () -> {
             try (Wire client = node.wire(TIMEOUT)) {

@@ -50,7 +50,7 @@ class OutputBoundTest {
             RealServer node = cluster.nodes().get(0);
             Request put = Request.builder(Verb.PUT)
                     .key("large".getBytes(StandardCharsets.US_ASCII))
-                    .value(new byte[1 << 20])
+                    .value("v".repeat(1 << 20).getBytes(StandardCharsets.US_ASCII))
                     .build();
             assertThat(client.call(put).isOk()).isTrue();
             for (int i = 0; i < NON_READERS; i++) {

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,8 +44,8 @@ class SmallHeapTest {
 
     private static Reply put(Wire wire, int key) throws IOException {
         return wire.call(Request.builder(Verb.PUT)
-                .key(("k" + key).getBytes(java.nio.charset.StandardCharsets.US_ASCII))
-                .value(new byte[VALUE_BYTES])
+                .key(("k" + key).getBytes(StandardCharsets.US_ASCII))
+                .value("v".repeat(VALUE_BYTES).getBytes(StandardCharsets.US_ASCII))
                 .build());
     }
 

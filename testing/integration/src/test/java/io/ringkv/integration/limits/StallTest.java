@@ -44,7 +44,7 @@ class StallTest extends SharedClusterTestBase {
     void aClientThatNeverReadsStallsNoOtherClient() throws Exception {
         Request put = Request.builder(Verb.PUT)
                 .key("large".getBytes(StandardCharsets.US_ASCII))
-                .value(new byte[1 << 20])
+                .value("v".repeat(1 << 20).getBytes(StandardCharsets.US_ASCII))
                 .build();
         try (Wire wire = node.wire()) {
             assertThat(wire.call(put).isOk()).isTrue();

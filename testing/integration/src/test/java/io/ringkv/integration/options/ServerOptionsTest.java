@@ -302,7 +302,7 @@ class ServerOptionsTest {
     void valuesInUnconfirmedRepliesAreBounded() throws Exception {
         Request put = Request.builder(Verb.PUT)
                 .key("held".getBytes(StandardCharsets.US_ASCII))
-                .value(new byte[1 << 20])
+                .value("v".repeat(1 << 20).getBytes(StandardCharsets.US_ASCII))
                 .build();
         RealServer primary = cluster.primaryOf("held");
         // Each read has its own connection, because backpressure would pause a pipeline before the

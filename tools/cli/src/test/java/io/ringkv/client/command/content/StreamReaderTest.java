@@ -29,6 +29,8 @@ class StreamReaderTest {
 
     /** A stream to which an entry is added, and read by a group, after its first reply. */
     private static final class GrowingStream implements CommandServer {
+        private int added = 5;
+
         @Override
         public boolean hasFieldExpiry(byte[] anyKey) {
             return false;
@@ -40,7 +42,7 @@ class StreamReaderTest {
             return CompletableFuture.completedFuture(
                     switch (text(command)) {
                         case "XINFO STREAM k" ->
-                            array("last-generated-id", "5-0", "entries-added", 5);
+                            array("last-generated-id", added + "-0", "entries-added", added++);
                         case "XINFO GROUPS k" ->
                             new RespValue(RespValue.Type.ARRAY, new byte[0], List.of(group));
                         default -> array();
