@@ -86,7 +86,6 @@ final class RequestRouter {
                             now, connection, sequence, request, parts.clients::executed);
                 }
             }
-
             case TRANSACTION -> parts.transactions.request(now, connection, sequence, request);
             case BACKUP -> {
                 if (ScheduleRequests.serves(request)) {

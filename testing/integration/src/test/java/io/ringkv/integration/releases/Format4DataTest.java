@@ -125,8 +125,10 @@ class Format4DataTest {
             incremental = folders.max(Path::compareTo).orElseThrow();
         }
         assertThat(incremental.resolve("manifest.json")).content().contains("\"parent\"");
-        // The backup has its sparse string as one value, which is above this cluster's limit.
-        try (RealCluster cluster = RealCluster.embedded(1);
+        // The backup has its sparse string as one value, which is above a small heap's default.
+        RealCluster.Options defaultLimits =
+                new RealCluster.Options(Map.of("KV_MAX_VALUE_BYTES", ""), List.of(), List.of());
+        try (RealCluster cluster = RealCluster.embedded(1, defaultLimits, "n1");
                 RespWire wire = new RespWire(cluster.nodes().get(0).port());
                 InputStream dump = Release.V0_4_0.open("dump.bin")) {
             kv(cluster, "backup", "verify", incremental.toString());
