@@ -14,7 +14,8 @@ public final class Formats {
      * operations, databases and users. Format 3 adds collections, shards, cross-slot transactions and ACL rules that name
      * any Redis command, and forwards Redis commands unchanged to their primary. Format 4 adds ACL rules for databases,
      * the reply cache, log tails, Sentinels, colocation, paged strings, deltas, settings, and the values of Redis 8.
-     * Format 5 adds {@code JSON.NUMPOWBY}, forced stream ids, short cursors, flush notices, replica ports and client capacity.
+     * Format 5 adds {@code JSON.NUMPOWBY}, forced stream ids, short cursors, flush notices, replica ports, client capacity,
+     * and deletes whose request ids have their own rows.
      */
     public static final int NEWEST = 5;
 
@@ -104,6 +105,9 @@ public final class Formats {
 
     /** The first format whose heartbeats report how many clients a node can take. */
     public static final int CLIENT_CAPACITY = 5;
+
+    /** The first format whose full replicas accept a delete together with the records that store and drop request ids. */
+    public static final int IDS_BESIDE_DELETES = 5;
 
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 

@@ -67,6 +67,8 @@ final class Session {
      */
     void ended(long sequence, boolean settled) {
         if (inFlight.remove(sequence) && !settled) {
+            // The servers would keep the ids of all later writes of this session.
+            renewAt = firstUnknown == Long.MAX_VALUE ? Long.MIN_VALUE : renewAt;
             firstUnknown = Math.min(firstUnknown, sequence);
         }
     }

@@ -64,7 +64,8 @@ class ClientRetriesTest extends ClientCoreTestBase {
         assertThat(outcomes).containsExactly("OK", "OK", "OK");
         assertThat(settledInTheNextPut()).isEqualTo("1");
         servers.answer(Reply.ok());
-        servers.advance(200_000);
+        servers.sessionSuffix = "cd";
+        servers.advance(200);
         assertThat(settledInTheNextPut())
                 .as("a new session is not held back by the unknown write")
                 .isEqualTo("4");

@@ -42,6 +42,7 @@ final class FakeServers implements ClientNetwork {
     private @Nullable Actor client;
     private long connections;
     boolean issuesSessions = true;
+    String sessionSuffix = "ab";
 
     @Nullable
     Reply getViewOverride;
@@ -195,7 +196,7 @@ final class FakeServers implements ClientNetwork {
         Reply ofNode = reply.with("node", HostAndPort.parse(address).host());
         return !issuesSessions
                 ? ofNode
-                : ofNode.with("session", (1700 + now / 100_000_000_000L) + "-ab");
+                : ofNode.with("session", (1700 + now / 100_000_000_000L) + "-" + sessionSuffix);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ringkv.simulation;
 
+import io.ringkv.protocol.Option;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Rules;
@@ -25,6 +26,26 @@ class FullReplicaScenarioTest {
 
     private Reply explain(SimHost node) {
         return script.call(node, Request.builder(Verb.EXPLAIN).argument(key).build());
+    }
+
+    @Test
+    void a_full_replica_takes_deletes_that_store_and_drop_request_ids() {
+        SimHost primary = script.primaryOf(key);
+        String session = script.session() + "-a-";
+        for (int i = 2; i < 5; i++) {
+            script.put(primary, "{" + key + "}" + i, "v");
+        }
+        script.seconds(1);
+        cluster.diskExhausted(script.replicasOf(key).get(1), true);
+
+        for (int i = 2; i < 5; i++) {
+            Request.Builder delete = Request.builder(Verb.DELETE)
+                    .argument("{" + key + "}" + i)
+                    .option(Option.LEVEL, "all")
+                    .option(Option.REQUEST_ID, session + i)
+                    .option(Option.SETTLED, i - 1);
+            assertThat(script.call(primary, delete.build()).field("acks")).isEqualTo("3/3");
+        }
     }
 
     @Test

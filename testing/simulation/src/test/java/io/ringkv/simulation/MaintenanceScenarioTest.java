@@ -2,9 +2,14 @@ package io.ringkv.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.port.StoreHealth;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Eviction;
 import io.ringkv.simulation.settings.ClusterSettings;
 import io.ringkv.simulation.settings.SimSettings;
@@ -14,8 +19,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -215,6 +222,32 @@ class MaintenanceScenarioTest {
         long early = peak(scripts, 5, "pages", "tombstones");
 
         assertThat(peak(scripts, 15, "pages", "tombstones")).isLessThan(2 * early);
+    }
+
+    /** A client with several threads acknowledges its requests some numbers late. */
+    @ParameterizedTest
+    @CsvSource({"PUT, DELETE, 1", "PUT, DELETE, 8", "DELETE, DELETE, 8", "PUT, PUT, 8"})
+    void acknowledged_request_ids_take_no_space(Verb first, Verb second, int lag) {
+        String session = script.session() + "-a-";
+        for (int number = lag + 2; number < 30 * BATCH; number++) {
+            Verb verb = number % 2 == 0 ? first : second;
+            Request.Builder request = Request.builder(verb)
+                    .argument(TAG + number / 2)
+                    .option(Option.REQUEST_ID, session + number)
+                    .option(Option.SETTLED, number - lag);
+            Request write = (verb == Verb.PUT ? request.value(new byte[1]) : request).build();
+            Reply reply = script.call(primary(), write);
+            assertThat(reply.isOk()).isTrue();
+            Reply retried = script.call(primary(), write);
+            assertThat(retried.field("v")).isEqualTo(reply.field("v"));
+            assertThat(retried.field("existed")).isEqualTo(reply.field("existed"));
+        }
+
+        int slot = Slots.of(TAG.getBytes(StandardCharsets.UTF_8));
+        for (SimHost replica : script.replicasOf(Scenario.KEY)) {
+            assertThat(script.cluster().core(replica).requestIds(slot)).isLessThan(BATCH);
+            assertThat(script.stat(replica, "tombstones")).isLessThan(5 * BATCH);
+        }
     }
 
     @Test

@@ -53,7 +53,10 @@ final class PendingWrites {
         if (wanted != level) {
             return nextLevel == null ? Long.MAX_VALUE : nextLevel.firstSequenceAt(wanted);
         }
-        return first == null ? Long.MAX_VALUE : first.write.sequence();
+        // The row of a write may be followed by further records of its entry.
+        return first == null
+                ? Long.MAX_VALUE
+                : Math.min(first.write.sequence(), first.write.version().sequence());
     }
 
     /** Adds a write of any level. A retried write may be older than others in the queue. */

@@ -26,7 +26,9 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.ReplicatedRecord;
+import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
 
 import org.jspecify.annotations.Nullable;
 
@@ -224,7 +226,9 @@ public final class ReplicaStream implements StatsSource {
                     ? 0
                     : Math.max(0, row.length() - record.replacedBytes());
         }
-        return row.isPut() || row.isNote() ? record.key().length + row.bytes().length : 0;
+        StoredRequestId id = record.storedId();
+        boolean storesResult = row.isNote() && id != null && id.result() != RequestResult.DELETED;
+        return row.isPut() || storesResult ? record.key().length + row.bytes().length : 0;
     }
 
     /** @param bytes the space needed by the operation that starts with this record */

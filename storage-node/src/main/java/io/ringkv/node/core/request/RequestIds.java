@@ -62,6 +62,12 @@ public final class RequestIds {
         return text == null ? null : RequestId.parse(text);
     }
 
+    /** Whether the client of this request acknowledges its ids, and is not far behind with that. */
+    public static boolean acknowledgesPromptly(Request request, RequestId id) {
+        return request.has(Option.SETTLED)
+                && id.number() - request.longOption(Option.SETTLED, 0) < StoredRequestIds.IDS_MAX;
+    }
+
     /** Validates a request's id and {@code --settled}. Returns the error, or null if the request is valid. */
     public @Nullable Reply refusal(Request request, @Nullable RequestId id, long floorMs) {
         if (id == null && request.has(Option.REQUEST_ID)) {

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  */
 public final class StoredRequestIds {
     /** Ids beyond this number are not tracked, and stay until their session expires. */
-    private static final int IDS_MAX = 10_000;
+    static final int IDS_MAX = 10_000;
 
     private final Map<Key, Deque<StoredRequestId>> idsByKey = new LinkedHashMap<>(0);
     private int count;

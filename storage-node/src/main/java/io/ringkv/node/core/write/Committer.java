@@ -150,8 +150,11 @@ public final class Committer {
         InvariantViolation.require(
                 previous == null || previous.version().compareTo(version) < 0,
                 "a new version is higher than all earlier ones");
+        StoredRequestId ownRow = change.effect() == Change.Effect.DELETES
+                ? rowForIdOfDelete(write, role, id, version)
+                : null;
         Row row = switch (change.effect()) {
-            case DELETES -> Row.tombstone(slot, key, version, id);
+            case DELETES -> Row.tombstone(slot, key, version, ownRow == null ? id : null);
             case SETS_EXPIRY ->
                 Row.withValue(
                         slot,
@@ -163,9 +166,35 @@ public final class Committer {
             default -> Row.put(slot, key, version, id, change.expiryMs(), change.value());
         };
         entry.addReplacing(write.key(), previous, row);
+        if (ownRow != null) {
+            entry.addNote(write.key(), ownRow);
+        }
+        if (ownRow != null || entry.records().get(0).storedId() != null) {
+            releaseAcknowledgedIds(entry);
+        }
         replyOnCommit(entry, write, version, change.replyWithVersion(version));
         log.append(entry, writerOf(write));
         messages.addEvents(write, role, change, Condition.currentVersion(previous) == null, nowMs);
+    }
+
+    /**
+     * A tombstone with a request id cannot be purged until its session has expired, whereas the id's own row is dropped once
+     * it is acknowledged. Returns null if the tombstone has to take the id.
+     */
+    private @Nullable StoredRequestId rowForIdOfDelete(
+            Operation write, PrimaryRole role, @Nullable RequestId id, Version version) {
+        return id != null
+                        && RequestIds.acknowledgesPromptly(write.request(), id)
+                        && log.acceptsIdsBesideDeletes()
+                        && admission.hasSpaceForIdOfDelete(role)
+                ? new StoredRequestId(id, version, RequestResult.DELETED)
+                : null;
+    }
+
+    private void releaseAcknowledgedIds(LogEntry entryOfVerb) {
+        if (log.acceptsIdsBesideDeletes()) {
+            entryOfVerb.releaseAcknowledgedIds();
+        }
     }
 
     /**
@@ -264,6 +293,7 @@ public final class Committer {
             }
             LogEntry entry = log.newEntry(role);
             entry.addResult(write.key(), id, result, null);
+            releaseAcknowledgedIds(entry);
             replyOnCommit(entry, write, role.newest(), reply.apply(found));
             log.append(entry);
         }

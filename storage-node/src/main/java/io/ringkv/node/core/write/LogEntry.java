@@ -26,6 +26,8 @@ import java.util.List;
 
 /** The records of one atomic entry of a slot's log. Adding a record takes a log position, so the entry must be appended. */
 final class LogEntry {
+    /** More than one, because some ids are never acknowledged, and each of them uses up a turn. */
+    private static final int KEYS_CHECKED_PER_ID = 2;
 
     private final PrimaryRole role;
     private final RequestIds requestIds;
@@ -116,15 +118,15 @@ final class LogEntry {
 
     /**
      * An acknowledged request id is dropped by the next record for its key. A key that is written only once would keep
-     * its id for the life of the session, so each new id adds an empty record for one such key.
+     * its id for the life of the session, so each new id adds empty records for such keys.
      */
     void releaseAcknowledgedIds() {
-        Key key = role.hasStoredIds()
-                ? role.storedIds().nextAcknowledgedKey(requestIds::isAcknowledged)
-                : null;
-        if (key != null
-                && records.stream().noneMatch(record -> Arrays.equals(record.key(), key.bytes()))) {
-            addNote(key, null);
+        for (int i = 0; i < KEYS_CHECKED_PER_ID && role.hasStoredIds(); i++) {
+            Key key = role.storedIds().nextAcknowledgedKey(requestIds::isAcknowledged);
+            if (key != null
+                    && records.stream().noneMatch(each -> Arrays.equals(each.key(), key.bytes()))) {
+                addNote(key, null);
+            }
         }
     }
 

@@ -205,6 +205,10 @@ public final class SlotLog {
         return views.view().format() >= Formats.COLLECTIONS;
     }
 
+    boolean acceptsIdsBesideDeletes() {
+        return views.view().format() >= Formats.IDS_BESIDE_DELETES;
+    }
+
     boolean acceptsKeys(List<OperationRows.Written> written) {
         int format = views.view().format();
         return format >= Formats.LONG_KEYS

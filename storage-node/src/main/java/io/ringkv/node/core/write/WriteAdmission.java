@@ -164,6 +164,11 @@ public final class WriteAdmission {
         return refuseIfBelowReserve(operation, bounds.storeReserveBytes() / 2);
     }
 
+    /** Whether a delete, which is never refused, may add a row for its request id. */
+    boolean hasSpaceForIdOfDelete(PrimaryRole role) {
+        return hasSpaceForIds(role) && rows.bytesLeft() >= bounds.storeReserveBytes() / 2;
+    }
+
     /** Checks that the slot can store one more request id. If it cannot, refuses the operation and returns false. */
     boolean admitRequestId(Operation operation, PrimaryRole role) {
         // A node acknowledges its ids with its next write, so they take next to no space.

@@ -139,6 +139,21 @@ class RequestIdsTest {
     }
 
     @Test
+    void the_next_primary_recognises_a_delete_whose_id_has_its_own_row() {
+        ScriptedPrimary first = ScriptedPrimary.create();
+        String delete = "DELETE --request-id=1700000000000-a-2 --settled=1 user:alice";
+        first.execute("PUT user:alice a");
+        Reply original = first.execute(delete);
+        first.execute("PUT user:alice b");
+        assertThat(first.rows()).allMatch(row -> row.requestId() == null);
+
+        ScriptedPrimary next = ScriptedPrimary.successorWith(first.records());
+
+        assertThat(next.execute(delete).field("v")).isEqualTo(original.field("v"));
+        assertThat(next.execute("GET user:alice").block()).asString().isEqualTo("b");
+    }
+
+    @Test
     void the_number_of_ids_per_slot_is_limited() {
         NodeBounds smallBounds = new NodeBounds(0, 1 << 20, 1 << 10, 1 << 10, 1 << 20, 100, 2);
         ScriptedNode bounded = new ScriptedNode(TestConfigs.of(
