@@ -8,11 +8,13 @@ import io.ringkv.protocol.Formats;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 
 /** Scans by Redis clients, which send each page to another node. */
 class ScanScenarioTest {
@@ -72,6 +74,27 @@ class ScanScenarioTest {
     @Test
     void a_client_that_damages_its_cursors_gets_an_error() {
         assertThat(scan(0, cursor -> cursor & 0xffff_ffffL)).startsWith("ERR invalid cursor");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, true", "0, false", "1, false"})
+    void a_damaged_cursor_ends_a_scan_in_scripts_and_transactions_too(
+            int database, boolean inScript) {
+        String key = keys.get(0);
+        call(
+                0,
+                database,
+                keys.stream().limit(3).map(each -> "SET " + each + " v").toList());
+        List<String> page = inScript
+                ? List.of("EVAL return(redis.call('SCAN',123456786)) 1 " + key)
+                : List.of("MULTI", "SCAN 123456786", "GET " + key, "EXEC");
+
+        assertThat(call(0, database, page)).contains(key);
+        assertThat(Stream.generate(() -> call(0, database, page))
+                        .limit(300)
+                        .filter(reply -> reply.contains("ERR invalid cursor"))
+                        .findFirst())
+                .isPresent();
     }
 
     @Test

@@ -18,6 +18,12 @@ public record KeyScan(
         byte @Nullable [] pattern,
         long count,
         @Nullable String type) {
+    /** People type such cursors, and Redis takes any. */
+    public static final long MADE_UP_CURSOR_MAX = 1 << 16;
+
+    public static final String POSITION_LOST =
+            "invalid cursor: the scan has lost its position too often. Start again at 0, and pass each cursor on unchanged";
+
     public static KeyScan parse(Args args) throws RespException {
         String cursor = args.text(1);
         if (!cursor.matches("[0-9]{1,20}") || new BigInteger(cursor).bitLength() > Long.SIZE) {

@@ -75,7 +75,7 @@ public interface KeyStore extends PageStore {
         return row != null && (filter.type() == null || row.type() == filter.type());
     }
 
-    /** Returns where the page of a {@link #cursorOf cursor} starts; null if the caller must search for its key. */
+    /** Returns where the page of a {@link #cursorOf cursor} starts; no bytes if the scan starts again, and null if the caller must search for its key. */
     default byte @Nullable [] startOfPage(long cursor) {
         return null;
     }

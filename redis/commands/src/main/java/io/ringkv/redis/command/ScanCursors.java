@@ -13,7 +13,13 @@ final class ScanCursors {
     /** Lua prints numbers with 14 digits, so a script gets only these bits. */
     private static final long SCRIPT_BITS = (1L << 46) - 1;
 
+    /** An operation may be evaluated several times, each with the same cursor. */
+    private static final int RESTARTS_MAX = 100;
+
     private final Map<Long, byte[]> keys = new LinkedHashMap<>();
+
+    /** How often each of the last cursors without a key has restarted a scan. */
+    private final Map<Long, Integer> restarts = new LinkedHashMap<>();
 
     /** Returns the cursor that continues after this key. */
     long after(byte[] key, KeyStore store, boolean inScript) {
@@ -24,8 +30,27 @@ final class ScanCursors {
 
     private void remember(long hash, byte[] key) {
         keys.put(hash, key);
-        if (keys.size() > CURSORS_MAX) {
-            keys.remove(keys.keySet().iterator().next());
+        restarts.remove(hash);
+        dropOldest(keys);
+    }
+
+    private static void dropOldest(Map<Long, ?> cursors) {
+        if (cursors.size() > CURSORS_MAX) {
+            cursors.remove(cursors.keySet().iterator().next());
+        }
+    }
+
+    /**
+     * A scan that deletes its keys may restart on every page, and still ends. Only one that returns to the same lost cursor
+     * makes no progress.
+     */
+    private void countRestart(long hash) throws RespException {
+        if (restarts.getOrDefault(hash, 0) == RESTARTS_MAX) {
+            throw new RespException("ERR " + KeyScan.POSITION_LOST);
+        }
+        if (hash > KeyScan.MADE_UP_CURSOR_MAX) {
+            restarts.merge(hash, 1, Integer::sum);
+            dropOldest(restarts);
         }
     }
 
@@ -40,6 +65,9 @@ final class ScanCursors {
         if (cursor != 0 && !keys.containsKey(hash)) {
             byte[] start = inScript ? null : store.startOfPage(cursor);
             if (start != null) {
+                if (start.length == 0) {
+                    countRestart(hash);
+                }
                 return Arrays.compareUnsigned(start, prefix) < 0 ? prefix : start;
             }
             store.forEachPossibleKey(filter, prefix, key -> {
@@ -52,6 +80,9 @@ final class ScanCursors {
             });
         }
         byte[] last = keys.get(hash);
+        if (last == null) {
+            countRestart(hash);
+        }
         return last == null || Arrays.compareUnsigned(last, prefix) < 0
                 ? prefix
                 : Arrays.copyOf(last, last.length + 1);

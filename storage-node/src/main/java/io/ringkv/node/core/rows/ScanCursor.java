@@ -2,6 +2,7 @@ package io.ringkv.node.core.rows;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Formats;
+import io.ringkv.redis.command.KeyScan;
 
 /**
  * The numbers that stand for keys as SCAN cursors. A cursor has 53 bits, because some clients keep it in a double.
@@ -20,9 +21,6 @@ public final class ScanCursor {
     private static final int KEY_SHIFT = 3;
     private static final int SLOT_SHIFT = BITS - Integer.numberOfTrailingZeros(Slots.COUNT);
     private static final int LONG_SLOT_SHIFT = 48;
-
-    /** People type such numbers, and Redis takes any. */
-    private static final long MADE_UP_MAX = 1 << 16;
 
     private ScanCursor() {}
 
@@ -67,7 +65,7 @@ public final class ScanCursor {
     }
 
     public static int passOf(long cursor) {
-        return isShort(cursor) && cursor > MADE_UP_MAX
+        return isShort(cursor) && cursor > KeyScan.MADE_UP_CURSOR_MAX
                 ? Math.max(FIRST_PASS, (int) (cursor >>> 1 & LAST_PASS))
                 : FIRST_PASS;
     }

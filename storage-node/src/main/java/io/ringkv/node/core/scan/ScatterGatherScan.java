@@ -12,6 +12,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.command.KeyScan;
 
 import org.jspecify.annotations.Nullable;
 
@@ -176,9 +177,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
             return null;
         }
         if (!ScanCursor.mayStartAgain(unresolvedCursor)) {
-            return Reply.error(
-                    ErrorCode.BAD_ARGUMENT,
-                    "invalid cursor: the scan has lost its position too often. Start again at 0, and pass each cursor on unchanged");
+            return Reply.error(ErrorCode.BAD_ARGUMENT, KeyScan.POSITION_LOST);
         }
         // Starting again returns keys twice, but skips none.
         unresolvedCursor = 0;

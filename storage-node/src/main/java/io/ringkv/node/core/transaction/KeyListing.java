@@ -3,6 +3,7 @@ package io.ringkv.node.core.transaction;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.multikey.KeyMerge;
 import io.ringkv.node.core.multikey.OperationRows;
+import io.ringkv.node.core.rows.ScanCursor;
 import io.ringkv.node.core.scan.KeyCounts;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -120,12 +121,14 @@ final class KeyListing {
                 .option(Option.LIMIT, 1)
                 .option(Option.CURSOR, KeyText.NUMERIC_CURSOR_PREFIX + Long.toString(cursor)));
         List<ListedKey> keys = ListedKeys.decode(Objects.requireNonNull(page.block()));
-        if (!keys.isEmpty()) {
+        String next = page.field("cursor");
+        boolean hasRestarted = next != null
+                && ScanCursor.passOf(Long.parseLong(next.substring(1))) > ScanCursor.passOf(cursor);
+        if (!keys.isEmpty() && !hasRestarted) {
             return keys.get(0).key();
         }
-        // After a timeout the scan starts again, because it may repeat keys but not skip any.
-        byte[] bound =
-                new byte[page.field("cursor") == null ? run.limits.protocol().keyBytesMax() : 0];
+        // After a timeout the scan starts again too, because it may repeat keys but not skip any.
+        byte[] bound = new byte[next == null ? run.limits.protocol().keyBytesMax() : 0];
         Arrays.fill(bound, (byte) -1);
         return bound;
     }
