@@ -106,6 +106,21 @@ class RedisRepliesScenarioTest {
     }
 
     @Test
+    void a_pipeline_that_outruns_the_replicas_waits_for_them() {
+        List<SimHost> followers = script.replicasOf("k").subList(1, 3);
+        RedisClient client = script.redis(script.primaryOf("k"));
+        followers.forEach(SimHost::pause);
+        for (int i = 0; i < 100; i++) {
+            client.send("SET {k}" + i, "x".repeat(10_000));
+        }
+        script.seconds(0.2);
+        followers.forEach(SimHost::resume);
+
+        script.waitFor("the replies", () -> client.received().size() == 100);
+        assertThat(client.received()).containsOnly("OK");
+    }
+
+    @Test
     void a_slot_does_not_keep_the_settled_request_ids_of_keys_that_are_written_once() {
         SimHost node = nodes.get(0);
         String session = script.session() + "-a-";

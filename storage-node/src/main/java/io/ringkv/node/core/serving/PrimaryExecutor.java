@@ -3,7 +3,6 @@ package io.ringkv.node.core.serving;
 import io.ringkv.node.core.cluster.DurableView;
 import io.ringkv.node.core.primary.Follower;
 import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.read.ReadConfirmation;
 import io.ringkv.node.core.request.Operation;
 import io.ringkv.node.core.rows.AccessTimes;
 import io.ringkv.node.core.rows.Key;
@@ -24,7 +23,6 @@ final class PrimaryExecutor {
     private final DurableView views;
     private final WritePath writes;
     private final LocalReads localReads;
-    private final ReadConfirmation reads;
     private final AttemptGate gate;
     private final PropagatedTerms propagatedTerms = new PropagatedTerms();
     private boolean writesHeld;
@@ -35,14 +33,12 @@ final class PrimaryExecutor {
             DurableView views,
             WritePath writes,
             LocalReads localReads,
-            ReadConfirmation reads,
             AttemptGate gate) {
         this.rows = rows;
         this.accessTimes = accessTimes;
         this.views = views;
         this.writes = writes;
         this.localReads = localReads;
-        this.reads = reads;
         this.gate = gate;
     }
 
@@ -85,16 +81,14 @@ final class PrimaryExecutor {
     }
 
     /**
-     * If replicas that are UP cannot be reached, a reconnect or a failover is near, and a numbered write waits for it. A retry
-     * always waits, because its refusal would leave the outcome unknown.
+     * The client of a numbered write does not retry, so the write waits for replicas that are UP: they will catch up, reconnect
+     * or fail over. A retry always waits, because its refusal would leave the outcome unknown.
      */
     private boolean awaitsReplicas(long now, Operation write, PrimaryRole role) {
-        if (AttemptGate.isRetry(write)) {
-            return !writes.admission.canReplicate(now, role);
-        }
         return write.attempt() != null
-                && reads.unreachableReason(now, write.level(), role) != null
-                && Majority.of(role.assignment().voters(), views.view()::isUp);
+                && !writes.admission.canReplicate(now, role)
+                && (AttemptGate.isRetry(write)
+                        || Majority.of(role.assignment().voters(), views.view()::isUp));
     }
 
     void execute(long now, Operation operation, PrimaryRole role) {

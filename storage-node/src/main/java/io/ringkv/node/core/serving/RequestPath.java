@@ -89,7 +89,7 @@ public final class RequestPath implements StatsSource {
                 storage.readRepairQueue(),
                 cluster.clock());
         PrimaryExecutor executor = new PrimaryExecutor(
-                storage.rows(), storage.accessTimes(), views, writes, localReads, reads, gate);
+                storage.rows(), storage.accessTimes(), views, writes, localReads, gate);
         MgetReader mgetReader =
                 new MgetReader(views, storage, held, executor, reads, replies, load);
         data = new DataRequests(
