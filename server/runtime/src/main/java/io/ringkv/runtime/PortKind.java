@@ -10,11 +10,13 @@ public enum PortKind {
 
     /** Like {@link #REDIS}, but it refuses {@code CLUSTER}, so that no client switches to cluster mode. */
     REDIS_WITHOUT_CLUSTER("--redis-port"),
+
     /** Only RESP, as one node of a Redis Cluster. */
     REDIS_CLUSTER("--cluster-port"),
 
     /** Like {@link #REDIS_WITHOUT_CLUSTER}, but it reports the role of a replica, which Sentinel clients check. */
     REPLICA("--replica-port"),
+
     /** Only RESP, with the commands of a Redis Sentinel. */
     SENTINEL("--sentinel-port");
 
