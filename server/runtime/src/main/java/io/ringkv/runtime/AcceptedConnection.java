@@ -353,7 +353,9 @@ final class AcceptedConnection extends PausableConnection {
 
     @Override
     boolean watchesForClose() {
-        return (responder.blocked() != null || hasWaitingRedisCommand())
+        return (responder.blocked() != null
+                        || hasWaitingRedisCommand()
+                        || transportRequests.awaitsPasswordCheck())
                 && received().readableBytes() < READ_BYTES_MAX;
     }
 

@@ -7,6 +7,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.User;
+import io.ringkv.runtime.auth.PasswordRequests;
 
 /** Serves those requests of an inbound connection that do not go straight to the actor. */
 final class TransportRequests {
@@ -15,6 +16,7 @@ final class TransportRequests {
     private final Login login;
     private final String clientAddress;
     private final boolean loopback;
+    private boolean awaitsPasswordCheck;
 
     TransportRequests(
             AcceptedConnection connection,
@@ -27,6 +29,14 @@ final class TransportRequests {
         this.login = login;
         this.clientAddress = clientAddress;
         this.loopback = loopback;
+    }
+
+    boolean awaitsPasswordCheck() {
+        return awaitsPasswordCheck;
+    }
+
+    private boolean mayHaveLeft() {
+        return connection.isInputClosed() || connection.closing();
     }
 
     /** Returns false if the request is for the actor. */
@@ -65,8 +75,10 @@ final class TransportRequests {
      */
     private void servePasswordRequest(long sequence, Request request) {
         connection.blockReading();
+        awaitsPasswordCheck = true;
         String host = clientAddress.substring(0, Math.max(0, clientAddress.lastIndexOf(':')));
-        owner.passwordRequests().handle(login, request, host, next -> {
+        var client = new PasswordRequests.Client(host, this::mayHaveLeft, next -> {
+            awaitsPasswordCheck = false;
             connection.unblockReading();
             if (next instanceof Request hashedRequest && !connection.closing()) {
                 owner.turns()
@@ -81,5 +93,6 @@ final class TransportRequests {
             }
             connection.checkResume();
         });
+        owner.passwordRequests().handle(login, request, client);
     }
 }

@@ -19,7 +19,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -34,14 +36,29 @@ public final class PasswordRequests {
     /** Logins that wait for the check of an earlier one with the same credentials. */
     private static final int JOINED_MAX = 20_000;
 
+    /**
+     * The sender of a request.
+     *
+     * @param address without the port
+     * @param mayHaveLeft whether it has closed its output
+     * @param callback receives the reply, wrapped in a {@code Refusal}, or the request to pass on; it may be called before
+     *     {@link #handle} returns
+     */
+    public record Client(String address, BooleanSupplier mayHaveLeft, Consumer<Inbound> callback) {
+        private void respond(Reply reply) {
+            callback.accept(Refusal.of(reply, false));
+        }
+    }
+
+    private record Waiter(Client client, Consumer<@Nullable StoredPassword> onChecked) {}
+
     private final PasswordWorker worker;
     private final VerifiedPasswordCache verified = new VerifiedPasswordCache();
     /**
-     * The callbacks that wait for each pending password check. After a restart, many clients log in with the same
+     * The logins that wait for each pending password check. After a restart, many clients log in with the same
      * credentials at once.
      */
-    private final Map<String, List<Consumer<@Nullable StoredPassword>>> pendingChecks =
-            new HashMap<>();
+    private final Map<String, List<Waiter>> pendingChecks = new HashMap<>();
 
     private final Map<String, Long> failures =
             new TreeMap<>(Map.of("password", 0L, "user", 0L, "busy", 0L));
@@ -57,68 +74,56 @@ public final class PasswordRequests {
         return Map.copyOf(failures);
     }
 
-    /**
-     * Handles a request.
-     *
-     * @param login the connection's login state
-     * @param address the client's address, without the port
-     * @param callback receives the reply, wrapped in a {@code Refusal}, or the request to pass on; it may be called before
-     *     this method returns
-     */
+    /** Handles the request of a client that has no connection of its own. */
     public void handle(Login login, Request request, String address, Consumer<Inbound> callback) {
+        handle(login, request, new Client(address, () -> false, callback));
+    }
+
+    public void handle(Login login, Request request, Client client) {
         if (request.verb() == Verb.AUTH) {
             int last = request.arguments().size() - 1;
             String name = last == 0 ? User.DEFAULT : request.argument(0);
-            logIn(login, name, request.arguments().get(last), address, callback);
+            logIn(login, name, request.arguments().get(last), client);
         } else {
-            setUser(login.users(), request, address, callback);
+            setUser(login.users(), request, client);
         }
-    }
-
-    private static void respond(Consumer<Inbound> callback, Reply reply) {
-        callback.accept(Refusal.of(reply, false));
     }
 
     // ---- AUTH
 
-    private void logIn(
-            Login login, String name, byte[] password, String address, Consumer<Inbound> callback) {
+    private void logIn(Login login, String name, byte[] password, Client client) {
         if (!login.users().areKnown()) {
             // Released clients retry a login only if the server reports that it is busy.
-            respond(
-                    callback,
-                    Reply.error(ErrorCode.OVERLOADED, Login.USERS_UNKNOWN)
-                            .with("retry-after", "1s"));
+            client.respond(Reply.error(ErrorCode.OVERLOADED, Login.USERS_UNKNOWN)
+                    .with("retry-after", "1s"));
             return;
         }
         User user = enabledUser(login, name);
         if (user != null && user.nopass()) {
-            respond(callback, loggedIn(login, user));
+            client.respond(loggedIn(login, user));
             return;
         }
         byte[] digest = PasswordRule.digestOf(password);
         String attempt = verified.keyOf(name, digest);
         StoredPassword known = verified.find(attempt);
         if (user != null && known != null && user.passwords().contains(known)) {
-            respond(callback, loggedIn(login, user));
+            client.respond(loggedIn(login, user));
             return;
         }
         List<StoredPassword> stored = user == null ? List.of(DECOY) : user.passwords();
         String reason = user == null ? "user" : "password";
-        boolean accepted = check(attempt, stored, digest, address, matching -> {
+        Waiter waiter = new Waiter(client, matching -> {
             // The user may have changed meanwhile.
             User currentUser = enabledUser(login, name);
-            respond(
-                    callback,
+            client.respond(
                     currentUser != null
                                     && matching != null
                                     && currentUser.passwords().contains(matching)
                             ? loggedIn(login, currentUser)
                             : refused(reason));
         });
-        if (!accepted) {
-            failures.merge("busy", 1L, Long::sum);
-            respond(callback, busy());
+        if (!check(attempt, stored, digest, waiter)) {
+            refuseAsBusy(client);
         }
     }
 
@@ -128,34 +133,43 @@ public final class PasswordRequests {
     }
 
     private boolean check(
-            String attempt,
-            List<StoredPassword> stored,
-            byte[] digest,
-            String address,
-            Consumer<@Nullable StoredPassword> callback) {
-        List<Consumer<@Nullable StoredPassword>> others = pendingChecks.get(attempt);
+            String attempt, List<StoredPassword> stored, byte[] digest, Waiter waiter) {
+        List<Waiter> others = pendingChecks.get(attempt);
         if (others != null) {
             if (joined == JOINED_MAX) {
                 return false;
             }
             joined++;
-            others.add(callback);
+            others.add(waiter);
             return true;
         }
-        boolean submitted = worker.submit(address, () -> matching(stored, digest), matching -> {
-            if (!matching.isEmpty()) {
-                verified.add(attempt, matching.get(0));
-            }
-            List<Consumer<@Nullable StoredPassword>> all = pendingChecks.remove(attempt);
-            if (all != null) {
-                joined -= all.size() - 1;
-                all.forEach(one -> one.accept(matching.isEmpty() ? null : matching.get(0)));
-            }
-        });
+        List<Waiter> all = new ArrayList<>(List.of(waiter));
+        boolean submitted = worker.submit(
+                waiter.client.address,
+                () -> matching(stored, digest),
+                matching -> {
+                    matching.forEach(password -> verified.add(attempt, password));
+                    takeWaiters(attempt)
+                            .forEach(one -> one.onChecked.accept(
+                                    matching.isEmpty() ? null : matching.get(0)));
+                },
+                () -> all.stream().allMatch(one -> one.client.mayHaveLeft.getAsBoolean()),
+                () -> takeWaiters(attempt).forEach(one -> refuseAsBusy(one.client)));
         if (submitted) {
-            pendingChecks.put(attempt, new ArrayList<>(List.of(callback)));
+            pendingChecks.put(attempt, all);
         }
         return submitted;
+    }
+
+    private List<Waiter> takeWaiters(String attempt) {
+        List<Waiter> all = Objects.requireNonNull(pendingChecks.remove(attempt));
+        joined -= all.size() - 1;
+        return all;
+    }
+
+    private void refuseAsBusy(Client client) {
+        failures.merge("busy", 1L, Long::sum);
+        client.respond(busy());
     }
 
     /** Returns the stored password that matches the digest, or an empty list. */
@@ -187,7 +201,7 @@ public final class PasswordRequests {
 
     // ---- SET_USER
 
-    private void setUser(Users users, Request request, String address, Consumer<Inbound> callback) {
+    private void setUser(Users users, Request request, Client client) {
         String name = request.argument(0);
         List<String> rules = new ArrayList<>();
         for (int i = 1; i < request.arguments().size(); i++) {
@@ -197,17 +211,23 @@ public final class PasswordRequests {
             List<String> others = PasswordRule.withoutPasswordRules(rules);
             Users unused = users.with(name, others);
             if (others.size() == rules.size()) {
-                callback.accept(request);
+                client.callback.accept(request);
                 return;
             }
         } catch (BadRuleException e) {
-            respond(callback, refused(e));
+            client.respond(refused(e));
             return;
         }
         User before = users.find(name);
         List<StoredPassword> stored = before == null ? List.of() : before.passwords();
-        if (!worker.submit(address, () -> withHashes(name, rules, stored), callback)) {
-            respond(callback, busy());
+        Runnable refuse = () -> client.respond(busy());
+        if (!worker.submit(
+                client.address,
+                () -> withHashes(name, rules, stored),
+                client.callback,
+                client.mayHaveLeft,
+                refuse)) {
+            refuse.run();
         }
     }
 

@@ -1,14 +1,17 @@
 package io.ringkv.runtime.auth;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -26,11 +29,14 @@ public final class PasswordWorker implements AutoCloseable {
     private static final int FEW_JOBS = 4;
     private static final long IDLE_SECONDS = 10;
 
+    /** @param work returns its callback */
+    private record Job(Supplier<Runnable> work, BooleanSupplier mayHaveLeft, Runnable onDropped) {}
+
     private final Executor loop;
     private final ThreadPoolExecutor thread;
 
     /** The addresses in the order of their turns. The first job of the first one is running. */
-    private final Map<String, Deque<Supplier<Runnable>>> waiting = new LinkedHashMap<>();
+    private final Map<String, Deque<Job>> waiting = new LinkedHashMap<>();
 
     private int allWaiting;
 
@@ -46,17 +52,29 @@ public final class PasswordWorker implements AutoCloseable {
         thread.allowCoreThreadTimeOut(true);
     }
 
-    /** Returns false, and does nothing, if the queue or this address's share of it is full. */
-    <T> boolean submit(String address, Supplier<T> work, Consumer<T> callback) {
+    /**
+     * Returns false, and does nothing, if the queue or this address's share of it is full.
+     *
+     * @param mayHaveLeft whether the client has closed its output
+     * @param onDropped runs instead of the work if many such clients are waiting
+     */
+    <T> boolean submit(
+            String address,
+            Supplier<T> work,
+            Consumer<T> callback,
+            BooleanSupplier mayHaveLeft,
+            Runnable onDropped) {
         int own = waiting.containsKey(address) ? waiting.get(address).size() : 0;
         if (own >= WAITING_PER_ADDRESS_MAX
                 || allWaiting >= WAITING_MAX - (own < FEW_JOBS ? 0 : RESERVED)) {
             return false;
         }
-        waiting.computeIfAbsent(address, any -> new ArrayDeque<>()).add(() -> {
+        Supplier<Runnable> withCallback = () -> {
             T result = work.get();
             return () -> callback.accept(result);
-        });
+        };
+        waiting.computeIfAbsent(address, any -> new ArrayDeque<>())
+                .add(new Job(withCallback, mayHaveLeft, onDropped));
         if (++allWaiting == 1) {
             startNext();
         }
@@ -65,7 +83,7 @@ public final class PasswordWorker implements AutoCloseable {
 
     private void startNext() {
         String address = waiting.keySet().iterator().next();
-        Supplier<Runnable> job = waiting.values().iterator().next().element();
+        Supplier<Runnable> job = waiting.values().iterator().next().element().work;
         thread.execute(() -> {
             Runnable callback = resultOf(job);
             loop.execute(() -> {
@@ -87,14 +105,28 @@ public final class PasswordWorker implements AutoCloseable {
     }
 
     private void endTurnOf(String address) {
-        Deque<Supplier<Runnable>> jobs = Objects.requireNonNull(waiting.remove(address));
+        Deque<Job> jobs = Objects.requireNonNull(waiting.remove(address));
         jobs.remove();
+        List<Job> dropped = removeAbandoned(jobs);
         if (!jobs.isEmpty()) {
             waiting.put(address, jobs);
         }
-        if (--allWaiting > 0) {
+        allWaiting -= 1 + dropped.size();
+        if (allWaiting > 0) {
             startNext();
         }
+        dropped.forEach(job -> job.onDropped.run());
+    }
+
+    /** A few stay, because a program like netcat closes its output and still reads the replies. */
+    private static List<Job> removeAbandoned(Deque<Job> jobs) {
+        List<Job> removed = new ArrayList<>();
+        int seen = 0;
+        for (int i = jobs.size(); i > 0; i--) {
+            Job job = jobs.remove();
+            (job.mayHaveLeft.getAsBoolean() && ++seen > FEW_JOBS ? removed : jobs).add(job);
+        }
+        return removed;
     }
 
     @Override

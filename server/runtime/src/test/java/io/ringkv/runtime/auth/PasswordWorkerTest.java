@@ -26,7 +26,8 @@ class PasswordWorkerTest {
     /** Returns how many jobs were queued. */
     private long submit(String address, int jobs) {
         return IntStream.range(0, jobs)
-                .filter(i -> worker.submit(address, () -> address, checked::add))
+                .filter(i ->
+                        worker.submit(address, () -> address, checked::add, () -> false, () -> {}))
                 .count();
     }
 
@@ -45,6 +46,21 @@ class PasswordWorkerTest {
         finish(102);
 
         assertThat(checked).hasSize(102).startsWith("balancer", "other", "balancer", "other");
+    }
+
+    @Test
+    void clients_that_may_have_left_keep_only_a_few_places() throws InterruptedException {
+        List<String> dropped = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            worker.submit("a", () -> "left", checked::add, () -> true, () -> dropped.add("left"));
+        }
+        submit("a", 1);
+
+        finish(6);
+
+        assertThat(checked).endsWith("left", "a");
+        assertThat(dropped).hasSize(95);
+        assertThat(submit("a", 5_000)).isEqualTo(1_000);
     }
 
     @Test
