@@ -168,6 +168,23 @@ class MaintenanceScenarioTest {
         assertThat(sum("keys", "tombstones")).isLessThan(sessions.replies() * BATCH / 3);
     }
 
+    @Test
+    void keys_with_a_short_ttl_do_not_fill_a_store() {
+        script = start(new StoreLimit(200_000, Eviction.NOEVICTION));
+        String value = "x".repeat(1_000);
+        Loop sessions = new Loop(primary(), 2, n -> List.of("PSETEX " + TAG + n + " 10", value));
+
+        assertThat(peak(sessions, 600, "store-bytes")).isLessThan(200_000);
+    }
+
+    @Test
+    void large_values_are_freed_when_they_expire() {
+        String value = "x".repeat(5_000);
+        Loop pages = new Loop(primary(), 1, n -> List.of("PSETEX " + TAG + n + " 10", value));
+
+        assertThat(peak(pages, 200, "keys")).isLessThan(BATCH);
+    }
+
     @ParameterizedTest
     @EnumSource
     void flushed_keys_are_freed(Lock lock) {

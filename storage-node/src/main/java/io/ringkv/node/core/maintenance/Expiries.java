@@ -25,9 +25,9 @@ import java.util.Deque;
 
 /**
  * Active expiry: deletes expired values that no client accesses, to free their space. A slot is scanned once per interval, and
- * sooner if it is small or many of its keys have got an expiry since. Once clients depend on when keys expire, the scans also
- * look ahead and fill an {@link ExpiryQueue}. Hashes with expiring fields always go through that queue, and lose their expired
- * fields by ordinary commands.
+ * sooner if it is small or many of its keys have got an expiry since. Once clients depend on when keys expire, or space gets
+ * short, the scans also look ahead and fill an {@link ExpiryQueue}. Large values always go through that queue. So do hashes with
+ * expiring fields, which lose those by ordinary commands.
  */
 public final class Expiries extends SlotJob<Expiries.Task> {
     private static final int ROWS_PER_TURN = 100;
@@ -44,6 +44,9 @@ public final class Expiries extends SlotJob<Expiries.Task> {
 
     /** The same in a store that is about to refuse writes. */
     private static final int ROWS_PER_WRITE_IF_NEARLY_FULL = 16;
+
+    /** Scans are paid for in rows, so they come too late for a few large values among many small ones. */
+    private static final int LARGE_ROW_BYTES = 4 << 10;
 
     private static final long RETRY_MS = 100;
 
@@ -91,6 +94,7 @@ public final class Expiries extends SlotJob<Expiries.Task> {
     private final ClusterClock clock;
     private final SlotClaims claims;
     private final StoreCapacity capacity;
+    private final MaintenanceContext context;
     private long waitingBytes;
 
     Expiries(MaintenanceContext context, SlotClaims claims, OwnRequests ownRequests) {
@@ -108,9 +112,10 @@ public final class Expiries extends SlotJob<Expiries.Task> {
         this.clock = context.clock();
         this.claims = claims;
         this.capacity = context.capacity();
+        this.context = context;
     }
 
-    /** From now on, deletes keys as soon as they expire, for keyspace notifications and client-side caches. */
+    /** From now on, deletes keys as soon as they expire. */
     public void expirePromptly() {
         if (!isPrompt) {
             isPrompt = true;
@@ -135,9 +140,12 @@ public final class Expiries extends SlotJob<Expiries.Task> {
     }
 
     private boolean belongsInQueue(Row row, long nowMs) {
-        return (isPrompt || row.fieldExpiry() != null)
-                && row.nextExpiryMs() != Row.NEVER
-                && row.nextExpiryMs() <= nowMs + lookAheadMs;
+        return row.nextExpiryMs() != Row.NEVER
+                && row.nextExpiryMs() <= nowMs + lookAheadMs
+                && (isPrompt
+                        || row.fieldExpiry() != null
+                        || row.hasPages()
+                        || row.length() >= LARGE_ROW_BYTES);
     }
 
     @Override
@@ -145,6 +153,9 @@ public final class Expiries extends SlotJob<Expiries.Task> {
         tickMs = clock.millis(now);
         isQueueDue = true;
         queue.shrink();
+        if (!isPrompt && (capacity.isHalfFull() || context.refusesWrites())) {
+            expirePromptly();
+        }
         // Clients rely on each pass ending within its interval.
         pace.hurry();
         for (PrimaryRole role : passes.due(now)) {

@@ -26,4 +26,13 @@ public record MaintenanceContext(
         DurableView views,
         Peers peers,
         ClusterClock clock,
-        MemoryAccount memory) {}
+        MemoryAccount memory) {
+
+    /** Whether this node or another one is so full that writes are refused. */
+    boolean refusesWrites() {
+        return writes.admission.full()
+                || !capacity.evicts()
+                        && peers.all().stream()
+                                .anyMatch(peer -> peer.storeOverLimit().reported() > 0);
+    }
+}

@@ -60,12 +60,7 @@ final class TombstoneLimit {
     }
 
     private long spareBytes() {
-        boolean isPeerFull = !context.capacity().evicts()
-                && context.peers().all().stream()
-                        .anyMatch(peer -> peer.storeOverLimit().reported() > 0);
-        return isPeerFull || context.writes().admission.full()
-                ? 0
-                : context.capacity().spareBytes();
+        return context.refusesWrites() ? 0 : context.capacity().spareBytes();
     }
 
     private double wanted() {

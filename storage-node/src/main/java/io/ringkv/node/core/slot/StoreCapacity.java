@@ -103,6 +103,11 @@ public final class StoreCapacity {
         return evicts() ? spare : Math.max(0, Math.min(spare, bytesFree() / 2));
     }
 
+    /** Whether half of the space is used, in a store that refuses writes when it is full. */
+    public boolean isHalfFull() {
+        return !evicts() && bytesFree() < ofAllShards.sum();
+    }
+
     /** Whether the store will soon refuse writes if it keeps growing. */
     public boolean isNearlyFull() {
         return !evicts() && bytesFree() < stored.sum() / NEARLY_FULL_DIVISOR;
