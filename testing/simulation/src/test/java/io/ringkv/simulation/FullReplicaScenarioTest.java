@@ -1,9 +1,9 @@
 package io.ringkv.simulation;
 
-import io.ringkv.protocol.Option;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;

@@ -121,6 +121,33 @@ class RedisRepliesScenarioTest {
     }
 
     @Test
+    void a_replica_with_a_full_backlog_keeps_the_connection_of_forwarded_requests() {
+        SimHost primary = script.primaryOf("k");
+        SimHost slow = script.replicasOf("k").get(2);
+        // Unlike a write at the default level, this one cannot be retried.
+        Request.Builder put = Request.builder(Verb.PUT)
+                .argument(script.keyOf(slow))
+                .option(Option.LEVEL, "all")
+                .value(new byte[1]);
+        slow.pause();
+        var forwarded = script.begin(primary, put.build());
+        RedisClient client = script.redis(primary);
+        for (int i = 0; i < 130; i++) {
+            client.send("SET k", Integer.toString(i % 10).repeat(10_000));
+        }
+        script.waitFor("the replies", () -> client.received().size() == 130);
+        slow.resume();
+
+        script.waitFor("the forwarded write", () -> forwarded.get() != null);
+        assertThat(forwarded.get()).extracting(Reply::errorCode).isNull();
+        assertThat(script.logged()).anyMatch(line -> line.contains("suspending replication"));
+        assertThat(client.received()).containsOnly("OK");
+        script.seconds(3);
+        assertThat(script.cluster().replicas().differingSlot()).isNegative();
+        assertThat(script.broken()).isEmpty();
+    }
+
+    @Test
     void a_slot_does_not_keep_the_settled_request_ids_of_keys_that_are_written_once() {
         SimHost node = nodes.get(0);
         String session = script.session() + "-a-";

@@ -87,6 +87,7 @@ public final class Peer {
     private final Deque<Sent> inFlight = new ArrayDeque<>();
     private long firstInFlight;
     private long inFlightBytes;
+    private boolean hasOverflowed;
     private long transferBytes;
     private int transferChunks;
 
@@ -94,6 +95,17 @@ public final class Peer {
     private long lagMark;
 
     private long lagMarkedAt;
+
+    /** The first unacknowledged position at {@link #progressedAt}. */
+    private long progressMark;
+
+    private long progressedAt;
+
+    /** The end of the stream at {@link #drainsSince}. */
+    private long drainMark;
+
+    private long drainsSince;
+
     private byte[] records = new byte[RECORD_BUFFER_INITIAL_BYTES];
     private int recordsLength;
     private int recordsCount;
@@ -149,6 +161,7 @@ public final class Peer {
         firstInFlight = 0;
         addInFlight(-inFlightBytes);
         lagMark = 0;
+        drainMark = 0;
         transferBytes = 0;
         transferChunks = 0;
         recordsLength = 0;
@@ -288,6 +301,13 @@ public final class Peer {
         return inFlightBytes;
     }
 
+    /** Returns whether an operation has not fitted into the backlog since the last call. */
+    boolean takeOverflow() {
+        boolean result = hasOverflowed;
+        hasOverflowed = false;
+        return result;
+    }
+
     private void addInFlight(long bytes) {
         inFlightBytes += bytes;
         backlogMemory.add(bytes);
@@ -302,6 +322,29 @@ public final class Peer {
         return now - lagMarkedAt;
     }
 
+    /** Returns for how long the peer has acknowledged nothing of its backlog. Call it in every tick. */
+    long measureStall(long now) {
+        if (firstInFlight != progressMark || inFlight.isEmpty()) {
+            progressMark = firstInFlight;
+            progressedAt = now;
+        }
+        return now - progressedAt;
+    }
+
+    void startDraining(long now) {
+        drainMark = nextPosition();
+        drainsSince = now;
+    }
+
+    /** Whether the peer must acknowledge its backlog before it gets further records. */
+    public boolean isDraining() {
+        return firstInFlight < drainMark;
+    }
+
+    long drainsSince() {
+        return drainsSince;
+    }
+
     /** Returns the unacknowledged bytes of slot transfers. */
     public long transferBytes() {
         return transferBytes;
@@ -313,13 +356,18 @@ public final class Peer {
     }
 
     /**
-     * Flushes the current message if the records of one operation would make it too long. The records stay in one
-     * message, so that the peer gets all of them or none (rule G1).
+     * Makes room for the records of one operation. They stay in one message, so that the peer gets all of them or none (rule
+     * G1). Returns false if they would exceed the backlog's limit.
      */
-    public void flushIfNoSpaceFor(int bytes) {
+    public boolean tryMakeRoomFor(int bytes, long backlogBytesMax) {
+        if (inFlightBytes + bytes > backlogBytesMax) {
+            hasOverflowed = true;
+            return false;
+        }
         if (recordsLength + bytes > MESSAGE_BYTES_MAX) {
             flush();
         }
+        return true;
     }
 
     /** Adds a record to the message that is sent at the end of this event loop turn. */

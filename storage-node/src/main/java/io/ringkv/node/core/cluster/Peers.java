@@ -38,14 +38,20 @@ public final class Peers implements DurableView.Listener, StatsSource {
         void opened(long now, Peer peer);
 
         void lost(long now, Peer peer);
+
+        /** Called when a peer starts {@linkplain Peer#isDraining draining}. Its connection stays open. */
+        default void fellBehind(long now, Peer peer) {}
     }
 
     private static final int UNCONNECTED_CHARS_MAX = 4_000;
 
-    /** When the backlogs of all peers exceed the budget, those that are this late and this large are dropped. */
+    /** When the backlogs of all peers exceed the budget, those that are this late and this large get no more records. */
     private static final long LATE_NANOS = 2_000_000_000L;
 
     private static final long LATE_BYTES = 1 << 20;
+
+    /** By then, the forwarded requests behind a backlog have timed out. */
+    private static final long DRAIN_NANOS_MAX = 5_000_000_000L;
 
     private final NodeConfig config;
     private final Reservation backlogMemory;
@@ -263,13 +269,34 @@ public final class Peers implements DurableView.Listener, StatsSource {
         silence.tick(now);
         for (Peer peer : List.copyOf(peers.values())) {
             boolean late = peer.measureLag(now) > LATE_NANOS && peer.inFlightBytes() > LATE_BYTES;
+            boolean isStalled = peer.measureStall(now) > LATE_NANOS;
+            if (late && backlogMemory.mustShrink()) {
+                suspendReplication(now, peer, "it lags, and memory is low");
+            }
             if (peer.connection() >= 0 && isSilent(peer)) {
                 drop(now, peer, "it does not respond");
-            } else if (late && backlogMemory.mustShrink()) {
-                drop(now, peer, "it lags, and memory is low");
+            } else if (peer.isDraining()
+                    && (isStalled || now - peer.drainsSince() > DRAIN_NANOS_MAX)) {
+                drop(now, peer, "its replication backlog does not drain");
             }
         }
         connectMissing(now);
+    }
+
+    /**
+     * Closing the connection would free the backlog sooner. But it would also lose the replies to forwarded requests, which
+     * the reply cache cannot keep while memory is low.
+     */
+    private void suspendReplication(long now, Peer peer, String reason) {
+        if (peer.isDraining()) {
+            return;
+        }
+        String event = "suspending replication to " + peer.id() + ", because " + reason;
+        if (logFilter.shouldLog(now, event)) {
+            journal.event(event);
+        }
+        peer.startDraining(now);
+        listeners.forEach(listener -> listener.fellBehind(now, peer));
     }
 
     /** On a new connection, a large request would take as long again. A node that is down gets no extra time. */
@@ -279,10 +306,13 @@ public final class Peers implements DurableView.Listener, StatsSource {
         return silence.hasExpired(peer.lastReceivedAt() + transitNanos);
     }
 
-    /** Sends the turn's records, except to a peer whose backlog is above its limit. That one catches up later. */
+    /** Sends the turn's records. A peer whose backlog is full gets no further ones, and catches up later. */
     public void endTurn(long now) {
         List<Peer> tooFarBehind = new ArrayList<>(0);
         for (Peer peer : peers.values()) {
+            if (peer.takeOverflow()) {
+                suspendReplication(now, peer, "its backlog is full");
+            }
             if (peer.inFlightBytes() > config.bounds().peerBacklogBytes()) {
                 tooFarBehind.add(peer);
             } else {

@@ -259,7 +259,8 @@ public final class CatchUp implements StatsSource {
         nextCheckAt = now + RETRY_NANOS;
         for (Peer peer : followersOutOfSync.peers()) {
             peer.syncs().requestIfNeeded();
-            boolean canQuery = peer.ready() && !peersBeingQueried.contains(peer);
+            boolean canQuery =
+                    peer.ready() && !peer.isDraining() && !peersBeingQueried.contains(peer);
             List<Follower> due = canQuery ? followersOutOfSync.due(peer, now) : List.of();
             if (!due.isEmpty()) {
                 queryFollowers(now, peer, due);

@@ -283,8 +283,9 @@ public final class PrimaryRole extends WriteQuorum {
         int slow = 0;
         int fast = 1;
         for (Follower follower : followers) {
-            if (follower.isVoter() && follower.receivesRecords()) {
-                boolean isSlow = follower.peer().inFlightBytes() > backlogBytesMax;
+            boolean isDraining = follower.peer().isDraining();
+            if (follower.isVoter() && (follower.receivesRecords() || isDraining)) {
+                boolean isSlow = isDraining || follower.peer().inFlightBytes() > backlogBytesMax;
                 slow += isSlow ? 1 : 0;
                 fast += isSlow ? 0 : 1;
             }

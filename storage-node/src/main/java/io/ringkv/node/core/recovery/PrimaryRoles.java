@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Keeps this node's primary roles. It starts and ends roles when views arrive, and updates followers when their
@@ -176,15 +177,24 @@ public final class PrimaryRoles implements DurableView.Listener, Peers.Listener,
 
     @Override
     public void lost(long now, Peer peer) {
+        markOutOfSync(now, follower -> follower.peer() == peer);
+        if (recovery != null) {
+            recovery.peerLost(peer);
+        }
+    }
+
+    @Override
+    public void fellBehind(long now, Peer peer) {
+        markOutOfSync(now, follower -> follower.peer() == peer && follower.receivesRecords());
+    }
+
+    private void markOutOfSync(long now, Predicate<Follower> isAffected) {
         for (PrimaryRole role : roles) {
             for (Follower follower : role.followers()) {
-                if (follower.peer() == peer) {
+                if (isAffected.test(follower)) {
                     follower.outOfSync(now);
                 }
             }
-        }
-        if (recovery != null) {
-            recovery.peerLost(peer);
         }
     }
 

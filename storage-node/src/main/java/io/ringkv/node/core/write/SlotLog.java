@@ -64,6 +64,7 @@ public final class SlotLog {
     private final Rows rows;
     private final DurableView views;
     private final RequestIds requestIds;
+    private final long backlogBytesMax;
     private List<LocalWrite> writtenThisTurn = new ArrayList<>();
     private @Nullable AppendListener listener;
     private BiConsumer<PrimaryRole, byte[]> onNewGarbageList = (role, key) -> {};
@@ -77,10 +78,11 @@ public final class SlotLog {
     @SuppressWarnings("UnusedVariable")
     private long prefetchSink;
 
-    SlotLog(Rows rows, DurableView views, RequestIds requestIds) {
+    SlotLog(Rows rows, DurableView views, RequestIds requestIds, long backlogBytesMax) {
         this.rows = rows;
         this.views = views;
         this.requestIds = requestIds;
+        this.backlogBytesMax = backlogBytesMax;
     }
 
     /** Sets the listener that is notified of each appended record; null removes it. */
@@ -142,13 +144,17 @@ public final class SlotLog {
         }
         long sequence = records.get(last).row().sequence();
         for (Follower follower : role.followers()) {
-            if (follower.receivesRecords()) {
-                follower.peer().flushIfNoSpaceFor(bytes);
+            if (!follower.receivesRecords()) {
+                continue;
+            }
+            if (follower.peer().tryMakeRoomFor(bytes, backlogBytesMax)) {
                 for (int i = 0; i < last; i++) {
                     follower.peer().stream(recordFor(follower, records.get(i)), NON_FINAL_RECORD);
                 }
                 follower.peer().stream(
                         recordFor(follower, records.get(last)), new WriteEntry(follower, sequence));
+            } else {
+                follower.outOfSync(0);
             }
         }
         writtenThisTurn.add(new LocalWrite(role, sequence));

@@ -49,7 +49,7 @@ public final class WritePath {
         admission = new WriteAdmission(
                 rows, capacity, reads, replies, bounds, ports.memory().budget());
         messages = new UncommittedMessages(broker, replies, ports.memory());
-        log = new SlotLog(rows, views, requestIds);
+        log = new SlotLog(rows, views, requestIds, bounds.peerBacklogBytes());
         internal = new InternalWrites(rows, log, messages, clock);
         deferred = new DeferredWrites(rows, log, internal, bounds);
         committer = new Committer(
