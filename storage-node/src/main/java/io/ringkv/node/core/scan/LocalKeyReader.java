@@ -22,7 +22,8 @@ import java.util.List;
 
 /**
  * Reads the keys of this primary's slots, a bounded number at a time. Keys come from the store's ordered key list. A
- * row is read only for its value or type, or if a value of its slot may have expired or been flushed.
+ * row is read only for its value or type, or if a value of its slot may have expired or been flushed. Like any
+ * other read, it deletes the expired keys that it finds (rule D3).
  */
 final class LocalKeyReader {
     /** About a millisecond of work. Examining a key takes one step, and reading a row takes {@link #STEPS_PER_ROW}. */
@@ -60,7 +61,7 @@ final class LocalKeyReader {
     }
 
     /** @param limit the most keys to return */
-    PartialScan read(long now, KeyQuery query, long limit) {
+    PartialScan read(long now, KeyQuery query, long limit, DeferredExpiries deferred) {
         List<Found> found = new ArrayList<>();
         byte[] through = collect(query, limit, found);
         long nowMs = clock.millis(now);
@@ -89,6 +90,10 @@ final class LocalKeyReader {
                 if (query.deletes()) {
                     writes.internal.delete(candidate.role, key, row);
                     deleted += live ? 1 : 0;
+                } else if (!live && writes.isLocked(candidate.role)) {
+                    deferred.add(now, candidate.role.slotNumber(), candidate.key);
+                } else if (!live) {
+                    writes.internal.expire(candidate.role, key, row, nowMs);
                 }
                 if (query.deletes() || !live) {
                     continue;

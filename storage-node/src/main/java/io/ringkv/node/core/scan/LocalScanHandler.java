@@ -100,7 +100,8 @@ final class LocalScanHandler {
             readBarrier.add(now, deadline, resolve(number, request), onReply);
             return;
         }
-        readBarrier.add(now, deadline, scan(now, request).toReply(), onReply);
+        DeferredExpiries deferred = new DeferredExpiries(requests.data, onReply);
+        readBarrier.add(now, deadline, scan(now, request, deferred).toReply(), deferred::complete);
     }
 
     private Reply resolve(long cursor, Request request) {
@@ -120,7 +121,7 @@ final class LocalScanHandler {
         }
     }
 
-    private PartialScan scan(long now, Request request) {
+    private PartialScan scan(long now, Request request, DeferredExpiries deferred) {
         KeyQuery query = KeyQuery.of(request);
         Stream<PrimaryRole> withKeys = rolesOf(query.onlySlot()).stream()
                 .filter(role -> Slots.databaseOf(role.slotNumber()) == query.database()
@@ -133,7 +134,7 @@ final class LocalScanHandler {
         // The key list of an empty database may still have millions of flushed keys.
         return withKeys.findFirst().isEmpty()
                 ? new PartialScan(List.of(), null, 0)
-                : keys.read(now, query, Math.max(1, limit));
+                : keys.read(now, query, Math.max(1, limit), deferred);
     }
 
     /** @param slot -1 for all slots */

@@ -12,6 +12,7 @@ import io.ringkv.node.core.retry.Attempt;
 import io.ringkv.node.core.write.LongOperations;
 import io.ringkv.node.core.write.WriteGroups;
 import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Assignment;
@@ -116,6 +117,15 @@ public final class DataRequests implements LongOperations.Listener {
     public void submitMaintenance(long now, Request request) {
         admit(now, OperationReplies.MAINTENANCE, ++maintenanceRequests, request, null);
         routeArrivals(now);
+    }
+
+    /** Queues a request of this node itself behind those that wait for its slot. */
+    public void enqueue(long now, Request request, Consumer<Reply> onReply) {
+        Operation operation = admission.admit(
+                now, OperationReplies.MAINTENANCE, ++maintenanceRequests, request, null, onReply);
+        if (operation != null) {
+            held.add(now, operation);
+        }
     }
 
     /** @param operation null if it was refused */

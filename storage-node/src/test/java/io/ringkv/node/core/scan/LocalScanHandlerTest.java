@@ -11,10 +11,12 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.command.ScriptCall;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,11 +50,56 @@ class LocalScanHandlerTest {
         assertThat(keys(primary.execute(SCAN)))
                 .containsExactly("{user:alice}a", "{user:alice}b", "{user:alice}d");
         primary.node.seconds(0.2);
-        assertThat(keys(primary.execute(SCAN + " --reverse")))
-                .containsExactly("{user:alice}d", "{user:alice}a");
         assertThat(primary.execute("COUNT --forwarded --epoch=5").longField("keys", 0))
                 .as("an expired key counts until it is deleted")
                 .isEqualTo(3);
+        assertThat(keys(primary.execute(SCAN + " --reverse")))
+                .containsExactly("{user:alice}d", "{user:alice}a");
+    }
+
+    @Test
+    void a_key_that_a_scan_found_expired_stays_so_on_a_primary_whose_clock_is_behind() {
+        primary.execute("PUT --ttl=100ms" + KEY + " v");
+        primary.node.seconds(0.2);
+        assertThat(keys(primary.execute(SCAN))).isEmpty();
+
+        ScriptedPrimary next = ScriptedPrimary.successorWith(primary.records());
+        assertThat(next.execute("GET" + KEY).status()).isEqualTo(Status.NOT_FOUND);
+    }
+
+    /** The key expires after the script has begun. */
+    private Reply scanDuringLongScript(String command) {
+        primary.execute("PUT --ttl=100ms" + KEY + " v");
+        byte[] key = KEY.strip().getBytes(StandardCharsets.UTF_8);
+        String script = "redis.call('" + command + "', KEYS[1]) for i = 1, 500000 do end";
+        ScriptCall call = new ScriptCall(
+                false, script.getBytes(StandardCharsets.UTF_8), List.of(key), List.of());
+        primary.node.client(Request.builder(Verb.EVAL).argument(key).value(call.encode()));
+        primary.node.background.runNext();
+        primary.node.seconds(0.2);
+        primary.send(SCAN);
+        primary.acknowledgeAndConfirm();
+        assertThat(primary.node.clientReplies()).hasSize(1);
+
+        primary.node.background.notifyFinished(primary.node.now());
+        primary.acknowledgeAndConfirm();
+        primary.acknowledgeAndConfirm();
+        assertThat(primary.node.background.waiting()).as("restarted scripts").isZero();
+        assertThat(primary.node.clientReplies()).hasSize(3);
+        return primary.node.lastClientReply();
+    }
+
+    @Test
+    void an_expired_key_of_a_locked_slot_is_deleted_before_the_reply() {
+        assertThat(keys(scanDuringLongScript("get"))).isEmpty();
+        assertThat(primary.rows()).anyMatch(Row::isTombstone);
+    }
+
+    @Test
+    void a_scan_is_retried_if_a_long_script_has_kept_a_key_from_expiring() {
+        assertThat(scanDuringLongScript("persist").isError(ErrorCode.UNAVAILABLE))
+                .isTrue();
+        assertThat(keys(primary.execute(SCAN))).containsExactly(KEY.strip());
     }
 
     @Test
