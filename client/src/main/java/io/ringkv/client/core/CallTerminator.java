@@ -55,10 +55,8 @@ final class CallTerminator {
         if (refusal.errorClass() == ErrorClass.UNKNOWN) {
             return what + refusal.text();
         }
-        String last = refusal.isError()
-                ? "was refused, because " + refusal.text().replace("; nothing was applied", "")
-                : "changed nothing";
-        return what + "an earlier attempt got no reply, and the last one " + last;
+        return what + "an earlier attempt got no reply, and the last one was refused, because "
+                + refusal.text().replace("; nothing was applied", "");
     }
 
     /** Removes "nothing was applied" from an error, since that is meaningless for a read. */

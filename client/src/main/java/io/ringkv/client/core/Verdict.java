@@ -4,7 +4,6 @@ import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 
 /**
@@ -27,7 +26,9 @@ enum Verdict {
     static Verdict of(Request request, Reply reply, boolean mayBeApplied) {
         ErrorClass errorClass = reply.errorClass();
         if (errorClass == null) {
-            return mayBeApplied && hadNoEffect(request, reply) ? UNKNOWN : FINAL;
+            // A server stores the result under the request id even if nothing has changed, so an
+            // attempt that is still in flight cannot take effect later.
+            return FINAL;
         }
         return switch (errorClass) {
             case RETRY, BUSY -> RETRY;
@@ -41,17 +42,5 @@ enum Verdict {
     /** Whether the request is a write whose retry may have a further effect. Adding a coordinator is idempotent. */
     static boolean isWrite(Request request) {
         return request.changes() && request.verb() != Verb.ADD_COORDINATOR;
-    }
-
-    /** Whether this attempt changed nothing. An earlier attempt that is still in flight may yet change something. */
-    private static boolean hadNoEffect(Request request, Reply reply) {
-        boolean foundNothing = switch (request.verb()) {
-            case DELETE -> "0".equals(reply.field("existed"));
-            case EXPIRE, COPY, RENAME -> reply.status() == Status.NOT_FOUND;
-            case PERSIST ->
-                reply.status() == Status.NOT_FOUND || "0".equals(reply.field("changed"));
-            default -> false;
-        };
-        return reply.status() == Status.CONFLICT || foundNothing;
     }
 }

@@ -120,17 +120,16 @@ class ClientRetriesTest extends ClientCoreTestBase {
     }
 
     @Test
-    void anUnknownWriteStaysUnknownWhenTheRetryConflicts() {
+    void aRetryThatConflictsResolvesAnUnknownWrite() {
         put(true);
         servers.answer(Reply.error(ErrorCode.TIMEOUT, "too slow"));
         servers.advance(200);
         servers.answer(Reply.conflict());
-        assertThat(outcomes).containsExactly("unknown");
-        assertThat(whyUnknown).contains("no reply, and the last one changed nothing; read");
+        assertThat(outcomes).containsExactly("CONFLICT");
     }
 
     @Test
-    void anUnknownExpiryChangeStaysUnknownWhenTheRetryChangesNothing() {
+    void aRetryThatChangesNothingResolvesAnUnknownWrite() {
         Reply alreadyGone = Reply.ok().with("changed", "0");
         for (Reply repeat : List.of(Reply.notFound(), alreadyGone)) {
             submit(Request.builder(Verb.PERSIST).argument("k").build(), Route.PRIMARY, true);
@@ -138,7 +137,7 @@ class ClientRetriesTest extends ClientCoreTestBase {
             servers.advance(1000);
             servers.answer(repeat);
         }
-        assertThat(outcomes).containsExactly("unknown", "unknown");
+        assertThat(outcomes).containsExactly("NOT_FOUND", "OK");
     }
 
     @Test
