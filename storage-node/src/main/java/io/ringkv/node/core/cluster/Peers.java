@@ -268,6 +268,7 @@ public final class Peers implements DurableView.Listener, StatsSource {
     public void tick(long now) {
         silence.tick(now);
         for (Peer peer : List.copyOf(peers.values())) {
+            peer.roundTrip().tick(now);
             boolean late = peer.measureLag(now) > LATE_NANOS && peer.inFlightBytes() > LATE_BYTES;
             boolean isStalled = peer.measureStall(now) > LATE_NANOS;
             if (late && backlogMemory.mustShrink()) {

@@ -4,6 +4,10 @@ package io.ringkv.node.core.cluster;
  * A peer's round-trip time for read confirmations. The number of a confirmation round is the time at which it was sent.
  */
 public final class RoundTrip {
+    /** More than the network latency between any two regions. */
+    private static final long SLOW_NANOS = 500_000_000L;
+
+    private boolean isSlow;
     private long lastNanos;
     private long newestRound;
     private boolean isPending;
@@ -19,6 +23,15 @@ public final class RoundTrip {
         lastNanos = now - round;
         isPending = round < newestRound;
         pendingSince = now;
+    }
+
+    void tick(long now) {
+        isSlow = nanos(now) > SLOW_NANOS;
+    }
+
+    /** Whether the peer was overloaded or stalled at the last tick. */
+    public boolean isSlow() {
+        return isSlow;
     }
 
     /** Returns the latency of the last confirmation, or the age of the pending one if that is longer. */

@@ -261,7 +261,10 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
         }
         List<Follower> eligible = new ArrayList<>(2);
         for (Follower follower : role.followers()) {
-            if ((urgent || follower.index() == 0) && canBecomePrimary(follower)) {
+            // Requests would wait until an overloaded node has started their slot's term.
+            boolean isPreferred =
+                    follower.index() == 0 && !follower.peer().roundTrip().isSlow();
+            if ((urgent || isPreferred) && canBecomePrimary(follower)) {
                 eligible.add(follower);
             }
         }

@@ -67,6 +67,23 @@ class PrimaryHandoffTest {
     }
 
     @Test
+    void a_role_does_not_return_while_the_preferred_primary_answers_slowly() {
+        ScriptedNode node = ScriptedNode.in(view(5, 5, "n1", "n2"));
+        node.seconds(0.8);
+        node.coordinatorReplies(node.toCoordinator(Verb.HEARTBEAT), Reply.ok().with("epoch", 5));
+        node.seconds(0.4);
+        node.becomesPrimary();
+        node.seconds(0.3);
+        assertThat(hasRequestedHandoff(node)).isFalse();
+
+        for (int i = 0; i < 8; i++) {
+            node.seconds(0.1);
+            node.confirms("n2");
+        }
+        assertThat(requestedHandoff(node)).isEqualTo("n2 " + SLOT);
+    }
+
+    @Test
     void no_handoff_from_the_preferred_primary_or_to_a_lagging_one() {
         ScriptedNode preferred = primaryPreferring("n1");
         preferred.seconds(1.5);
