@@ -19,7 +19,13 @@ public final class MemberClient implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberClient.class);
 
     /** Each timeout has a connection of its own, because a request that times out closes it. */
-    public record Target(String cluster, String host, int port, Duration timeout) {}
+    public record Target(
+            String cluster, String host, int port, Duration timeout, Duration handshakeTimeout) {
+        /** Gives up soon on a server that does not answer, so that the caller can try another. */
+        public Target(String cluster, String host, int port, Duration timeout) {
+            this(cluster, host, port, timeout, Duration.ofSeconds(3));
+        }
+    }
 
     private final String secret;
     private final ServerTls tls;

@@ -18,7 +18,6 @@ import java.util.function.Function;
 
 /** Sends requests to other servers, on connections that stay open while a console polls. */
 final class MemberQueries implements Actor {
-    private static final long HANDSHAKE_NANOS_MAX = 3_000_000_000L;
     private static final long IDLE_NANOS_MAX = 30_000_000_000L;
     private static final int PENDING_MAX = 256;
 
@@ -37,7 +36,7 @@ final class MemberQueries implements Actor {
         }
 
         long timeoutNanos() {
-            return isReady ? target.timeout().toNanos() : HANDSHAKE_NANOS_MAX;
+            return (isReady ? target.timeout() : target.handshakeTimeout()).toNanos();
         }
     }
 

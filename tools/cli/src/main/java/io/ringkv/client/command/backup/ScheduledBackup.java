@@ -158,9 +158,14 @@ public final class ScheduledBackup {
                 HostAndPort to = Objects.requireNonNullElseGet(
                         node,
                         () -> new HostAndPort(job.node().host(), job.node().port()));
-                return client.send(
-                        new MemberClient.Target(job.cluster(), to.host(), to.port(), TIMEOUT),
-                        request);
+                // The first TLS handshake of this process takes seconds on a busy machine.
+                MemberClient.Target target = new MemberClient.Target(
+                        job.cluster(), to.host(), to.port(), TIMEOUT, TIMEOUT);
+                return client.send(target, request)
+                        .thenApply(reply -> node == null && reply.isError()
+                                ? reply.withText("the node at " + to + " did not start the backup: "
+                                        + reply.text())
+                                : reply);
             }
 
             @Override
