@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.BooleanSupplier;
 
 /**
  * Active expiry: deletes expired values that no client accesses, to free their space. A slot is scanned once per interval, and
@@ -94,7 +95,7 @@ public final class Expiries extends SlotJob<Expiries.Task> {
     private final ClusterClock clock;
     private final SlotClaims claims;
     private final StoreCapacity capacity;
-    private final MaintenanceContext context;
+    private final BooleanSupplier refusesWrites;
     private long waitingBytes;
 
     Expiries(MaintenanceContext context, SlotClaims claims, OwnRequests ownRequests) {
@@ -112,7 +113,7 @@ public final class Expiries extends SlotJob<Expiries.Task> {
         this.clock = context.clock();
         this.claims = claims;
         this.capacity = context.capacity();
-        this.context = context;
+        this.refusesWrites = context::refusesWrites;
     }
 
     /** From now on, deletes keys as soon as they expire. */
@@ -153,7 +154,7 @@ public final class Expiries extends SlotJob<Expiries.Task> {
         tickMs = clock.millis(now);
         isQueueDue = true;
         queue.shrink();
-        if (!isPrompt && (capacity.isHalfFull() || context.refusesWrites())) {
+        if (!isPrompt && (capacity.isHalfFull() || refusesWrites.getAsBoolean())) {
             expirePromptly();
         }
         // Clients rely on each pass ending within its interval.

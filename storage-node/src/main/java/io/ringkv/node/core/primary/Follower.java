@@ -12,8 +12,8 @@ import java.util.List;
 /**
  * The primary's state for one other replica of its slot. The state goes from OUT_OF_SYNC to REPORT_REQUESTED, COPYING
  * and IN_SYNC. It returns to OUT_OF_SYNC when the connection breaks, or the replica refuses a message or falls too
- * far behind. Records are sent only in COPYING and IN_SYNC. An acknowledgement counts only for a replication stream position at or after {@link
- * #validFrom} (rule W0).
+ * far behind. Records are sent only in COPYING and IN_SYNC. An acknowledgement counts only for a replication stream
+ * position at or after {@link #validFrom} (rule W0).
  */
 public final class Follower {
     public enum State {

@@ -125,7 +125,7 @@ class Format4DataTest {
             incremental = folders.max(Path::compareTo).orElseThrow();
         }
         assertThat(incremental.resolve("manifest.json")).content().contains("\"parent\"");
-        // The backup has its sparse string as one value, above the default limit of a small heap.
+        // The backup stores its sparse string whole, which exceeds the limit of a small heap.
         RealCluster.Options defaultLimits =
                 new RealCluster.Options(Map.of("KV_MAX_VALUE_BYTES", ""), List.of(), List.of());
         try (RealCluster cluster = RealCluster.embedded(1, defaultLimits, "n1");
