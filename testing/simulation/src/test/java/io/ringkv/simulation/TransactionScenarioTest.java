@@ -76,6 +76,22 @@ class TransactionScenarioTest {
     }
 
     @Test
+    void a_retry_that_a_full_store_refuses_is_known_to_have_failed() {
+        script.cut(cluster.nodeOfA, manager);
+        RedisClient client = script.redis(cluster.nodeOfA).send("MSETNX " + a + " 1 " + b + " 2");
+        script.seconds(0.1);
+        List<SimHost> survivors = List.of(cluster.nodeOfA, cluster.nodeOfB);
+        survivors.forEach(node -> script.cluster().core(node).diskFull(true));
+        script.cluster().kill(manager);
+        script.heal();
+        String reply = cluster.replyOf(client);
+        survivors.forEach(node -> script.cluster().core(node).diskFull(false));
+
+        assertThat(reply).startsWith("OOM");
+        assertThat(run("EXISTS $a $b")).containsExactly("0");
+    }
+
+    @Test
     void a_watched_key_of_another_slot_guards_the_transaction() {
         RedisClient client = script.redis(cluster.nodeOfA).send("WATCH " + b);
         cluster.replyOf(client);

@@ -85,6 +85,16 @@ final class TransactionSender implements Peers.Listener {
                 retry.markUncertain();
             }
         }
+
+        /** Returns the client's reply. */
+        Reply finishWith(Reply last) {
+            if (last.isError(ErrorCode.DISK_FULL) && request.has(Option.ID_OF_NODE)) {
+                // This refusal of a retry is stored under the id, so it holds for all attempts.
+                retry.finish();
+                return last;
+            }
+            return retry.finishWith(last.isError() ? last : forClient(request, last));
+        }
     }
 
     /** The transactions of one connection, in order. */
@@ -332,10 +342,7 @@ final class TransactionSender implements Peers.Listener {
         }
         // A request that has returned from its primary holds up its slot on this node instead.
         hasReleasedSlots |= transaction.origin != null || transaction.operation.retry() != null;
-        replies.complete(
-                transaction.operation,
-                transaction.retry.finishWith(
-                        reply.isError() ? reply : forClient(transaction.request, reply)));
+        replies.complete(transaction.operation, transaction.finishWith(reply));
     }
 
     /** A client that has sent {@code DELETE_ALL} gets none of the fields of a transaction. */
