@@ -13,9 +13,9 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.redis.session.ClientState;
-import io.ringkv.redis.session.CommandMonitor;
 import io.ringkv.redis.session.LastCommits;
-import io.ringkv.redis.session.ServerState;
+import io.ringkv.redis.state.CommandMonitor;
+import io.ringkv.redis.state.ServerState;
 
 import org.junit.jupiter.api.Test;
 

@@ -18,9 +18,9 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.session.ClientState;
-import io.ringkv.redis.session.CommandMonitor;
 import io.ringkv.redis.session.LastCommits;
 import io.ringkv.redis.session.Session;
+import io.ringkv.redis.state.CommandMonitor;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -14,8 +14,8 @@ import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.session.ClientState;
-import io.ringkv.redis.session.CommandMonitor;
 import io.ringkv.redis.session.LastCommits;
+import io.ringkv.redis.state.CommandMonitor;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The state that a cluster must reach within {@link #boundNanos} after the last fault: all replicas are identical. */
-final class Convergence {
+public final class Convergence {
     private static final long SECOND = 1_000_000_000L;
     private static final long DOWNTIME_NANOS_MAX = 8 * SECOND;
     private static final long RESTART_WAIT_NANOS = 60 * SECOND;
@@ -29,7 +29,7 @@ final class Convergence {
     private final SimSettings settings;
     private final SimCluster cluster;
 
-    Convergence(SimSettings settings, SimCluster cluster) {
+    public Convergence(SimSettings settings, SimCluster cluster) {
         this.settings = settings;
         this.cluster = cluster;
     }
@@ -67,7 +67,7 @@ final class Convergence {
                                 && cluster.core(node).epoch() == view.epoch());
     }
 
-    boolean reached() {
+    public boolean reached() {
         return everySlotServed()
                 && cluster.replicas().firstOutOfSyncSlot() < 0
                 && hasNoSuspectSlots()
@@ -102,7 +102,7 @@ final class Convergence {
     }
 
     /** Throws {@link SafetyViolation} if two replicas of a slot differ in any byte. */
-    void requireEqualBytes() {
+    public void requireEqualBytes() {
         View view = cluster.view();
         for (RowSpace space : List.of(RowSpace.DATA, RowSpace.REQUEST, RowSpace.TOMBSTONE)) {
             Map<String, String> allRows = new TreeMap<>();

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  *
  * @param minimal the run with minimal settings; the failed run itself if shrinking was skipped
  */
-record Failure(Simulation.Outcome run, Simulation.Outcome minimal) {
+public record Failure(Simulation.Outcome run, Simulation.Outcome minimal) {
     private static final int EVENTS_MAX = 40;
 
     /** @param skipShrinking whether to keep the settings; otherwise a few dozen runs search for minimal settings that fail */
@@ -55,7 +55,7 @@ record Failure(Simulation.Outcome run, Simulation.Outcome minimal) {
     }
 
     /** Returns the output of {@link #print} for a failed run, with the minimal settings that reproduce the failure. */
-    static String report(Simulation.Outcome failed) {
+    public static String report(Simulation.Outcome failed) {
         ByteArrayOutputStream report = new ByteArrayOutputStream();
         of(failed, false).print(new PrintStream(report, true, StandardCharsets.UTF_8));
         return report.toString(StandardCharsets.UTF_8);

@@ -57,7 +57,7 @@ public final class Simulation {
         }
 
         /** Drops the parts that only a failed run needs, for callers that keep many outcomes. */
-        Outcome summary() {
+        public Outcome summary() {
             return passed()
                     ? new Outcome(
                             settings,

@@ -5,7 +5,7 @@ import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.Sentinel;
 import io.ringkv.protocol.view.View;
 import io.ringkv.redis.command.Args;
-import io.ringkv.redis.session.ServerState;
+import io.ringkv.redis.state.ServerState;
 import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;

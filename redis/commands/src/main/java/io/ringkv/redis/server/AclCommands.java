@@ -24,9 +24,9 @@ import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.CommandPermissions;
-import io.ringkv.redis.session.AclLog;
 import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ReplyHandlers;
+import io.ringkv.redis.state.AclLog;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 

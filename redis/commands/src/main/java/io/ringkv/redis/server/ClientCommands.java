@@ -12,15 +12,15 @@ import static io.ringkv.redis.session.SessionHandler.session;
 
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
+import io.ringkv.redis.clients.ClientFilter;
+import io.ringkv.redis.clients.PauseOptions;
+import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.session.Call;
-import io.ringkv.redis.session.ClientFilter;
 import io.ringkv.redis.session.ClientState;
-import io.ringkv.redis.session.PauseOptions;
 import io.ringkv.redis.session.ReplyHandlers;
-import io.ringkv.redis.session.Tracking;
 import io.ringkv.redis.wire.RespException;
 
 import java.nio.charset.StandardCharsets;

@@ -19,8 +19,8 @@ import io.ringkv.protocol.keys.Glob;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.session.Call;
-import io.ringkv.redis.session.NodeReport;
 import io.ringkv.redis.session.ReplyHandlers;
+import io.ringkv.redis.state.NodeReport;
 import io.ringkv.redis.wire.RespException;
 
 import java.nio.charset.StandardCharsets;

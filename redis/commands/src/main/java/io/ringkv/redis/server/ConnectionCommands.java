@@ -23,9 +23,9 @@ import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ClientState;
-import io.ringkv.redis.session.RedisModule;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.session.SessionHandler;
+import io.ringkv.redis.state.RedisModule;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 

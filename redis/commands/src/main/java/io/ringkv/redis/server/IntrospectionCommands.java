@@ -18,7 +18,7 @@ import io.ringkv.redis.command.CommandTable;
 import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.command.KeySpec;
-import io.ringkv.redis.session.RedisModule;
+import io.ringkv.redis.state.RedisModule;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 

@@ -15,9 +15,9 @@ import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.session.Call;
-import io.ringkv.redis.session.LatencyMonitor;
-import io.ringkv.redis.session.NodeReport;
 import io.ringkv.redis.session.ReplyHandlers;
+import io.ringkv.redis.state.LatencyMonitor;
+import io.ringkv.redis.state.NodeReport;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 

@@ -13,7 +13,7 @@ import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.session.Call;
-import io.ringkv.redis.session.NodeReport;
+import io.ringkv.redis.state.NodeReport;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 

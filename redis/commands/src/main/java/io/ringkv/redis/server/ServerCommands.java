@@ -20,8 +20,8 @@ import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.InfoCommand;
-import io.ringkv.redis.session.RedisModule;
 import io.ringkv.redis.session.ReplyHandlers;
+import io.ringkv.redis.state.RedisModule;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 

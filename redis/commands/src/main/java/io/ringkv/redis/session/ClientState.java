@@ -7,8 +7,12 @@ import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.actor.BusyScript;
 import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.WallClock;
+import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
+import io.ringkv.redis.state.AclLog;
+import io.ringkv.redis.state.CommandMonitor;
+import io.ringkv.redis.state.ServerState;
 
 import org.jspecify.annotations.Nullable;
 

@@ -8,6 +8,8 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.BackupSchedule;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.state.AclLog;
+import io.ringkv.redis.state.NodeReport;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 

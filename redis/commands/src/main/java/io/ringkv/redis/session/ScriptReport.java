@@ -7,6 +7,8 @@ import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
+import io.ringkv.redis.state.AclLog;
+import io.ringkv.redis.state.CommandMonitor;
 import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;

@@ -10,6 +10,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.actor.WallClock;
+import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandExecutor;

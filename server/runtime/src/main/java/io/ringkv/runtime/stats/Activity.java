@@ -1,7 +1,7 @@
 package io.ringkv.runtime.stats;
 
 import io.ringkv.protocol.Item;
-import io.ringkv.redis.session.ServerState;
+import io.ringkv.redis.state.ServerState;
 
 /** What a whole process has done recently, for {@code HISTORY}, {@code EVENTS}, {@code HOT_KEYS} and Redis' logs. Thread-safe. */
 public record Activity(

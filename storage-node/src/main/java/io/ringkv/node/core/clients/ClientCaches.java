@@ -26,9 +26,9 @@ import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.view.Assignment;
+import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.ScriptCall;
-import io.ringkv.redis.session.Tracking;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

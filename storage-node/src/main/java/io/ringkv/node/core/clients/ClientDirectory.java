@@ -19,9 +19,9 @@ import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.redis.RedisCommands;
+import io.ringkv.redis.clients.ClientFilter;
+import io.ringkv.redis.clients.PauseOptions;
 import io.ringkv.redis.command.Args;
-import io.ringkv.redis.session.ClientFilter;
-import io.ringkv.redis.session.PauseOptions;
 import io.ringkv.redis.wire.CommandReader;
 import io.ringkv.redis.wire.RespException;
 

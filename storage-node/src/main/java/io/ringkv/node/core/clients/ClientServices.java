@@ -35,8 +35,8 @@ import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.message.Topic;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
-import io.ringkv.redis.session.Tracking;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespValue;
 

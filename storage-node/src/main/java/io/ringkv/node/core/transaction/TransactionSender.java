@@ -17,6 +17,8 @@ import io.ringkv.node.core.request.RequestIds;
 import io.ringkv.node.core.request.RetryState;
 import io.ringkv.node.core.serving.DataRequests;
 import io.ringkv.node.core.serving.RequestPath;
+import io.ringkv.node.core.transaction.manager.Transaction;
+import io.ringkv.node.core.transaction.manager.TransactionManager;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;

@@ -20,8 +20,8 @@ import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.OrderingBarrier;
 import io.ringkv.redis.RespCodec;
 import io.ringkv.redis.session.ClientState;
-import io.ringkv.redis.session.CommandMonitor;
 import io.ringkv.redis.session.LastCommits;
+import io.ringkv.redis.state.CommandMonitor;
 import io.ringkv.simulation.check.Invariants;
 
 import org.jspecify.annotations.Nullable;

@@ -15,7 +15,7 @@ import io.ringkv.protocol.codec.PushEncoder;
 import io.ringkv.protocol.codec.RequestEncoder;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.view.SlotTerms;
-import io.ringkv.redis.session.CommandMonitor;
+import io.ringkv.redis.state.CommandMonitor;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.settings.NetworkSettings;
 import io.ringkv.simulation.settings.SimSettings;

@@ -2,7 +2,7 @@ package io.ringkv.client.command.aof;
 
 import io.ringkv.client.command.content.RespFile;
 import io.ringkv.client.command.rdb.SnapshotLoader;
-import io.ringkv.client.command.redis.LoggedCommands;
+import io.ringkv.client.command.redis.live.LoggedCommands;
 
 import java.io.BufferedInputStream;
 import java.io.EOFException;

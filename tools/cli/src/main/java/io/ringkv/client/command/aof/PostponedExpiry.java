@@ -7,7 +7,7 @@ import io.ringkv.client.command.content.CollectionReader;
 import io.ringkv.client.command.content.CommandServer;
 import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.content.Window;
-import io.ringkv.client.command.redis.LoggedCommands;
+import io.ringkv.client.command.redis.live.LoggedCommands;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ExpiringField;
 import io.ringkv.protocol.keys.ListedKey;

@@ -1,8 +1,12 @@
 package io.ringkv.client.command.redis;
 
+import static io.ringkv.client.command.redis.source.RedisAddress.CA_OPTION;
+import static io.ringkv.client.command.redis.source.RedisAddress.PASSWORD_VARIABLE;
+
 import io.ringkv.client.Tls;
 import io.ringkv.client.command.invocation.Bounds;
 import io.ringkv.client.command.invocation.CommonOptions;
+import io.ringkv.client.command.redis.source.RedisAddress;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.options.PasswordSource;
@@ -16,11 +20,6 @@ import java.nio.file.Path;
 
 /** The options of {@code kv load} that copy a running Redis. */
 public final class RedisOptions {
-    /** The same variable that {@code redis-cli} reads. */
-    static final String PASSWORD_VARIABLE = "REDISCLI_AUTH";
-
-    static final String CA_OPTION = "--redis-tls-ca";
-
     private static final String PASSWORD_FILE = "--redis-password-file";
     private static final int PASSES = 10;
 

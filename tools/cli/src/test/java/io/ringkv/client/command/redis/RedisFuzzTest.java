@@ -10,6 +10,10 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.ringkv.client.Fuzz;
 import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.content.Window;
+import io.ringkv.client.command.redis.source.RedisAddress;
+import io.ringkv.client.command.redis.source.RedisCalls;
+import io.ringkv.client.command.redis.source.RedisConnection;
+import io.ringkv.client.command.redis.source.RedisReply;
 import io.ringkv.options.CommandException;
 
 import org.junit.jupiter.api.Test;

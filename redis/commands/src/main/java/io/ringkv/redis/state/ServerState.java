@@ -1,0 +1,121 @@
+package io.ringkv.redis.state;
+
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.access.BackupSchedule;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.access.Settings;
+import io.ringkv.protocol.view.Member;
+import io.ringkv.protocol.view.View;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** What the connections of one server process share besides the data. Thread-safe. */
+public final class ServerState {
+    private static final int ERROR_CODES_MAX = 128;
+
+    private final Map<String, Long> errors = new TreeMap<>();
+    private final Map<String, Long> rejections = new TreeMap<>();
+    private final AclLog aclLog = new AclLog();
+    private final LatencyMonitor latency = new LatencyMonitor();
+    private final long startedAtMs;
+
+    private volatile NodeReport atReset = NodeReport.EMPTY;
+    private volatile BackupSchedule backups = Settings.NONE.backups();
+    private volatile int format = Formats.NEWEST;
+    private volatile Supplier<View> views = View::none;
+    private long slowLogIds;
+
+    public ServerState(long startedAtMs) {
+        this.startedAtMs = startedAtMs;
+    }
+
+    public void use(Settings settings) {
+        latency.threshold(settings.number(Setting.LATENCY_MONITOR_THRESHOLD));
+        backups = settings.backups();
+    }
+
+    public BackupSchedule backups() {
+        return backups;
+    }
+
+    /** Returns the time of the last good backup. As in Redis, the start of the process stands in while there is none. */
+    public long lastSaveSeconds() {
+        long savedAtMs = backups.savedAtMs();
+        return (savedAtMs > 0 ? savedAtMs : startedAtMs) / 1000;
+    }
+
+    /** Returns the modules of Redis whose data types are available. */
+    public List<RedisModule> modules() {
+        return format < Formats.REDIS_8_VALUES ? List.of() : List.of(RedisModule.values());
+    }
+
+    public void useViews(Supplier<View> current) {
+        views = current;
+    }
+
+    /** Returns null while the node may have an outdated view. */
+    public @Nullable Member sentinelMaster() {
+        return views.get().sentinelMaster();
+    }
+
+    public void useFormat(int enabled) {
+        format = enabled;
+    }
+
+    public int format() {
+        return format;
+    }
+
+    /** Counts an error reply by its first word. Scripts can make up any number of those. */
+    public synchronized void countError(String code) {
+        boolean fits = errors.size() < ERROR_CODES_MAX || errors.containsKey(code);
+        errors.merge(fits ? code : "ERR", 1L, Long::sum);
+    }
+
+    /** Counts a command that was refused before it ran. */
+    public synchronized void countRejection(String command) {
+        rejections.merge(command, 1L, Long::sum);
+    }
+
+    public synchronized Map<String, Long> rejections() {
+        return new TreeMap<>(rejections);
+    }
+
+    public synchronized Map<String, Long> errors() {
+        return new TreeMap<>(errors);
+    }
+
+    /** Returns the newest Redis version whose data commands are all available. Clients choose their commands by it. */
+    public String redisVersion() {
+        return format < Formats.REDIS_8_VALUES ? "7.2.0" : "8.4.0";
+    }
+
+    public synchronized long nextSlowLogId() {
+        return slowLogIds++;
+    }
+
+    public AclLog aclLog() {
+        return aclLog;
+    }
+
+    public LatencyMonitor latency() {
+        return latency;
+    }
+
+    /** Returns the counters at the last {@code CONFIG RESETSTAT}. They keep counting, because metrics must not fall. */
+    public NodeReport atReset() {
+        return atReset;
+    }
+
+    public synchronized void resetStatistics(NodeReport current) {
+        atReset = current;
+        aclLog.resetCounts();
+        errors.clear();
+        rejections.clear();
+    }
+}

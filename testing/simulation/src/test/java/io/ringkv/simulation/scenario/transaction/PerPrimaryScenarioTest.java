@@ -1,0 +1,168 @@
+package io.ringkv.simulation.scenario.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.node.core.config.Rules;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.simulation.scenario.RedisClient;
+import io.ringkv.simulation.scenario.Script;
+import io.ringkv.simulation.scenario.rules.CollectionSchedules;
+import io.ringkv.simulation.scenario.rules.TransactionSchedules;
+import io.ringkv.simulation.world.SimHost;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+/** A small {@code MGET} or {@code MSET} of several slots reaches the node as one request. */
+class PerPrimaryScenarioTest {
+    private final Script script = new Script(Rules.ALL);
+    private final TransactionSchedules cluster = new TransactionSchedules(script);
+    private final SimHost node = cluster.nodeOfA;
+    private final String a = cluster.a;
+    private final String b = cluster.b;
+
+    @AfterEach
+    void noRuleIsBroken() {
+        assertThat(script.broken()).isEmpty();
+    }
+
+    private List<String> keysOf(SimHost primary, int count) {
+        return script.keys("other")
+                .filter(key -> script.primaryOf(key) == primary)
+                .limit(count)
+                .toList();
+    }
+
+    private List<String> pipeline(RedisClient client, String... commands) {
+        int before = client.received().size();
+        List.of(commands).forEach(client::send);
+        return awaitReplies(client, before + commands.length)
+                .subList(before, before + commands.length);
+    }
+
+    private List<String> awaitReplies(RedisClient client, int count) {
+        script.waitFor("the replies", () -> client.received().size() == count);
+        return client.received();
+    }
+
+    @Test
+    void an_mget_sends_one_request_to_each_other_primary() {
+        List<String> keys = script.keys("key", 30);
+        String mget = "MGET " + String.join(" ", keys);
+        assertThat(script.redis(
+                        node,
+                        "MSET",
+                        keys.stream()
+                                .flatMap(key -> List.of(key, key).stream())
+                                .toArray(String[]::new)))
+                .isEqualTo("OK");
+        assertThat(script.redis(node, mget)).isEqualTo(keys.toString());
+        long forwarded = script.stat(node, "forwarded");
+
+        assertThat(script.redis(node, mget)).isEqualTo(keys.toString());
+
+        assertThat(script.stat(node, "forwarded")).isEqualTo(forwarded + 2);
+    }
+
+    @Test
+    void an_mget_reads_only_strings_that_have_not_expired() {
+        List<String> keys = keysOf(cluster.nodeOfB, 4);
+        RedisClient client = script.redis(node);
+        pipeline(
+                client,
+                "SET " + keys.get(0) + " value",
+                "SADD " + keys.get(1) + " member",
+                "SET " + keys.get(2) + " old PX 1",
+                "SET " + a + " local");
+        script.seconds(0.01);
+        String mget = "MGET " + String.join(" ", keys) + " " + a + " " + keys.get(0);
+
+        assertThat(pipeline(client, mget, "HELLO 3", mget))
+                .filteredOn(reply -> reply.equals("[value, nil, nil, nil, local, value]"))
+                .hasSize(2);
+    }
+
+    @Test
+    void paged_and_large_strings_are_read_slot_by_slot() {
+        String large = "x".repeat(300_000);
+        script.redis(node, "SETRANGE " + a + " 20000 end");
+        script.redis(node, "SET " + b, large);
+        String missing = keysOf(node, 1).get(0);
+
+        assertThat(script.redis(node, "MGET " + missing + " " + a)).endsWith("\0end]");
+        assertThat(script.redis(node, "MGET " + missing + " " + b))
+                .isEqualTo("[nil, " + large + "]");
+    }
+
+    @Test
+    void an_mget_does_not_overtake_a_script_that_returns_to_become_a_transaction() {
+        String other = keysOf(cluster.nodeOfB, 1).get(0);
+        String increment = "redis.call('GET', ARGV[1]) return redis.call('INCR', KEYS[1])";
+        // The first run of a script pauses the pipeline.
+        RedisClient client = script.redis(node).send("EVAL", increment, "1", b, b);
+        awaitReplies(client, 1);
+
+        client.send("EVAL", increment, "1", b, a).send("MGET " + other + " " + b);
+
+        assertThat(awaitReplies(client, 3)).containsExactly("1", "2", "[nil, 2]");
+    }
+
+    @Test
+    void a_primary_replies_only_once_a_majority_has_confirmed_its_term() {
+        RedisClient client = script.redis(node);
+        String mget = "MGET " + keysOf(node, 1).get(0) + " " + a;
+        pipeline(client, "SET " + a + " 1");
+        script.cut(node, cluster.nodeOfB);
+        script.cut(node, cluster.manager);
+
+        client.send(mget);
+        script.seconds(0.3);
+        assertThat(client.received()).containsExactly("OK");
+
+        script.heal();
+        assertThat(awaitReplies(client, 2)).endsWith("[nil, 1]");
+    }
+
+    @Test
+    void a_pipeline_keeps_its_order_through_a_failover() {
+        RedisClient client = script.redis(node);
+        String mget = "MGET " + a + " " + b;
+        pipeline(client, mget);
+        script.cutOneWay(cluster.nodeOfB, node);
+        List.of(
+                        "MSET " + a + " 1 " + b + " 1",
+                        "INCR " + b,
+                        mget,
+                        "MSET " + a + " 3 " + b + " 3",
+                        mget)
+                .forEach(client::send);
+        script.seconds(0.05);
+        script.cluster().kill(cluster.nodeOfB);
+
+        assertThat(awaitReplies(client, 6)).endsWith("OK", "2", "[1, 2]", "OK", "[3, 3]");
+    }
+
+    @Test
+    void an_mset_is_reported_as_refused_only_if_no_slot_has_applied_it() {
+        String other = keysOf(cluster.nodeOfB, 1).get(0);
+        script.cluster().core(cluster.nodeOfB).diskFull(true);
+
+        assertThat(script.redis(node, "MSET " + b + " 1 " + other + " 1")).startsWith("OOM ");
+        assertThat(script.redis(node, "MSET " + b + " 1 " + a + " 1"))
+                .startsWith("UNKNOWN ")
+                .contains("(OOM)");
+        assertThat(script.redis(node, "MGET " + a + " " + b)).isEqualTo("[1, nil]");
+    }
+
+    @Test
+    void the_option_is_refused_for_other_commands() {
+        Request delete = CollectionSchedules.call("DEL " + a + " " + b, 0).toBuilder()
+                .option(Option.PER_PRIMARY)
+                .build();
+
+        assertThat(script.call(node, delete).errorCode()).isEqualTo("BAD_ARGUMENT");
+    }
+}

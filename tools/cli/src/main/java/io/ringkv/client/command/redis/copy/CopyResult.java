@@ -1,0 +1,24 @@
+package io.ringkv.client.command.redis.copy;
+
+import io.ringkv.protocol.record.Version;
+
+/**
+ * What a pass did with one key.
+ *
+ * @param difference what differed, or why the key is left out; empty if both sides were equal
+ * @param version the version that was written; {@link Version#NONE} for none
+ * @param isLeftOut whether RingKV cannot store the key
+ */
+public record CopyResult(byte[] key, String difference, Version version, boolean isLeftOut) {
+    public static CopyResult notWritten(byte[] key, String difference) {
+        return new CopyResult(key, difference, Version.NONE, false);
+    }
+
+    static CopyResult written(byte[] key, String difference, Version version) {
+        return new CopyResult(key, difference, version, false);
+    }
+
+    static CopyResult leftOut(byte[] key, String reason) {
+        return new CopyResult(key, reason, Version.NONE, true);
+    }
+}

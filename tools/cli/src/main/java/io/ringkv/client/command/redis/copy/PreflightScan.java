@@ -1,0 +1,78 @@
+package io.ringkv.client.command.redis.copy;
+
+import io.ringkv.client.command.content.Window;
+import io.ringkv.client.command.invocation.TransferProgress;
+import io.ringkv.client.command.redis.source.RedisSource;
+import io.ringkv.protocol.keys.KeyText;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Finds the keys that RingKV cannot store, before anything is written. */
+public final class PreflightScan {
+    private static final int EXAMPLES = 3;
+
+    /** The keys that are unsupported for the same reason. */
+    private static final class UnsupportedKeys {
+        private final List<String> examples = new ArrayList<>();
+        private long keys;
+    }
+
+    private record CheckedKey(byte[] key, String reason) {}
+
+    private final Map<String, UnsupportedKeys> unsupported = new TreeMap<>();
+    private final TransferProgress progress;
+    private long keys;
+
+    public PreflightScan(TransferProgress progress) {
+        this.progress = progress;
+    }
+
+    public void run(RedisSource redis, CollectionCopier collections, long valueBytesMax) {
+        Window<CheckedKey> window = new Window<>(this::onChecked);
+        redis.forEachPage(page -> page.forEach(key -> window.add(
+                collections
+                        .measure(key)
+                        .thenApply(keyInfo ->
+                                new CheckedKey(key, keyInfo.unsupportedReason(key, valueBytesMax))),
+                0)));
+        window.finish();
+    }
+
+    private void onChecked(CheckedKey checked) {
+        keys++;
+        if (!checked.reason.isEmpty()) {
+            UnsupportedKeys group =
+                    unsupported.computeIfAbsent(checked.reason, reason -> new UnsupportedKeys());
+            group.keys++;
+            if (group.examples.size() < EXAMPLES) {
+                group.examples.add(KeyText.of(checked.key));
+            }
+        }
+        progress.show(keys);
+    }
+
+    public long keys() {
+        return keys;
+    }
+
+    public long skipped() {
+        return unsupported.values().stream().mapToLong(entry -> entry.keys).sum();
+    }
+
+    /** Returns a line for each reason, with the number of keys and a few examples. */
+    public List<String> lines() {
+        return unsupported.entrySet().stream()
+                .map(entry -> String.format(
+                        Locale.ROOT,
+                        "cannot be copied: %s: %,d keys, such as %s",
+                        entry.getKey(),
+                        entry.getValue().keys,
+                        entry.getValue().examples.stream().collect(Collectors.joining(", "))))
+                .toList();
+    }
+}
