@@ -1,11 +1,11 @@
 package io.ringkv.node.core;
 
-import io.ringkv.node.core.cluster.DurableView;
-import io.ringkv.node.core.coordinator.CoordinatorLink;
-import io.ringkv.node.core.follow.Subscriptions;
-import io.ringkv.node.core.move.PrimaryHandoff;
-import io.ringkv.node.core.request.OperationReplies;
-import io.ringkv.node.core.serving.RequestPath;
+import io.ringkv.node.core.cluster.coordinator.CoordinatorLink;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.execution.serving.RequestPath;
+import io.ringkv.node.core.replication.move.PrimaryHandoff;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.service.follow.Subscriptions;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Sentinel;
 

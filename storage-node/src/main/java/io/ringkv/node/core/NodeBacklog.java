@@ -1,9 +1,9 @@
 package io.ringkv.node.core;
 
-import io.ringkv.node.core.cluster.Peer;
-import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.node.core.cluster.peer.Peer;
+import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.request.OperationReplies;
+import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.Purpose;
 

@@ -1,11 +1,11 @@
 package io.ringkv.node.core;
 
-import io.ringkv.node.core.cluster.Peer;
+import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.Rule;
-import io.ringkv.node.core.primary.PrimaryRole;
-import io.ringkv.node.core.slot.SlotTable;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.port.DiskEvents;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Push;

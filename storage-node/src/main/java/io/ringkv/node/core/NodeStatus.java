@@ -1,10 +1,10 @@
 package io.ringkv.node.core;
 
-import io.ringkv.node.core.cluster.DurableView;
-import io.ringkv.node.core.cluster.Peer;
-import io.ringkv.node.core.cluster.Peers;
+import io.ringkv.node.core.cluster.coordinator.CoordinatorLink;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.Peer;
+import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
-import io.ringkv.node.core.coordinator.CoordinatorLink;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;

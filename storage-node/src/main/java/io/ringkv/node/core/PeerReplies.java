@@ -1,11 +1,11 @@
 package io.ringkv.node.core;
 
-import io.ringkv.node.core.cluster.Peer;
-import io.ringkv.node.core.cluster.Peers;
-import io.ringkv.node.core.cluster.ViewFetch;
-import io.ringkv.node.core.read.ReadConfirmation;
-import io.ringkv.node.core.recovery.PrimaryRoles;
-import io.ringkv.node.core.recovery.TermRecovery;
+import io.ringkv.node.core.cluster.peer.Peer;
+import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.cluster.peer.ViewFetch;
+import io.ringkv.node.core.execution.read.ReadConfirmation;
+import io.ringkv.node.core.replication.recovery.PrimaryRoles;
+import io.ringkv.node.core.replication.recovery.TermRecovery;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 

@@ -1,12 +1,12 @@
 package io.ringkv.node.core;
 
-import io.ringkv.node.core.backup.ScheduleRequests;
-import io.ringkv.node.core.clients.ClientServices;
-import io.ringkv.node.core.cluster.PeerScripts;
-import io.ringkv.node.core.forward.Forwarded;
-import io.ringkv.node.core.scan.Flushes;
-import io.ringkv.node.core.write.BusyScripts;
-import io.ringkv.node.core.write.ScriptKill;
+import io.ringkv.node.core.cluster.peer.PeerScripts;
+import io.ringkv.node.core.execution.write.BusyScripts;
+import io.ringkv.node.core.execution.write.ScriptKill;
+import io.ringkv.node.core.request.forward.Forwarded;
+import io.ringkv.node.core.service.backup.ScheduleRequests;
+import io.ringkv.node.core.service.clients.ClientServices;
+import io.ringkv.node.core.service.scan.Flushes;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;

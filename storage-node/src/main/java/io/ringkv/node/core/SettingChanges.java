@@ -2,9 +2,9 @@ package io.ringkv.node.core;
 
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
-import io.ringkv.node.core.request.OperationReplies;
-import io.ringkv.node.core.rows.AccessTimes;
-import io.ringkv.node.core.slot.StoreCapacity;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.storage.rows.AccessTimes;
+import io.ringkv.node.core.storage.slot.StoreCapacity;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;

@@ -1,6 +1,6 @@
 package io.ringkv.node.core;
 
-import io.ringkv.node.core.rows.Rows;
+import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;

@@ -1,10 +1,10 @@
 package io.ringkv.node.core;
 
 import io.ringkv.node.core.config.InvariantViolation;
-import io.ringkv.node.core.rows.Rows;
-import io.ringkv.node.core.slot.Slot;
-import io.ringkv.node.core.slot.SlotScan;
-import io.ringkv.node.core.slot.SlotTable;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.Slot;
+import io.ringkv.node.core.storage.slot.SlotScan;
+import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;

@@ -1,6 +1,6 @@
 package io.ringkv.node.server;
 
-import io.ringkv.node.core.backup.Backups;
+import io.ringkv.node.core.service.backup.Backups;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;

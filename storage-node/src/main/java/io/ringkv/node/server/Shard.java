@@ -1,13 +1,13 @@
 package io.ringkv.node.server;
 
 import io.ringkv.node.core.NodeCore;
+import io.ringkv.node.core.cluster.coordinator.Pulse;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.NodeTiming.Housekeeping;
 import io.ringkv.node.core.config.RefusedByCluster;
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.node.core.coordinator.Pulse;
 import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.directory.SavedView;
 import io.ringkv.node.port.Journal;

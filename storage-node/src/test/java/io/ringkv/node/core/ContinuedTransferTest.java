@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.slot.SlotReport;
+import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;

@@ -5,10 +5,10 @@ import static io.ringkv.node.core.TestViews.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.node.core.rows.StoredKey;
-import io.ringkv.node.core.slot.SlotReport;
-import io.ringkv.node.core.slot.SlotWatermarks;
-import io.ringkv.node.core.transfer.TransferChunk;
+import io.ringkv.node.core.storage.rows.StoredKey;
+import io.ringkv.node.core.storage.slot.SlotReport;
+import io.ringkv.node.core.storage.slot.SlotWatermarks;
+import io.ringkv.node.core.storage.transfer.TransferChunk;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;

@@ -6,8 +6,8 @@ import static io.ringkv.node.core.TestViews.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.node.core.slot.SlotReport;
-import io.ringkv.node.core.transfer.TransferChunk;
+import io.ringkv.node.core.storage.slot.SlotReport;
+import io.ringkv.node.core.storage.transfer.TransferChunk;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;

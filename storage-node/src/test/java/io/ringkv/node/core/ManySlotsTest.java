@@ -5,7 +5,7 @@ import static io.ringkv.node.core.TestViews.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.node.core.slot.SlotReport;
+import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.EpochGaps;

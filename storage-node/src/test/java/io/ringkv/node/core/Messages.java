@@ -3,7 +3,7 @@ package io.ringkv.node.core;
 import static io.ringkv.node.core.ScriptedNode.KEY;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
 
-import io.ringkv.node.core.slot.SlotReport;
+import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;

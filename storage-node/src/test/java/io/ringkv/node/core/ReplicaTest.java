@@ -9,8 +9,8 @@ import static io.ringkv.node.core.TestViews.view;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ringkv.node.core.slot.SlotReport;
-import io.ringkv.node.core.transfer.TransferChunk;
+import io.ringkv.node.core.storage.slot.SlotReport;
+import io.ringkv.node.core.storage.transfer.TransferChunk;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.protocol.ErrorCode;

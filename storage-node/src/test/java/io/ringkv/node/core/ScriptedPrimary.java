@@ -8,7 +8,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.slot.SlotReport;
+import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;

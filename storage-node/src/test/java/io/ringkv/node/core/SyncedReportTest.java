@@ -9,7 +9,7 @@ import static io.ringkv.node.core.TestViews.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Durability;
-import io.ringkv.node.core.slot.SlotReport;
+import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;

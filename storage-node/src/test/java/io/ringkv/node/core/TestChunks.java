@@ -1,10 +1,10 @@
 package io.ringkv.node.core;
 
-import io.ringkv.node.core.slot.Slot;
-import io.ringkv.node.core.transfer.ChunkReader;
-import io.ringkv.node.core.transfer.SyncedRange;
-import io.ringkv.node.core.transfer.TransferChunk;
-import io.ringkv.node.core.transfer.TransferReader;
+import io.ringkv.node.core.storage.slot.Slot;
+import io.ringkv.node.core.storage.transfer.ChunkReader;
+import io.ringkv.node.core.storage.transfer.SyncedRange;
+import io.ringkv.node.core.storage.transfer.TransferChunk;
+import io.ringkv.node.core.storage.transfer.TransferReader;
 
 import org.jspecify.annotations.Nullable;
 

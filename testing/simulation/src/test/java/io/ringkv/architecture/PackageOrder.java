@@ -20,43 +20,43 @@ import java.util.stream.Stream;
  * before it in the list; the classes of the root package wire them together, and so come last.
  *
  * @param root the parent package
- * @param names the simple names of the subpackages
+ * @param names the subpackages, relative to the root; each includes those below it that are not listed before it
  * @param exported the subpackages that other modules may use, in addition to the root
  */
 record PackageOrder(String root, List<String> names, List<String> exported) {
-    static final List<PackageOrder> ALL = List.of(
-            new PackageOrder(
-                    "io.ringkv.node.core",
-                    List.of(
-                            "config",
-                            "rows",
-                            "slot",
-                            "transfer",
-                            "cluster",
-                            "coordinator",
-                            "gossip",
-                            "retry",
-                            "replica",
-                            "forward",
-                            "request",
-                            "pubsub",
-                            "primary",
-                            "scrub",
-                            "recovery",
-                            "move",
-                            "multikey",
+    private static final List<String> NODE_CORE = Stream.of(
+                    Stream.of("config"),
+                    layer("storage", "rows", "slot", "transfer"),
+                    layer("cluster", "peer", "coordinator", "gossip", "pubsub"),
+                    layer("request", "retry", "forward", "pending"),
+                    layer("replication", "replica", "primary", "scrub", "recovery", "move"),
+                    layer(
+                            "execution",
+                            "buffer",
                             "script",
                             "read",
                             "write",
                             "maintenance",
-                            "serving",
+                            "serving"),
+                    layer(
+                            "service",
                             "scan",
+                            "transaction.wire",
+                            "transaction.participant",
+                            "transaction.manager",
                             "transaction",
                             "blocking",
                             "clients",
                             "backup",
-                            "follow"),
-                    List.of("config", "gossip", "coordinator")),
+                            "follow"))
+            .flatMap(layer -> layer)
+            .toList();
+
+    static final List<PackageOrder> ALL = List.of(
+            new PackageOrder(
+                    "io.ringkv.node.core",
+                    NODE_CORE,
+                    List.of("config", "cluster.gossip", "cluster.coordinator")),
             new PackageOrder(
                     "io.ringkv.coordinator.core",
                     List.of(
@@ -80,6 +80,9 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "keys",
                             "content",
                             "rdb",
+                            "redis.source",
+                            "redis.copy",
+                            "redis.live",
                             "redis",
                             "aof",
                             "bulk",
@@ -144,6 +147,10 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "scale"),
                     List.of("history")));
 
+    private static Stream<String> layer(String name, String... packages) {
+        return Stream.of(packages).map(each -> name + "." + each);
+    }
+
     /** Returns the package of the root's module: {@code io.ringkv} and one more name. */
     private String module() {
         return String.join(".", List.of(root.split("\\.")).subList(0, 3));
@@ -167,6 +174,8 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
         return ArchRuleDefinition.classes()
                 .that()
                 .resideInAPackage(root + "..")
+                .and()
+                .doNotHaveSimpleName("package-info")
                 .should(dependOnlyOnEarlierPackages())
                 .as("packages of " + root + " depend only on earlier ones in " + names);
     }
@@ -202,6 +211,11 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
      */
     private int rank(JavaClass type) {
         String below = type.getPackageName().substring(root.length());
-        return below.isEmpty() ? names.size() : names.indexOf(below.split("\\.", 3)[1]);
+        for (int i = 0; i < names.size(); i++) {
+            if ((below + ".").startsWith("." + names.get(i) + ".")) {
+                return i;
+            }
+        }
+        return below.isEmpty() ? names.size() : -1;
     }
 }

@@ -11,7 +11,7 @@ public interface Trespasser {
 
     void sees(org.luaj.vm2.LuaValue value);
 
-    void sees(io.ringkv.node.core.primary.PrimaryRole closed);
+    void sees(io.ringkv.node.core.replication.primary.PrimaryRole closed);
 
     void sees(io.ringkv.node.directory.DataDirectory closed);
 

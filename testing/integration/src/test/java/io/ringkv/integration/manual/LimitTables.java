@@ -9,8 +9,8 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.integration.harness.Tool;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodeTiming;
-import io.ringkv.node.core.request.StoredReply;
-import io.ringkv.node.core.retry.ReplyCache;
+import io.ringkv.node.core.request.pending.StoredReply;
+import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.access.Libraries;
 
@@ -130,7 +130,7 @@ final class LimitTables {
                 size(constant("runtime.Mailboxes", "BACKLOG_BYTES_MAX")));
         table.row(
                 "Subscribers of the change feed, per shard",
-                count(constant("node.core.follow.Subscriptions", "SUBSCRIBERS_MAX")));
+                count(constant("node.core.service.follow.Subscriptions", "SUBSCRIBERS_MAX")));
         table.row(
                 "HTTP connections, per port", count(constant("http.HttpPort", "CONNECTIONS_MAX")));
         table.row("Users", count(constant("protocol.access.Users", "COUNT_MAX")));

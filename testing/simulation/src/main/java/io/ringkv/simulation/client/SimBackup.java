@@ -1,6 +1,6 @@
 package io.ringkv.simulation.client;
 
-import io.ringkv.node.core.backup.Backups;
+import io.ringkv.node.core.service.backup.Backups;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;

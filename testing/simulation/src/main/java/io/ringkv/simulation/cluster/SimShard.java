@@ -2,12 +2,12 @@ package io.ringkv.simulation.cluster;
 
 import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.NodeCore;
+import io.ringkv.node.core.cluster.coordinator.Pulse;
 import io.ringkv.node.core.config.GossipSettings;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.NodeTiming.Housekeeping;
-import io.ringkv.node.core.coordinator.Pulse;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.shared.SharedState;
 import io.ringkv.protocol.memory.MemoryBudget;

@@ -2,10 +2,10 @@ package io.ringkv.simulation.gossip;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.cluster.gossip.Gossip;
+import io.ringkv.node.core.cluster.gossip.GossipEntry;
+import io.ringkv.node.core.cluster.gossip.GossipMessage;
 import io.ringkv.node.core.config.GossipSettings;
-import io.ringkv.node.core.gossip.Gossip;
-import io.ringkv.node.core.gossip.GossipEntry;
-import io.ringkv.node.core.gossip.GossipMessage;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.codec.ReplyEncoder;

@@ -3,7 +3,7 @@ package io.ringkv.simulation.scenario.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.node.core.rows.ScanCursor;
+import io.ringkv.node.core.storage.rows.ScanCursor;
 import io.ringkv.protocol.Formats;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;

@@ -1,5 +1,0 @@
-/** Blocking commands. The client waits on its own node, which pops for it; a primary only decides whose turn it is. */
-@NullMarked
-package io.ringkv.node.core.blocking;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,396 @@
+package io.ringkv.node.core.cluster.coordinator;
+
+import io.ringkv.node.core.cluster.peer.ClusterClock;
+import io.ringkv.node.core.cluster.peer.CoordinatorRedirect;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.cluster.peer.SilenceTimeout;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.RefusedByCluster;
+import io.ringkv.node.core.storage.transfer.MoveThrottle;
+import io.ringkv.node.port.Journal;
+import io.ringkv.protocol.ErrorClass;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Push;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.actor.RepeatedLogFilter;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+
+/**
+ * The connection to the leading coordinator. It registers this incarnation, receives views, sends heartbeats, and
+ * reports active terms until they are acknowledged. Without a coordinator it keeps retrying, and reads and writes
+ * continue.
+ */
+public final class CoordinatorLink {
+    /** Receives the reply to a request. It is not called if the connection breaks first. */
+    public interface ReplyCallback {
+        void onReply(long now, Reply reply);
+    }
+
+    private final NodeConfig config;
+    private final SilenceTimeout silence;
+    private final Network network;
+    private final DurableView views;
+    private final HeartbeatContent heartbeatContent;
+    private final ClusterClock clock;
+    private final MoveThrottle throttle;
+    private final Journal journal;
+    private final RepeatedLogFilter logFilter = new RepeatedLogFilter();
+    private String lastProblem = "";
+    private long connection = -1;
+    private boolean registered;
+    private long retryAt;
+    private long lastReceivedAt;
+    private long lastHeartbeat;
+    private final ViewFeed feed;
+    private final CoordinatorAddresses addresses;
+    private final ActiveReport active = new ActiveReport();
+    private final Map<String, ReplyCallback> callbacks = new LinkedHashMap<>();
+    private long nextTag;
+    private Consumer<Boolean> whenAdmitted = suspect -> {};
+    private Runnable whenRegistered = () -> {};
+    private boolean admitted;
+    private boolean registrationInFlight;
+    private boolean unregistered;
+    private LongConsumer onUsersVersion = version -> {};
+
+    public CoordinatorLink(
+            NodeConfig config,
+            Network network,
+            DurableView views,
+            HeartbeatContent heartbeatContent,
+            ClusterClock clock,
+            MoveThrottle throttle,
+            Journal journal) {
+        this.config = config;
+        this.silence = new SilenceTimeout(config.timing().peerSilenceNanos());
+        this.network = network;
+        this.views = views;
+        this.heartbeatContent = heartbeatContent;
+        this.clock = clock;
+        this.throttle = throttle;
+        this.journal = journal;
+        this.feed = new ViewFeed(views);
+        this.addresses = new CoordinatorAddresses(config.coordinators(), views::durableView);
+    }
+
+    /** Logs why this node is not in its cluster. A lasting reason is logged once, even if it alternates with others. */
+    private void logProblem(long now, String reason) {
+        lastProblem = reason;
+        if (logFilter.shouldLog(now, reason)) {
+            journal.event(reason);
+        }
+    }
+
+    public boolean owns(long someConnection) {
+        return connection == someConnection && connection >= 0;
+    }
+
+    public boolean registered() {
+        return registered;
+    }
+
+    /**
+     * Whether this incarnation has sent its registration and does not know the outcome. The cluster may have recorded
+     * it while the disk has not. After a shutdown at that point, the disk would look like an old copy of itself.
+     */
+    public boolean registrationInFlight() {
+        return registrationInFlight;
+    }
+
+    /** Returns all known addresses: the configured ones, which may belong to storage nodes, and those in the view. */
+    public List<NodeConfig.Endpoint> all() {
+        return addresses.all();
+    }
+
+    /** Returns a coordinator, the leader if it is known; null if none is known. */
+    public NodeConfig.@Nullable Endpoint knownCoordinator() {
+        return addresses.forRedirect(registered);
+    }
+
+    /** Returns the human-readable reason why this node is not registered. */
+    public String unregisteredReason() {
+        return lastProblem.isEmpty() ? "this node is about to register again" : lastProblem;
+    }
+
+    /**
+     * Sets the callback that runs first on each successful registration. Its argument is whether the coordinator
+     * considers this store suspect (it may have lost recent writes).
+     */
+    public void whenAdmitted(Consumer<Boolean> action) {
+        whenAdmitted = action;
+    }
+
+    /** Sets the callback that runs last on each successful registration. */
+    public void whenRegistered(Runnable action) {
+        whenRegistered = action;
+    }
+
+    /**
+     * Sets the callback that receives the coordinator's version of the user list.
+     *
+     * @param enforced returns the version that this node enforces
+     */
+    public void trackUsersVersion(LongConsumer onVersion, LongSupplier enforced) {
+        onUsersVersion = onVersion;
+        heartbeatContent.reportUsersVersion(enforced);
+    }
+
+    /** Makes the next tick send a heartbeat. */
+    void reportSoon() {
+        lastHeartbeat = Long.MIN_VALUE / 2;
+    }
+
+    /**
+     * Reports that a slot's term is active. The coordinators then use it as the base of later term recoveries (rule
+     * T3).
+     */
+    public void active(int slot, long term) {
+        active.add(slot, term);
+    }
+
+    public void connected(long now) {
+        lastReceivedAt = now;
+        feed.reset();
+        registrationInFlight = !admitted;
+        network.request(
+                connection,
+                Peers.hello(config, CoordinatorRedirect.ANY_COORDINATOR)
+                        .tag(Peers.HELLO_TAG)
+                        .build());
+        send(register(), this::onRegistrationReply);
+        send(Request.builder(Verb.SUBSCRIBE_VIEW), this::onViewReply);
+    }
+
+    /** Sends a request over the current connection. */
+    public void send(Request.Builder request, ReplyCallback onReply) {
+        String tag = "q" + nextTag++;
+        callbacks.put(tag, onReply);
+        network.request(connection, request.tag(tag).build());
+    }
+
+    /** Returns a request builder with this node's id. */
+    public Request.Builder fromThisNode(Verb verb) {
+        return Request.builder(verb).argument(config.id());
+    }
+
+    /** Returns a request builder with this node's id and incarnation. */
+    public Request.Builder fromThisIncarnation(Verb verb) {
+        return fromThisNode(verb).option(Option.INCARNATION, config.incarnation());
+    }
+
+    private Request.Builder register() {
+        Request.Builder register = fromThisIncarnation(Verb.REGISTER_NODE)
+                .option(Option.PREVIOUS, config.previous())
+                .option(Option.DATA_ID, config.dataId())
+                .option(Option.STORE, config.health().wireName())
+                .option(Option.EPOCH, Math.max(config.savedEpoch(), views.epoch()))
+                .option(Option.WEIGHT, config.weight());
+        if (!config.zone().isEmpty()) {
+            register.option(Option.ZONE, config.zone());
+        }
+        if (!views.clusterId().isEmpty()) {
+            register.option(Option.CLUSTER, views.clusterId());
+        }
+        return register.argument(config.host()).argument(Integer.toString(config.port()));
+    }
+
+    public void reply(long now, Reply reply) {
+        lastReceivedAt = now;
+        addresses.responded();
+        if (reply.isError(ErrorCode.NOT_LEADER)) {
+            registrationInFlight = false;
+            followRedirect(now, reply);
+            return;
+        }
+        ReplyCallback onReply = reply.tag() == null ? null : callbacks.remove(reply.tag());
+        if (onReply != null) {
+            onReply.onReply(now, reply);
+        } else if (isFatal(reply)) {
+            handleRejection(now, reply.text());
+        }
+    }
+
+    private void onRegistrationReply(long now, Reply reply) {
+        registrationInFlight = reply.errorClass() == ErrorClass.UNKNOWN;
+        if (isFatal(reply)) {
+            handleRejection(now, reply.text());
+            return;
+        }
+        if (reply.isOk()) {
+            clock.onCoordinatorClock(now, reply.longField("clock", 0));
+            registered = true;
+            admitted = true;
+            heartbeatContent.onCoordinatorReply(reply);
+            addresses.leaderFound();
+            lastProblem = "";
+            logFilter.reset();
+            journal.event("registered with a coordinator as " + config.id());
+            whenAdmitted.accept("doubtful".equals(reply.field("store")));
+            views.registered(reply.longField("epoch", 0));
+            lastHeartbeat = 0;
+            whenRegistered.run();
+        } else {
+            logProblem(now, "not registered: " + reply.text());
+            drop(now);
+        }
+    }
+
+    private void onHeartbeatReply(long now, Reply reply) {
+        clock.onCoordinatorClock(now, reply.longField("clock", 0));
+        heartbeatContent.onCoordinatorReply(reply);
+        if (!reply.isOk()) {
+            drop(now);
+            return;
+        }
+        throttle.onHeartbeatReply(reply);
+        onUsersVersion.accept(reply.longField("users", 0));
+        if (views.needsEpoch(reply.longField("epoch", 0))) {
+            send(Request.builder(Verb.GET_VIEW), this::onViewReply);
+        }
+    }
+
+    private static boolean isFatal(Reply reply) {
+        ErrorClass errorClass = reply.errorClass();
+        return errorClass == ErrorClass.FATAL || errorClass == ErrorClass.AUTH;
+    }
+
+    /**
+     * Exits the process with the reason if this incarnation has not taken part in the cluster yet. Later, the fault is
+     * the coordinator's, which may have lost its disk, and that must not stop a serving cluster.
+     */
+    private void handleRejection(long now, String reason) {
+        if (!views.accepting()) {
+            throw new RefusedByCluster(reason);
+        }
+        logProblem(now, "reads and writes continue without this coordinator: " + reason);
+        drop(now);
+    }
+
+    public void push(long now, Push push) {
+        lastReceivedAt = now;
+        if (push.event().equals(Push.USERS)) {
+            onUsersVersion.accept(push.longField("users", 0));
+        } else if (feed.isNextDelta(push)) {
+            handleRejectionIfAny(now, feed.applyDelta(push));
+        } else {
+            send(Request.builder(Verb.GET_VIEW), this::onViewReply);
+        }
+    }
+
+    private void onViewReply(long now, Reply reply) {
+        handleRejectionIfAny(now, feed.applyFull(reply.block()));
+    }
+
+    private void handleRejectionIfAny(long now, @Nullable String reason) {
+        if (reason != null) {
+            handleRejection(now, reason);
+        }
+    }
+
+    public void disconnected(long now) {
+        addresses.failed();
+        if (addresses.allUnresponsive()) {
+            logProblem(
+                    now,
+                    "no coordinator answers at " + addresses.all()
+                            + (views.view().isNone()
+                                    ? "; start one of them"
+                                    : "; reads and writes continue, but joins and failovers must wait"));
+        }
+        forgetConnection(now + config.timing().reconnectNanos());
+    }
+
+    private void forgetConnection(long nextTryAt) {
+        connection = -1;
+        registered = false;
+        active.disconnected();
+        callbacks.clear();
+        retryAt = nextTryAt;
+    }
+
+    /**
+     * Disconnects from a coordinator that is not the leader, and connects to the one that it names or to the next one.
+     */
+    private void followRedirect(long now, Reply reply) {
+        boolean atOnce = addresses.followRedirection(reply);
+        if (!atOnce) {
+            logProblem(now, "not registered yet: " + addresses.describeRedirection(reply));
+        }
+        long oldConnection = connection;
+        forgetConnection(atOnce ? now : now + config.timing().reconnectNanos());
+        network.close(oldConnection);
+        connect(now);
+    }
+
+    private void drop(long now) {
+        long dropped = connection;
+        disconnected(now);
+        network.close(dropped);
+    }
+
+    public void tick(long now) {
+        silence.tick(now);
+        if (connection < 0) {
+            connect(now);
+        } else if (silence.hasExpired(lastReceivedAt)) {
+            drop(now);
+        } else if (registered
+                && !unregistered
+                && (now - lastHeartbeat >= config.timing().heartbeatNanos()
+                        || heartbeatContent.hasUnreportedFirstWrite())) {
+            heartbeat(now);
+        }
+        reportActive();
+    }
+
+    /** Notifies the coordinator at once that this node is shutting down and must not be given more slots. */
+    public void leave(long now) {
+        heartbeatContent.reportLeaving();
+        if (registered) {
+            heartbeat(now);
+        }
+    }
+
+    /**
+     * Unregisters this node, so that the cluster does not wait for it. No heartbeat may follow, because it would mark
+     * the node UP again.
+     */
+    public void unregister(ReplyCallback onReply) {
+        unregistered = true;
+        send(fromThisIncarnation(Verb.UNREGISTER_NODE), onReply);
+    }
+
+    private void connect(long now) {
+        NodeConfig.Endpoint to = now >= retryAt ? addresses.next() : null;
+        if (to != null) {
+            lastReceivedAt = now;
+            connection = network.connect(to.host(), to.port());
+        }
+    }
+
+    private void heartbeat(long now) {
+        lastHeartbeat = now;
+        send(heartbeatContent.next(), this::onHeartbeatReply);
+    }
+
+    /** Reports the terms that became active since the last report. */
+    public void reportActive() {
+        byte[] terms = registered ? active.takeDue() : null;
+        if (terms != null) {
+            send(Request.builder(Verb.ACTIVE).value(terms), (now, reply) -> active.onReply(reply));
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package io.ringkv.node.core.cluster.coordinator;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.ringkv.node.port.NodeDisk;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Tags;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Libraries;
+import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.codec.RequestEncoder;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * The users that this node enforces, the function libraries and the settings. It fetches them when the coordinator reports a newer
+ * version, and saves them before enforcing them, so that a restart without a coordinator enforces the same users.
+ * Changes that clients send here are forwarded to the coordinator.
+ */
+public final class UserSync {
+    private static final long TIMEOUT_NANOS = 4_000_000_000L;
+    private static final int PENDING_MAX = 100;
+
+    private record Change(Consumer<Reply> respond, long deadline) {}
+
+    private final Network network;
+    private final NodeDisk disk;
+    private final CoordinatorLink coordinator;
+    private final Map<Long, Change> pending = new LinkedHashMap<>();
+    private final Consumer<Users> onChange;
+    private Users users = Users.NONE;
+    private long fetchedVersion;
+    private long lastChangeId;
+    private long reportedVersion = Long.MAX_VALUE;
+    private long lastTick;
+
+    public UserSync(
+            Network network, NodeDisk disk, CoordinatorLink coordinator, Consumer<Users> onChange) {
+        this.onChange = onChange;
+        this.network = network;
+        this.disk = disk;
+        this.coordinator = coordinator;
+    }
+
+    public Users users() {
+        return users;
+    }
+
+    /** Enforces the users that were on disk at startup; {@link Users#UNKNOWN} for a new disk. */
+    public void restore(Users saved) {
+        fetchedVersion = saved.version();
+        enforce(saved);
+        if (!saved.areKnown()) {
+            // Must be saved before any view: a saved view without a users file means that the
+            // cluster has no users.
+            disk.saveUsers(saved);
+        }
+    }
+
+    public Libraries libraries() {
+        return users.libraries();
+    }
+
+    /** Whether this copy is as new as the coordinator last reported. */
+    public boolean isCurrent() {
+        return coordinator.registered() && users.version() >= reportedVersion;
+    }
+
+    private void enforce(Users next) {
+        users = next;
+        network.enforceUsers(next);
+        onChange.accept(next);
+    }
+
+    /** Handles the version that the leading coordinator reports, and fetches the users if it is newer. */
+    public void onVersion(long version) {
+        reportedVersion = version;
+        if (version <= fetchedVersion) {
+            return;
+        }
+        if (version == Users.NONE.version()) {
+            // Nothing to fetch, and a coordinator of version 0.1.0 does not know GET_USERS.
+            save(Users.NONE);
+            return;
+        }
+        coordinator.send(Request.builder(Verb.GET_USERS), (now, reply) -> {
+            byte[] block = reply.block();
+            if (block != null) {
+                save(Users.decode(block));
+            }
+        });
+    }
+
+    private void save(Users received) {
+        if (received.version() > fetchedVersion) {
+            fetchedVersion = received.version();
+            disk.saveUsers(received);
+        }
+    }
+
+    public void saved(Users saved) {
+        if (saved.version() > users.version()) {
+            enforce(saved);
+            if (saved.version() > Users.NONE.version()) {
+                coordinator.reportSoon();
+            }
+        }
+    }
+
+    /** Forwards a client's change to the leading coordinator. */
+    public void change(long now, long connection, long sequence, Request request) {
+        if (exceedsLineLimit(request)) {
+            network.sendReply(
+                    connection,
+                    sequence,
+                    Reply.error(
+                            ErrorCode.TOO_LARGE,
+                            "the user's name and rules are too long for one request; nothing was changed. Send the rules in several requests"));
+            return;
+        }
+        forward(now, request, reply -> network.sendReply(connection, sequence, reply));
+    }
+
+    /** Forwards a validated change of the libraries. */
+    public void change(Request request, Consumer<Reply> respond) {
+        forward(lastTick, request, respond);
+    }
+
+    private void forward(long now, Request request, Consumer<Reply> respond) {
+        if (pending.size() >= PENDING_MAX) {
+            respond.accept(
+                    Reply.error(
+                            ErrorCode.OVERLOADED,
+                            "too many changes of users wait for the coordinator; nothing was changed. Try again soon"));
+            return;
+        }
+        if (!coordinator.registered()) {
+            respond.accept(Reply.error(
+                    ErrorCode.UNAVAILABLE,
+                    "this node cannot reach a coordinator, which stores the users and libraries; nothing was"
+                            + " changed. Try again soon"));
+            return;
+        }
+        long number = ++lastChangeId;
+        pending.put(number, new Change(respond, now + TIMEOUT_NANOS));
+        coordinator.send(request.toBuilder(), (at, reply) -> {
+            Change change = pending.remove(number);
+            if (change != null) {
+                change.respond.accept(reply.withTag(null));
+            }
+        });
+    }
+
+    public void tick(long now) {
+        lastTick = now;
+        if (pending.isEmpty()) {
+            return;
+        }
+        // A reply may start the next change, so remove these first.
+        List<Change> late = pending.values().stream()
+                .filter(change -> change.deadline <= now)
+                .toList();
+        pending.values().removeAll(late);
+        late.forEach(change -> change.respond.accept(timeoutError()));
+    }
+
+    private static Reply timeoutError() {
+        return Reply.error(
+                ErrorCode.TIMEOUT,
+                "the coordinator did not answer in time, so the change may have been made. See"
+                        + " LIST_USERS, FUNCTION LIST or CONFIG GET, then try again");
+    }
+
+    /** An older coordinator would close this node's connection at such a line. RESP clients are not bound by its limit. */
+    private static boolean exceedsLineLimit(Request request) {
+        ByteBuf line = Unpooled.buffer();
+        RequestEncoder.encode(request.withTag("0".repeat(Tags.CHARS_MAX)), line);
+        return line.readableBytes() > Formats.SHORT_LINE_BYTES_MAX;
+    }
+}

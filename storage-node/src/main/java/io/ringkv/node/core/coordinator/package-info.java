@@ -1,5 +1,0 @@
-/** The link to the coordinator: registration, heartbeats, the pulse and the feed of views. */
-@NullMarked
-package io.ringkv.node.core.coordinator;
-
-import org.jspecify.annotations.NullMarked;

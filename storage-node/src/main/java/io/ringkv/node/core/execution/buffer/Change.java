@@ -1,0 +1,251 @@
+package io.ringkv.node.core.execution.buffer;
+
+import io.ringkv.node.core.request.pending.Condition;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.value.DecimalNumber;
+import io.ringkv.protocol.value.ExpiryCondition;
+import io.ringkv.protocol.value.WholeNumber;
+import io.ringkv.redis.collection.StringLimits;
+import io.ringkv.redis.collection.StringValue;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The outcome of a single-key write, computed from the key's current value.
+ *
+ * @param effect whether the key is written, deleted, or left unchanged
+ * @param value the new value; empty unless the key is written
+ * @param expiryMs when the key expires, or {@link Row#NEVER}
+ * @param reply the reply, to which a write later adds its version
+ */
+public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
+    public enum Effect {
+        WRITES,
+        /** The value is only the part that APPEND writes into a paged string. */
+        WRITES_PART,
+        /** The value, of any type, stays as it is. */
+        SETS_EXPIRY,
+        DELETES,
+        /** The key is unchanged; the reply says why. */
+        NOTHING
+    }
+
+    /** The reply to a write, with a placeholder for the version. */
+    private static final Reply WRITTEN = Reply.ok().with("v", "");
+
+    private static final Reply DELETED = WRITTEN.with("existed", "1");
+    private static final Reply NOTHING_TO_DELETE = Reply.ok().with("existed", "0");
+
+    private static final byte[] NO_VALUE = {};
+    private static final byte[] ZERO = {'0'};
+    private static final byte[] ONE = {'1'};
+
+    private static final Change CONFLICTING_EXPIRIES =
+            rejected(ErrorCode.BAD_ARGUMENT, "a write takes one of --ttl, --until and --keep-ttl");
+
+    /**
+     * @param live the key's row if it has a value that has not expired
+     * @param nowMs the time in milliseconds since 1970
+     */
+    public static Change of(Request request, @Nullable Row live, long nowMs, StringLimits limits) {
+        if (live != null && live.holdsCollection() && needsString(request)) {
+            return noChange(ReadReply.wrongType(live));
+        }
+        Change change = switch (request.verb()) {
+            case PUT ->
+                hasConflictingExpiries(request)
+                        ? CONFLICTING_EXPIRIES
+                        : writes(
+                                request.requiredValue(),
+                                expiryOfPut(request, live, nowMs),
+                                WRITTEN);
+            case DELETE ->
+                live == null
+                        ? noChange(NOTHING_TO_DELETE)
+                        : new Change(Effect.DELETES, NO_VALUE, Row.NEVER, DELETED);
+            case INCR -> sum(request.option(Option.BY), live);
+            case APPEND -> appended(request, live, limits);
+            case EXPIRE -> live == null ? noChange(Reply.notFound()) : expiry(request, live, nowMs);
+            case PERSIST ->
+                live == null
+                        ? noChange(Reply.notFound())
+                        : live.expiryMs() == Row.NEVER
+                                ? noChange(Reply.ok().with("changed", "0"))
+                                : setsExpiry(Row.NEVER);
+            default -> throw new IllegalArgumentException(request.verb() + " writes no key");
+        };
+        return live == null || !request.has(Option.GET)
+                ? change
+                : change.withOldValue(live.value());
+    }
+
+    /** Whether the verb reads or writes pages, so that only {@link VerbExecutor} can execute it. */
+    public static boolean needsPages(Request request, @Nullable Row row, StringLimits limits) {
+        boolean isPaged = row != null && row.holdsPagedString();
+        return isPaged && request.has(Option.GET)
+                || switch (request.verb()) {
+                    case PUT -> limits.pagesWhole(request.requiredValue());
+                    case APPEND -> isPaged || limits.pagesEdited(lengthAfterAppend(request, row));
+                    default -> false;
+                };
+    }
+
+    /** Returns the reply once the write has its version. */
+    public Reply replyWithVersion(Version version) {
+        return reply.with("v", version);
+    }
+
+    private Change withOldValue(byte[] old) {
+        return new Change(effect, value, expiryMs, reply.withBlock(old));
+    }
+
+    private static Change writes(byte[] value, long expiryMs, Reply reply) {
+        return new Change(Effect.WRITES, value, expiryMs, reply);
+    }
+
+    private static Change setsExpiry(long expiryMs) {
+        return new Change(Effect.SETS_EXPIRY, NO_VALUE, expiryMs, WRITTEN);
+    }
+
+    private static boolean needsString(Request request) {
+        return request.verb() == Verb.INCR
+                || request.verb() == Verb.APPEND
+                || request.has(Option.GET);
+    }
+
+    private static Change noChange(Reply reply) {
+        return new Change(Effect.NOTHING, NO_VALUE, Row.NEVER, reply);
+    }
+
+    private static Change rejected(ErrorCode code, String text) {
+        return noChange(Reply.error(code, text + "; nothing was written"));
+    }
+
+    private static long expiryOfPut(Request request, @Nullable Row live, long nowMs) {
+        return request.has(Option.KEEP_TTL)
+                ? live == null ? Row.NEVER : live.expiryMs()
+                : expiry(request, nowMs);
+    }
+
+    /** An expiry of 0 means that the key does not expire, so {@code --until=0} becomes 1 ms. */
+    private static long expiry(Request request, long nowMs) {
+        if (request.has(Option.UNTIL)) {
+            return Math.max(1, request.longOption(Option.UNTIL, 0));
+        }
+        long nanos = request.nanosOption(Option.TTL, -1);
+        return nanos < 0 ? Row.NEVER : nowMs + nanos / 1_000_000;
+    }
+
+    private static boolean hasConflictingExpiries(Request request) {
+        return request.has(Option.UNTIL)
+                ? request.has(Option.TTL) || request.has(Option.KEEP_TTL)
+                : request.has(Option.TTL) && request.has(Option.KEEP_TTL);
+    }
+
+    private static Change expiry(Request request, Row live, long nowMs) {
+        if (hasConflictingExpiries(request)) {
+            return CONFLICTING_EXPIRIES;
+        }
+        long newExpiryMs = expiry(request, nowMs);
+        if (newExpiryMs == Row.NEVER) {
+            return rejected(
+                    ErrorCode.BAD_ARGUMENT, "EXPIRE needs --ttl=1h, or --until=ms since 1970");
+        }
+        String has = request.option(Option.HAS);
+        boolean holds = true;
+        for (String name : has == null ? new String[0] : has.split(",", -1)) {
+            ExpiryCondition condition = ExpiryCondition.named(name);
+            if (condition == null) {
+                return rejected(
+                        ErrorCode.BAD_ARGUMENT,
+                        "--has takes a comma-separated list of none, some, sooner and later");
+            }
+            holds &= condition.holds(live.expiryMs(), newExpiryMs);
+        }
+        return holds ? setsExpiry(newExpiryMs) : noChange(Condition.conflict(live.version()));
+    }
+
+    private static Change sum(@Nullable String by, @Nullable Row live) {
+        byte[] increment = by == null ? ONE : by.getBytes(StandardCharsets.UTF_8);
+        // A paged string is too long for a number.
+        byte[] old = live == null ? ZERO : live.hasPages() ? NO_VALUE : live.value();
+        boolean isInteger = WholeNumber.isNumber(increment);
+        if (isInteger ? !WholeNumber.isNumber(old) : !areDecimal(increment, old)) {
+            return rejected(
+                    ErrorCode.NOT_A_NUMBER,
+                    isInteger
+                            ? "the value is not a whole number of 64 bits"
+                            : "the value or --by is not a number");
+        }
+        byte[] sum = isInteger
+                ? integerSum(WholeNumber.parse(old), WholeNumber.parse(increment))
+                : DecimalNumber.sum(old, increment);
+        return sum == null
+                ? rejected(ErrorCode.OUT_OF_RANGE, "the sum is too large for a number")
+                : writes(
+                        sum,
+                        expiryOf(live),
+                        WRITTEN.with("value", new String(sum, StandardCharsets.US_ASCII)));
+    }
+
+    private static boolean areDecimal(byte[] one, byte[] other) {
+        return List.of(one, other).stream().allMatch(DecimalNumber::isNumber);
+    }
+
+    private static byte @Nullable [] integerSum(long one, long other) {
+        return WholeNumber.overflows(one, other) ? null : WholeNumber.text(one + other);
+    }
+
+    private static Change appended(Request request, @Nullable Row live, StringLimits limits) {
+        byte[] text = request.requiredValue();
+        if (request.has(Option.AT) && text.length == 0) {
+            return noChange(Reply.ok().with("bytes", lengthOf(live)));
+        }
+        long offset = offsetOfAppend(request, live);
+        if (offset > limits.lengthMax() - text.length) {
+            return rejected(
+                    ErrorCode.OUT_OF_RANGE,
+                    "the value would be longer than " + limits.lengthMax() + " bytes"
+                            + (limits.lengthMax() < Limits.STRING_BYTES_CEILING
+                                    ? " (--max-value-bytes)"
+                                    : ""));
+        }
+        int length = (int) lengthAfterAppend(request, live);
+        Reply reply = WRITTEN.with("bytes", length);
+        if (needsPages(request, live, limits)) {
+            return new Change(Effect.WRITES_PART, text, expiryOf(live), reply);
+        }
+        byte[] value = Arrays.copyOf(live == null ? NO_VALUE : live.value(), length);
+        System.arraycopy(text, 0, value, (int) offset, text.length);
+        return writes(value, expiryOf(live), reply);
+    }
+
+    static long offsetOfAppend(Request request, @Nullable Row row) {
+        return request.longOption(Option.AT, lengthOf(row));
+    }
+
+    private static long lengthAfterAppend(Request request, @Nullable Row row) {
+        return Math.max(
+                lengthOf(row), offsetOfAppend(request, row) + request.requiredValue().length);
+    }
+
+    private static int lengthOf(@Nullable Row row) {
+        return row == null || row.type() != ValueType.STRING ? 0 : StringValue.lengthOf(row);
+    }
+
+    private static long expiryOf(@Nullable Row live) {
+        return live == null ? Row.NEVER : live.expiryMs();
+    }
+}

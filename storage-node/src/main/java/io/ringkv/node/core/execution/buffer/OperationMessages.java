@@ -1,0 +1,124 @@
+package io.ringkv.node.core.execution.buffer;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.message.KeyEvents;
+import io.ringkv.protocol.message.Message;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.wire.RespException;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The messages and keyspace notifications of one operation, which are published only after its commit (rule P4). */
+public final class OperationMessages {
+    private final Audience audience;
+    private final KeyEvents events;
+    private final int database;
+    private List<Message> messages = List.of();
+    private long bytes;
+    private long publishedBytes;
+
+    public OperationMessages(Audience audience, int slot) {
+        this.audience = audience;
+        this.events = audience.keyEvents();
+        this.database = Slots.databaseOf(slot);
+    }
+
+    public boolean publishesEvents() {
+        return !events.isEmpty();
+    }
+
+    public void addEvent(char eventClass, String event, byte[] key) {
+        if (publishesEvents()) {
+            events.publish(eventClass, event, database, key, this::add);
+        }
+    }
+
+    /** Adds the notifications of a write with a verb of the text protocol: those of the Redis command that does the same. */
+    public void addEvents(Request request, Change change, long nowMs) {
+        byte[] key = request.key();
+        switch (change.effect()) {
+            case DELETES -> addEvent(KeyEvents.GENERIC, "del", key);
+            case SETS_EXPIRY ->
+                addEvent(KeyEvents.GENERIC, KeyEvents.ofExpiry(change.expiryMs(), nowMs), key);
+            case WRITES, WRITES_PART -> {
+                String event = request.verb() == Verb.PUT
+                        ? "set"
+                        : request.verb() == Verb.INCR
+                                ? "incrby"
+                                : request.has(Option.AT) ? "setrange" : "append";
+                addEvent(KeyEvents.classOf(ValueType.STRING), event, key);
+                if (request.has(Option.TTL) || request.has(Option.UNTIL)) {
+                    addEvent(KeyEvents.GENERIC, "expire", key);
+                }
+            }
+            case NOTHING -> {}
+        }
+    }
+
+    long matchCost(Message message) {
+        return audience.matchCost(message);
+    }
+
+    /** Returns the number of receivers. */
+    long publish(Message message, long bytesMax) throws RespException {
+        if (publishedBytes + message.bytes() > bytesMax) {
+            throw new RespException("ERR one script or transaction may publish at most "
+                    + (bytesMax >> 20) + " MiB");
+        }
+        add(message);
+        publishedBytes += message.bytes();
+        return audience.receivers(message);
+    }
+
+    private void add(Message message) {
+        messages = messages.isEmpty() ? new ArrayList<>() : messages;
+        messages.add(message);
+        bytes += message.bytes();
+    }
+
+    /** Whether a script has published, so that its reply must wait for the other nodes. */
+    public boolean hasPublished() {
+        return publishedBytes > 0;
+    }
+
+    /** Returns all messages, after the notifications about the keys that have expired or are new. */
+    public List<Message> afterEventsOf(List<OperationRows.Written> written, int slot, long nowMs) {
+        if (!publishesEvents()) {
+            return messages;
+        }
+        OperationMessages first = new OperationMessages(audience, slot);
+        for (OperationRows.Written write : written) {
+            Row before = write.before();
+            boolean hasExpired = before != null && before.hasExpiredAt(nowMs);
+            if (before != null && hasExpired && !before.isFlushed()) {
+                KeyEvents.ofExpired(
+                        before,
+                        nowMs,
+                        (eventClass, event) ->
+                                first.addEvent(eventClass, event, write.key().bytes()));
+            }
+            if (write.row().holdsKey() && (before == null || before.isTombstone() || hasExpired)) {
+                first.addEvent(KeyEvents.NEW_KEY, "new", write.key().bytes());
+            }
+        }
+        messages.forEach(first::add);
+        return first.messages;
+    }
+
+    public long bytes() {
+        return bytes;
+    }
+
+    public List<Message> all() {
+        return messages;
+    }
+
+    Audience audience() {
+        return audience;
+    }
+}

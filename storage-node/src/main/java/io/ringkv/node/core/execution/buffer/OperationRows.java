@@ -1,0 +1,451 @@
+package io.ringkv.node.core.execution.buffer;
+
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.protocol.keys.KeyRange;
+import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredValue;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.command.KeyUsage;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+/**
+ * The read set and write buffer of one multi-key operation, on top of the newest rows of its slot (rule G2). Nothing
+ * reaches the store until the whole operation is decided. Each written key gets one row, and the rows get the next
+ * positions in the slot's log.
+ */
+public final class OperationRows {
+    /** Cached rows that were only read are dropped at this size. Reading them again returns the same rows. */
+    private static final long READ_BYTES_MAX = 8 << 20;
+
+    private static final int ENTRY_BYTES = 200;
+
+    /**
+     * A key that the operation has written.
+     *
+     * @param before the row that the new one replaces, without its value; null if the key had none
+     */
+    public record Written(Key key, @Nullable Row before, Row row) {}
+
+    private static final class Entry {
+        final Key key;
+
+        @Nullable
+        Row before;
+
+        @Nullable
+        Row current;
+
+        @Nullable
+        Version position;
+
+        Entry(Key key, @Nullable Row before) {
+            this.key = key;
+            this.before = before;
+            this.current = before;
+        }
+    }
+
+    private final NewestRows rows;
+    private final SlotLogPosition position;
+    private final long nowMs;
+    private final OperationLimits limits;
+    private final OperationPages pages;
+    private final OperationMessages messages;
+    private final Map<Key, Entry> entries = new LinkedHashMap<>();
+    private final List<Entry> written = new ArrayList<>();
+    /** Keys that were written without being read, so that their old rows have not been loaded yet. */
+    private final List<Entry> blindWrite = new ArrayList<>();
+
+    private @Nullable Key lastKey;
+    private long highestSequenceRead;
+    private long bytes;
+    private long bytesProduced;
+    private long bytesRead;
+    private long peakBytes;
+    private boolean isFull;
+
+    /** @param nowMs the single timestamp at which the whole operation takes effect (rule G6) */
+    public OperationRows(
+            NewestRows rows,
+            SlotLogPosition position,
+            long nowMs,
+            OperationLimits limits,
+            Audience audience) {
+        this.messages = new OperationMessages(audience, position.slot());
+        this.rows = rows;
+        this.position = position;
+        this.nowMs = nowMs;
+        this.limits = limits;
+        this.pages = new OperationPages(rows, position, limits.inBackground());
+    }
+
+    /** Returns the position in the slot's log after which the operation takes effect. */
+    public SlotLogPosition position() {
+        return position;
+    }
+
+    /** Returns the time at which the operation takes effect, in milliseconds since 1970. */
+    public long nowMs() {
+        return nowMs;
+    }
+
+    public OperationLimits limits() {
+        return limits;
+    }
+
+    public OperationMessages messages() {
+        return messages;
+    }
+
+    public OperationPages pages() {
+        return pages;
+    }
+
+    /**
+     * Returns the highest sequence of this term among the rows that were read. The reply waits until it is committed
+     * (rule G4).
+     */
+    public long highestSequenceRead() {
+        return highestSequenceRead;
+    }
+
+    /** Returns the size of the new rows and their keys. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** Returns the size of all rows that the operation produced, including those that it later overwrote. */
+    public long bytesProduced() {
+        return bytesProduced;
+    }
+
+    /** Returns how many bytes the new rows and pages have more than those that they replace. */
+    public long growth() {
+        long growth = bytes + pages.growth();
+        for (Entry entry : written) {
+            growth -= entry.before == null ? 0 : entry.key.bytes().length + entry.before.length();
+        }
+        return growth;
+    }
+
+    /** Tells a script that the slot's replicas have no space for more values. */
+    public void markFull() {
+        isFull = true;
+    }
+
+    public boolean isFull() {
+        return isFull;
+    }
+
+    /** A full store still takes deletes, and commands that shrink a collection. Staging the pages makes this wrong. */
+    public boolean needsSpace() {
+        boolean grows = growth() > 0;
+        return written().stream()
+                .map(Written::row)
+                .anyMatch(row -> row.holdsKey() && (grows || !row.holdsCollection()));
+    }
+
+    /** Whether the operation has too many pages for one entry of the log, so that they are appended before it. */
+    public boolean needsStaging() {
+        return limits.inBackground()
+                && pages.count() > 0
+                && pages.bytes() > (long) limits.pageBytes() * limits.pagesPerTurn();
+    }
+
+    public WriteSize size() {
+        long pageBytes = needsStaging()
+                ? pages.garbageBytes()
+                        + Math.min(pages.overwrittenBytes(), limits.overwrittenBytesMax())
+                : pages.bytes();
+        return new WriteSize(count(), pages.garbageLists(), bytes + pageBytes, bytesProduced);
+    }
+
+    /** Returns the number of written keys. */
+    public int count() {
+        return written.size();
+    }
+
+    public List<Written> written() {
+        List<Written> rows = new ArrayList<>(written.size());
+        for (Entry entry : written) {
+            rows.add(new Written(entry.key, entry.before, Objects.requireNonNull(entry.current)));
+        }
+        return rows;
+    }
+
+    /** Returns the keys that were read or written. After many reads, some keys that were only read may be missing. */
+    public Collection<Key> keys() {
+        return entries.keySet();
+    }
+
+    /**
+     * Returns the values that had expired when they were read, wholly or in some fields. That must be recorded even if
+     * nothing else is written.
+     */
+    public Map<Key, Row> expired() {
+        Map<Key, Row> expired = new LinkedHashMap<>();
+        for (Entry entry : entries.values()) {
+            Row before = entry.before;
+            if (before != null && before.hasUnrecordedExpiryAt(nowMs)) {
+                expired.put(entry.key, before);
+            }
+        }
+        return expired;
+    }
+
+    /** Removes a key from {@link #expired}, because its value has been deleted. */
+    public void forget(Key key) {
+        entries.remove(key);
+    }
+
+    /** A command passes the same array several times in a row, and needs its hash only once. */
+    private Key keyOf(byte[] bytes) {
+        lastKey = lastKey != null && lastKey.bytes() == bytes
+                ? lastKey
+                : new Key(position.slot(), bytes);
+        return lastKey;
+    }
+
+    private Entry entry(byte[] bytes) {
+        Key key = keyOf(bytes);
+        Entry known = entries.get(key);
+        if (known != null) {
+            return known;
+        }
+        Row row = rows.find(key);
+        bytesRead += ENTRY_BYTES + bytes.length + length(row);
+        Entry entry = new Entry(key, row);
+        entries.put(key, entry);
+        if (row != null && row.term() == position.term()) {
+            highestSequenceRead = Math.max(highestSequenceRead, row.sequence());
+        }
+        if (row != null && row.hasExpiredAt(nowMs)) {
+            expire(entry);
+        } else if (row != null
+                && row.hasUnrecordedExpiryAt(nowMs)
+                && position.rules().isEnabled(Rule.G6)) {
+            write(entry, StoredValue.of(row).withFieldsExpiredThrough(nowMs), row.expiryMs());
+        }
+        return entry;
+    }
+
+    /**
+     * Deletes the expired value as part of the operation, so that every later primary agrees that it was gone (rule
+     * G6).
+     */
+    private void expire(Entry entry) {
+        if (position.rules().isEnabled(Rule.G6)) {
+            freePages(entry.current);
+            delete(entry);
+        } else {
+            entry.current = null;
+        }
+    }
+
+    private void dropReadOnlyEntries() {
+        bytesRead = 0;
+        entries.values().removeIf(entry -> entry.position == null);
+    }
+
+    /**
+     * Returns the entry for a write that does not depend on the old value. The old row is loaded at the end, in one
+     * batch with the others.
+     */
+    private Entry blindWrite(byte[] bytes) {
+        Key key = keyOf(bytes);
+        Entry known = entries.get(key);
+        if (known != null) {
+            return known;
+        }
+        Entry entry = new Entry(key, null);
+        entries.put(key, entry);
+        blindWrite.add(entry);
+        return entry;
+    }
+
+    /** Loads the old rows of the keys that were written without being read. Call this once the operation is decided. */
+    public void loadReplacedRows() {
+        if (blindWrite.isEmpty()) {
+            return;
+        }
+        List<Key> keys = new ArrayList<>(blindWrite.size());
+        blindWrite.forEach(entry -> keys.add(entry.key));
+        List<@Nullable Row> found = rows.findWithoutValues(keys);
+        for (int i = 0; i < blindWrite.size(); i++) {
+            blindWrite.get(i).before = found.get(i);
+            freePages(found.get(i));
+        }
+        blindWrite.clear();
+    }
+
+    private static @Nullable Row live(Entry entry) {
+        return entry.current == null || entry.current.isTombstone() ? null : entry.current;
+    }
+
+    private Version position(Entry entry) {
+        Version version = entry.position;
+        if (version == null) {
+            written.add(entry);
+            bytes += entry.key.bytes().length;
+            version = position.next(written.size());
+            entry.position = version;
+        }
+        return version;
+    }
+
+    /** Reserves the working memory for what the operation holds in this slot, plus this much. */
+    void requireMemory(long more) {
+        long needed = more
+                + bytes
+                + (long) WriteSize.KEY_BYTES * count()
+                + bytesRead
+                + pages.bytes()
+                + messages.bytes();
+        if (needed > peakBytes) {
+            limits.memory().require(needed - peakBytes);
+            peakBytes = needed;
+        }
+    }
+
+    private void write(Entry entry, StoredValue value, long expiryMs) {
+        Row row = Row.withValue(
+                position.slot(), entry.key.bytes(), position(entry), null, expiryMs, value);
+        replace(entry, row);
+        requireMemory(0);
+        if (row.hasExpiredAt(nowMs)) {
+            // The expiry is already in the past, so the rest of the operation must not see the
+            // value.
+            freePages(row);
+            delete(entry);
+        }
+    }
+
+    private void freePages(@Nullable Row replaced) {
+        if (replaced != null && replaced.hasPages() && position.rules().isEnabled(Rule.C1)) {
+            pages.addGarbage(GarbageList.ofHead(replaced));
+        }
+    }
+
+    private void delete(Entry entry) {
+        replace(entry, Row.tombstone(position.slot(), entry.key.bytes(), position(entry), null));
+    }
+
+    private void replace(Entry entry, Row row) {
+        boolean isFirstWrite = entry.current == entry.before || entry.current == null;
+        bytes += row.bytes().length - (isFirstWrite ? 0L : length(entry.current));
+        bytesProduced += row.bytes().length;
+        entry.current = row;
+        if (isFirstWrite && entry.before != null) {
+            // Drop the old value, because a few keys with large values would exhaust the memory.
+            entry.before = entry.before.withoutValue();
+        }
+    }
+
+    private static int length(@Nullable Row row) {
+        return row == null ? 0 : row.bytes().length;
+    }
+
+    /** Whether the key has not changed since the given position in the slot's log. */
+    public boolean isUnchanged(byte[] key, Version since) {
+        return !position.rules().isEnabled(Rule.G7)
+                || WatchPosition.isUnchanged(position.purged(), entry(key).current, since);
+    }
+
+    /** Returns the key's row as the operation sees it; null if the key is absent. */
+    @Nullable
+    Row find(byte[] key) {
+        if (bytesRead > READ_BYTES_MAX) {
+            dropReadOnlyEntries();
+        }
+        // A pattern of SORT can produce any key.
+        return PageKeys.isReserved(key) ? null : live(entry(key));
+    }
+
+    /** Passes on the written and the stored keys that have this prefix, in order, until the action returns false. */
+    void forEachPossibleKey(byte[] prefix, byte[] from, Predicate<byte[]> action) {
+        // That a key is missing may be due to any write that is not committed yet (rule G4).
+        highestSequenceRead = position.lastSequence();
+        KeyMerge.forEach(
+                new KeyRange(from, KeyRange.ofPrefix(prefix).to()),
+                written.stream().map(entry -> entry.key.bytes()).toList(),
+                rows::keysFrom,
+                action);
+    }
+
+    KeyUsage usageOf(byte[] key) {
+        return rows.usageOf(keyOf(key));
+    }
+
+    long keyCount() {
+        highestSequenceRead = position.lastSequence();
+        return position.keys() + keyCountChange();
+    }
+
+    /** Returns how many more keys the slot has after the operation's writes so far. */
+    public long keyCountChange() {
+        loadReplacedRows();
+        long change = 0;
+        for (Entry entry : written) {
+            change += live(entry) == null ? 0 : 1;
+            change -= entry.before == null || entry.before.isTombstone() || entry.before.isFlushed()
+                    ? 0
+                    : 1;
+        }
+        return change;
+    }
+
+    /** Writes a value without reading the old one, whose pages are freed. Returns the key's new version. */
+    Version put(byte[] key, StoredValue value, long expiryMs) {
+        Entry entry = blindWrite(key);
+        freePages(entry.current);
+        write(entry, value, expiryMs);
+        return position(entry);
+    }
+
+    /** Writes a value that takes over the pages of the old one. Returns the key's new version. */
+    Version update(byte[] key, StoredValue value, long expiryMs) {
+        Entry entry = entry(key);
+        write(entry, value, expiryMs);
+        return position(entry);
+    }
+
+    /** Deletes a key that exists. Returns the version of the tombstone. */
+    Version delete(byte[] key, boolean freesPages) {
+        Entry entry = entry(key);
+        freePages(freesPages ? entry.current : null);
+        delete(entry);
+        return position(entry);
+    }
+
+    /** Deletes the keys that the operation has in memory. A flush mark must delete the others. */
+    public void deleteKnownKeys() {
+        for (Entry entry : entries.values()) {
+            if (live(entry) != null) {
+                freePages(entry.current);
+                delete(entry);
+            }
+        }
+    }
+
+    /** Returns the version of a key that this operation has read or written. */
+    Version version(byte[] key) {
+        return Objects.requireNonNull(entry(key).current).version();
+    }
+
+    /** Returns the slot's last log position. The reply then waits until that position is committed (rule G7). */
+    Version watch() {
+        highestSequenceRead = position.lastSequence();
+        return new Version(position.term(), highestSequenceRead);
+    }
+}

@@ -1,0 +1,54 @@
+package io.ringkv.node.core.execution.buffer;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.storage.rows.ScanCursor;
+import io.ringkv.redis.collection.StringLimits;
+import io.ringkv.redis.command.KeyStore;
+import io.ringkv.redis.command.KeyUsage;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Collection;
+
+/** The keys that one multi-key operation runs on: those of one slot, or those of any slots. */
+public interface OperationStore extends KeyStore {
+    OperationLimits limits();
+
+    /** Returns the operation's rows in the key's slot. */
+    OperationRows rowsOf(byte[] key);
+
+    /** Returns its rows in each slot that it has used so far. */
+    Collection<OperationRows> allRows();
+
+    /** Call this method only between commands. */
+    WriteSize size();
+
+    default Audience audience() {
+        return allRows().iterator().next().messages().audience();
+    }
+
+    @Override
+    @Nullable
+    OperationStore inDatabase(int database);
+
+    @Override
+    default long cursorOf(byte[] key) {
+        int slot = Slots.of(Slots.databaseOf(slot()), key);
+        return ScanCursor.of(slot, key, format(), ScanCursor.FIRST_PASS);
+    }
+
+    @Override
+    default KeyUsage usageOf(byte[] key) {
+        return rowsOf(key).usageOf(key);
+    }
+
+    @Override
+    default int format() {
+        return limits().format();
+    }
+
+    @Override
+    default StringLimits stringLimits() {
+        return limits().strings();
+    }
+}

@@ -1,0 +1,100 @@
+package io.ringkv.node.core.execution.buffer;
+
+import io.ringkv.node.core.request.pending.Condition;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Status;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredValue;
+import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.wire.RespException;
+
+import java.util.Objects;
+
+/** Executes a verb of the text protocol as a part of a multi-key operation, or on a paged string. */
+public final class VerbExecutor {
+    private VerbExecutor() {}
+
+    public static Reply execute(Request request, OperationStore store) {
+        boolean returnsValue = request.verb() == Verb.GET || request.has(Option.GET);
+        Row row = returnsValue ? store.find(request.key()) : null;
+        Keyspace keys = new Keyspace(store);
+        try {
+            byte[] paged = row != null && row.holdsPagedString() ? keys.get(request.key()) : null;
+            Reply reply = executeOnRow(request, store, keys);
+            // The reply has the value of the row, which is only the head of a paged string.
+            return paged == null ? reply : reply.withBlock(paged);
+        } catch (RespException e) {
+            return Reply.error(ErrorCode.TOO_LARGE, e.error().substring("ERR ".length()));
+        }
+    }
+
+    private static Reply executeOnRow(Request request, OperationStore store, Keyspace keys)
+            throws RespException {
+        OperationRows rows = store.rowsOf(request.key());
+        if (request.verb() == Verb.WATCH) {
+            return Reply.ok().with("place", rows.watch());
+        }
+        if (!request.writes()) {
+            return ReadReply.of(request.verb(), rows.find(request.key()), rows.nowMs());
+        }
+        boolean copies = request.verb().hasDestination();
+        if (copies && rows.find(request.key()) == null) {
+            return Reply.notFound();
+        }
+        byte[] key = copies ? request.arguments().get(1) : request.key();
+        Row current = isBlindWrite(request) ? null : store.find(key);
+        if (!Condition.holds(request.option(Option.IF), current)) {
+            return Condition.conflict(request, current);
+        }
+        if (copies) {
+            copy(request, keys, key);
+            return Reply.ok().with("v", store.rowsOf(key).version(key));
+        }
+        Change change = Change.of(request, current, rows.nowMs(), store.stringLimits());
+        rows.messages().addEvents(request, change, rows.nowMs());
+        return switch (change.effect()) {
+            case WRITES -> {
+                StoredValue value = keys.encode(key, change.value());
+                keys.commit();
+                yield change.replyWithVersion(rows.put(key, value, change.expiryMs()));
+            }
+            case WRITES_PART -> {
+                keys.setRange(key, Change.offsetOfAppend(request, current), change.value());
+                keys.commit();
+                yield change.replyWithVersion(rows.version(key));
+            }
+            case SETS_EXPIRY ->
+                change.replyWithVersion(rows.update(
+                        key, StoredValue.of(Objects.requireNonNull(current)), change.expiryMs()));
+            case DELETES -> change.replyWithVersion(rows.delete(key, true));
+            case NOTHING -> change.reply();
+        };
+    }
+
+    private static void copy(Request request, Keyspace keys, byte[] destination) {
+        if (request.verb() == Verb.RENAME) {
+            keys.rename(request.key(), destination);
+        } else {
+            keys.copy(keys, request.key(), destination);
+        }
+        keys.commit();
+    }
+
+    private static boolean isBlindWrite(Request request) {
+        return request.verb() == Verb.PUT
+                && !request.has(Option.IF)
+                && !request.has(Option.GET)
+                && !request.has(Option.KEEP_TTL);
+    }
+
+    /** Whether the request has failed, so that a batch without {@code --each} fails too. */
+    public static boolean hasFailed(Request request, Reply reply) {
+        return reply.isError()
+                || reply.status() == Status.CONFLICT
+                || request.verb().hasDestination() && reply.status() == Status.NOT_FOUND;
+    }
+}

@@ -1,0 +1,16 @@
+/**
+ * Executes the requests on the keys of one slot. Each package may use those before it:
+ *
+ * <ol>
+ *   <li>{@code buffer}: the rows that an operation has read and written, before anything is committed
+ *   <li>{@code script}: the engine for Redis commands and Lua scripts, and the script cache
+ *   <li>{@code read}: read confirmation and leases
+ *   <li>{@code write}: evaluates writes, and appends them to the slot's log
+ *   <li>{@code maintenance}: expiry, eviction, and freeing space
+ *   <li>{@code serving}: admits, routes, forwards and retries requests
+ * </ol>
+ */
+@NullMarked
+package io.ringkv.node.core.execution;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,283 @@
+package io.ringkv.node.core.execution.script;
+
+import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.execution.buffer.OperationStore;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.BadRuleException;
+import io.ringkv.protocol.access.Library;
+import io.ringkv.protocol.access.User;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.redis.RedisCommands;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.CommandExecutor;
+import io.ringkv.redis.command.KeyStore;
+import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.command.ScriptExecutor;
+import io.ringkv.redis.command.ScriptSource;
+import io.ringkv.redis.tree.PageBuffer;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.script.Commands;
+import io.ringkv.script.Script;
+import io.ringkv.script.ScriptEngine;
+import io.ringkv.script.ScriptException;
+import io.ringkv.script.StoppedException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Runs Lua scripts, each as part of one multi-key operation on the rows of its slot (rule G2). A compiled script is
+ * bound to its engine, which runs one script at a time, so each thread has its own instance of this class.
+ */
+public final class Scripts {
+    /** A compiled script uses about ten times the memory of its source. */
+    private static final int BYTES_PER_SOURCE_BYTE = 10;
+
+    private static final int ENTRY_BYTES = 1_000;
+    private static final long CACHE_BYTES_MAX = 10 << 20;
+
+    static final Reply NO_SCRIPT =
+            Reply.error(ErrorCode.NO_SCRIPT, "no script has this digest; send the script itself");
+
+    private final CommandExecutor executor;
+    private final long bytesMax;
+    /** The compiled scripts by source, least recently used first. */
+    private final Map<ScriptSource, Script> compiled = new LinkedHashMap<>(16, 0.75f, true);
+
+    private final Reservation cacheMemory;
+    private @Nullable Script newest;
+    private @Nullable ScriptEngine engine;
+
+    public Scripts(NodeBounds bounds, MemoryAccount memory) {
+        cacheMemory = memory.reservation(Purpose.SCRIPTS);
+        executor = new CommandExecutor(bounds.limits());
+        bytesMax = bounds.scriptBytes();
+    }
+
+    /**
+     * Throws {@link ScriptException} if the source does not compile, and {@link StoppedException} if compiling exhausts
+     * the budget.
+     */
+    Script compile(byte[] source, ScriptBudget budget) {
+        return compile(new ScriptSource(source), false, budget);
+    }
+
+    /** Compiles a library and runs its body. Throws like {@link #compile}. */
+    Library library(byte[] source, ScriptBudget budget) {
+        Script script = compile(new ScriptSource(source), true, budget);
+        return new Library(
+                Objects.requireNonNull(script.library()),
+                source,
+                engine().withMemory(budget::mayHold, () -> engine().functions(script)).stream()
+                        .map(function -> new Library.Function(
+                                function.name(), function.description(), function.flags()))
+                        .toList());
+    }
+
+    private Script compile(ScriptSource shared, boolean isLibrary, ScriptBudget budget) {
+        byte[] source = shared.bytes();
+        Script known = compiled.get(shared);
+        // No source is valid as both kinds, so the other kind fails to compile.
+        if (known == null || isLibrary != (known.library() != null)) {
+            known = engine().withMemory(
+                            budget::mayHold,
+                            () -> isLibrary
+                                    ? engine().compileLibrary(source, budget::isExhausted)
+                                    : engine().compile(source, budget::isExhausted));
+            cache(source, known);
+            newest = known;
+        }
+        return known;
+    }
+
+    /**
+     * Takes the script that an idle engine has compiled last, unless this one has it. A script that is too long to be compiled
+     * on the event loop would otherwise run in the background every time.
+     */
+    public void takeNewestFrom(Scripts idle) {
+        Script script = idle.newest;
+        idle.newest = null;
+        if (script != null
+                && !compiled.containsKey(new ScriptSource(script.source()))
+                && idle.compiled.remove(new ScriptSource(script.source())) != null) {
+            idle.cacheMemory.release(bytesOf(script.source()));
+            adopt(script);
+        }
+    }
+
+    /** Caches a script that another engine has compiled and no longer uses. */
+    void adopt(Script script) {
+        byte[] source = script.source();
+        if (!compiled.containsKey(new ScriptSource(source))) {
+            cache(source, engine().adopt(script));
+        }
+    }
+
+    private void cache(byte[] source, Script script) {
+        compiled.put(new ScriptSource(source), script);
+        cacheMemory.add(bytesOf(source));
+        shrinkCache();
+    }
+
+    private static long bytesOf(byte[] source) {
+        return ENTRY_BYTES + (long) BYTES_PER_SOURCE_BYTE * source.length;
+    }
+
+    /** Drops the least recently used scripts, except the last, while the cache is too large for the memory budget. */
+    public void shrinkCache() {
+        Iterator<ScriptSource> oldest = compiled.keySet().iterator();
+        while (compiled.size() > 1
+                && (cacheMemory.bytes() > CACHE_BYTES_MAX || cacheMemory.mustShrink())) {
+            cacheMemory.release(bytesOf(oldest.next().bytes()));
+            oldest.remove();
+        }
+    }
+
+    void clearCache() {
+        compiled.clear();
+        cacheMemory.releaseAll();
+    }
+
+    /** Executes the command of a {@code CALL} request with the executor that this thread's scripts use. */
+    public Reply call(Request request, KeyStore store) {
+        return Reply.ok().withBlock(executor.execute(Args.of(request), store, isResp3(request)));
+    }
+
+    /** See {@link CommandExecutor#executeInGroup}. */
+    public byte @Nullable [] callInGroup(Request request, KeyStore store, PageBuffer pages) {
+        return executor.executeInGroup(Args.of(request), store, pages, isResp3(request));
+    }
+
+    /** Like {@link #call}, for a reply of any length. */
+    public List<byte[]> callInChunks(Request request, KeyStore store) {
+        return executor.executeInChunks(Args.of(request), store, isResp3(request));
+    }
+
+    private static boolean isResp3(Request request) {
+        return request.longOption(Option.RESP, 2) == 3;
+    }
+
+    /** See {@link ScriptEngine#seedRandom}. */
+    public void seedRandom(long seed) {
+        engine().seedRandom(seed);
+    }
+
+    private ScriptEngine engine() {
+        ScriptEngine instance = engine;
+        if (instance == null) {
+            instance = new ScriptEngine(bytesMax);
+            engine = instance;
+        }
+        return instance;
+    }
+
+    /**
+     * Returns the script's reply. It is an error reply only if nothing may be written. Throws {@link StoppedException}
+     * if the budget ran out before the script finished; {@code store} may then hold some of the script's writes.
+     */
+    public Reply run(Request request, OperationStore store, ScriptBudget budget) {
+        ScriptNode node = ScriptNode.of(request, store);
+        return node.addTo(run(request, node, budget));
+    }
+
+    private Reply run(Request request, ScriptNode node, ScriptBudget budget) {
+        ScriptCall call = ScriptCall.of(request);
+        if (call.digest()) {
+            return NO_SCRIPT;
+        }
+        try {
+            User user = userOf(request);
+            String function = call.function();
+            Script script = compile(call.source(), function != null, budget);
+            boolean readOnly =
+                    request.has(Option.READ_ONLY) || script.flags().contains("no-writes");
+            ScriptExecutor commands = new ScriptExecutor(
+                    RedisCommands.TABLE, executor, node.store(), readOnly, user, node);
+            // The flags of a function are not known here, so it is refused only when it has run.
+            if (request.has(Option.CHECK_OOM)
+                    && function == null
+                    && !readOnly
+                    && !script.flags().contains("allow-oom")
+                    && node.isStoreFull()) {
+                if (call.script().length > 1
+                        && call.script()[0] == '#'
+                        && call.script()[1] == '!') {
+                    return Reply.ok().withBlock(error(RespException.OUT_OF_MEMORY));
+                }
+                commands.refuseGrowth();
+            }
+            CommandBridge bridge = new CommandBridge(commands, budget);
+            byte[] reply = engine().withMemory(
+                            budget::mayHold,
+                            () -> function != null
+                                    ? engine().call(
+                                                    script,
+                                                    function,
+                                                    call.keys(),
+                                                    call.arguments(),
+                                                    bridge,
+                                                    budget::isExhausted,
+                                                    isResp3(request))
+                                    : engine().run(
+                                                    script,
+                                                    call.keys(),
+                                                    call.arguments(),
+                                                    bridge,
+                                                    budget::isExhausted,
+                                                    isResp3(request)));
+            return Reply.ok().withBlock(reply);
+        } catch (ScriptException e) {
+            return Reply.ok().withBlock(error(String.valueOf(e.getMessage())));
+        } catch (BadRuleException e) {
+            return Reply.error(
+                    ErrorCode.BAD_ARGUMENT,
+                    "the permissions of the script cannot be parsed: " + e.getMessage());
+        }
+    }
+
+    /** Returns a user with the script's permissions; null if the script is unrestricted. */
+    private static @Nullable User userOf(Request request) throws BadRuleException {
+        String permissions = request.option(Option.RIGHTS);
+        return permissions == null ? null : User.forScript(permissions);
+    }
+
+    private static byte[] error(String message) {
+        String line = message.replace('\r', ' ').replace('\n', ' ');
+        return ("-" + line + "\r\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    private record CommandBridge(ScriptExecutor commands, ScriptBudget budget) implements Commands {
+        @Override
+        public byte[] call(List<byte[]> command, boolean resp3) {
+            byte[] reply = commands.call(command, resp3);
+            long bytes = reply.length;
+            for (byte[] argument : command) {
+                bytes += argument.length;
+            }
+            budget.onCommand(bytes);
+            return reply;
+        }
+
+        @Override
+        public byte[] checkPermission(List<byte[]> command) {
+            return commands.checkPermission(command);
+        }
+
+        @Override
+        public void log(int level, String text) {
+            // Ignored: a retried request may run the script again, so its log lines would be
+            // misleading.
+        }
+    }
+}

@@ -1,0 +1,371 @@
+package io.ringkv.node.core.execution.serving;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.Peer;
+import io.ringkv.node.core.request.forward.Forwarded;
+import io.ringkv.node.core.request.forward.FrameSender;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.request.pending.OwnRequestIds;
+import io.ringkv.node.core.request.pending.RequestNumbers;
+import io.ringkv.node.core.request.pending.RetryState;
+import io.ringkv.node.core.request.retry.Attempt;
+import io.ringkv.node.core.request.retry.ReplyCache;
+import io.ringkv.protocol.ErrorClass;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Assignment;
+import io.ringkv.protocol.view.SlotSet;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * Sends the requests of this node's clients to the primaries of their slots, and retries them until they have a reply or
+ * time out. This node is a primary like any other, since it can lose that role and keep its clients.
+ */
+final class Forwarder {
+    /** A live primary keeps a request for longer only if it is long, or waits behind long work. */
+    private static final long SHORT_WAIT_NANOS = 1_000_000_000L;
+
+    private final DurableView views;
+    private final OperationReplies replies;
+    private final FrameSender frames;
+    private final RequestNumbers numbers;
+    private final OwnRequestIds ownIds;
+    private final @Nullable SlotForwards[] bySlot = new SlotForwards[SlotSet.SLOTS];
+
+    /** The slots whose requests have all returned, some of them to be retried. */
+    private final Deque<SlotForwards> returned = new ArrayDeque<>();
+
+    /** The requests that have become cross-slot transactions, by the slot whose later requests wait for them. */
+    private final Map<Integer, RetryState> transactions = new LinkedHashMap<>();
+
+    /** Unlike the array, this stays in the CPU cache. */
+    private final BitSet slotsInFlight = new BitSet(SlotSet.SLOTS);
+
+    private long lastPosition;
+    private long lastRetryAt;
+    private long remoteCount;
+    private boolean hasReleasedSlots;
+
+    Forwarder(
+            DurableView views,
+            OperationReplies replies,
+            FrameSender frames,
+            RequestNumbers numbers,
+            OwnRequestIds ownIds) {
+        this.views = views;
+        this.replies = replies;
+        this.frames = frames;
+        this.numbers = numbers;
+        this.ownIds = ownIds;
+    }
+
+    /** Returns the number of requests that were sent to other nodes. */
+    long remoteCount() {
+        return remoteCount;
+    }
+
+    /** Whether a request must wait, because it could overtake an earlier one. The later ones of its slot then wait too. */
+    boolean mustWait(Operation operation, Assignment assignment) {
+        SlotForwards forwards = inFlightOf(operation.slot());
+        if (forwards == null) {
+            return awaitsTransaction(operation.slot());
+        }
+        forwards.isClosed |= forwards.term != assignment.term() || hasLeftSlot(operation);
+        return forwards.isClosed;
+    }
+
+    /** Whether a request of this client may still be retried, and so take effect after one that is sent now. */
+    boolean mayBeOvertaken(int slot, long connection) {
+        SlotForwards forwards = inFlightOf(slot);
+        return forwards == null
+                ? awaitsTransaction(slot)
+                : forwards.isClosed || forwards.hasRequestsOf(connection);
+    }
+
+    boolean awaitsTransaction(int slot) {
+        return !transactions.isEmpty() && transactions.containsKey(slot);
+    }
+
+    /** Whether the request has returned from its primary, to run as a cross-slot transaction. */
+    static boolean hasLeftSlot(Operation operation) {
+        return operation.retry() != null && operation.request().has(Option.CROSS_SLOT);
+    }
+
+    /** Makes the slot's requests wait for one that {@link #hasLeftSlot}. */
+    void awaitTransaction(Operation operation) {
+        transactions.put(operation.slot(), Objects.requireNonNull(operation.retry()));
+    }
+
+    void send(long now, Operation received, Assignment assignment, Peer primary) {
+        remoteCount++;
+        replies.traces().forwarded(received, primary.id());
+        Sent sent = new Sent(
+                now,
+                needsStoredId(received) ? withStoredId(now, received) : received,
+                assignment,
+                primary);
+        sent.format = views.view().format();
+        frames.send(primary, sent.operation.request(), sent.header, sent.format, sent);
+    }
+
+    /** Sends a part of a read, and does not retry it. */
+    void sendOnce(long now, Operation read, Request part, Peer primary, Peer.ReplyHandler handler) {
+        remoteCount++;
+        frames.send(
+                primary,
+                part,
+                new Forwarded(views.epoch(), read.deadline() - now, null),
+                views.view().format(),
+                handler);
+    }
+
+    /** Returns the operation that this node must execute as the primary. */
+    Operation sendLocally(long now, Operation operation, Assignment assignment) {
+        boolean canFailOver = assignment.voters().size() > 1 && reliesOnThisNode(operation);
+        if (operation.retry() == null && !canFailOver) {
+            return operation;
+        }
+        Sent sent = new Sent(now, operation, assignment, null);
+        return operation.sentBy(sent, sent.header);
+    }
+
+    /** Clients that know the placement retry by themselves, and so do the attempts of blocked clients. */
+    private boolean reliesOnThisNode(Operation operation) {
+        return views.view().format() >= Formats.REPLY_CACHE
+                && operation.connection() != OperationReplies.LOCAL
+                && !operation.request().has(Option.EPOCH)
+                && !operation.followsRedirection();
+    }
+
+    private boolean usesReplyCache(Operation operation) {
+        Request request = operation.request();
+        return reliesOnThisNode(operation)
+                && operation.level() == Operation.Level.QUORUM
+                && !request.has(Option.REQUEST_ID)
+                && !request.has(Option.CURSOR);
+    }
+
+    /**
+     * Format 3 has no reply cache, and retries some writes under stored ids (rule K3). An id costs a record, so only the
+     * databases of job queues get them. Pipelined writes get none, since only the last one could be repeated in order.
+     */
+    private boolean needsStoredId(Operation operation) {
+        Request request = operation.request();
+        if (views.view().format() != Formats.MESSAGES
+                || Slots.databaseOf(operation.slot()) == 0
+                || request.has(Option.REQUEST_ID)
+                || request.has(Option.SETTLED)) {
+            return false;
+        }
+        SlotForwards forwards = inFlightOf(operation.slot());
+        boolean hasExactReplay = Operation.isMultiKey(request)
+                || request.verb() == Verb.PUT && request.optionCount() == 1;
+        return request.changes()
+                && hasExactReplay
+                && (forwards == null || !forwards.hasRequestsOf(operation.connection()));
+    }
+
+    private Operation withStoredId(long now, Operation operation) {
+        RetryState state = ownIds.next(now, operation.slot());
+        Request.Builder request = state.addIdTo(operation.request().toBuilder());
+        return operation
+                .with(state)
+                .with((Operation.isMultiKey(operation.request())
+                                ? request.option(Option.ID_OF_NODE)
+                                : request)
+                        .build());
+    }
+
+    /** Whether waiting requests can be sent now, instead of at the next tick or view. */
+    boolean hasReleasedSlots() {
+        return hasReleasedSlots;
+    }
+
+    /** Passes on the requests to retry, for each slot in their original order. */
+    void takeRetries(long now, Consumer<Deque<Operation>> requeue) {
+        lastRetryAt = now;
+        hasReleasedSlots = false;
+        transactions.values().removeIf(RetryState::isFinished);
+        while (!returned.isEmpty()) {
+            SlotForwards forwards = returned.remove();
+            forget(forwards);
+            failTooLate(forwards);
+            requeue.accept(forwards.takeRetries());
+        }
+    }
+
+    private void allReturned(SlotForwards forwards) {
+        if (forwards.hasRetries()) {
+            failTooLate(forwards);
+            returned.add(forwards);
+            // In the same term, an immediate retry would only be refused again.
+            Assignment current = views.view().assignment(forwards.slot);
+            hasReleasedSlots |=
+                    forwards.hasTransaction() || current != null && current.term() != forwards.term;
+        } else {
+            forget(forwards);
+            hasReleasedSlots |= forwards.isClosed;
+        }
+    }
+
+    private void failTooLate(SlotForwards forwards) {
+        forwards.removeTooLate()
+                .forEach(each ->
+                        replies.complete(each, ReplyCache.OVERTAKEN.with("slot", forwards.slot)));
+    }
+
+    /** Stops retrying the requests of a client that has given up, and may have sent them again elsewhere. */
+    void abandon(long connection) {
+        for (int slot = slotsInFlight.nextSetBit(0);
+                slot >= 0;
+                slot = slotsInFlight.nextSetBit(slot + 1)) {
+            Objects.requireNonNull(bySlot[slot]).abandon(connection);
+        }
+    }
+
+    private @Nullable SlotForwards inFlightOf(int slot) {
+        return slotsInFlight.get(slot) ? bySlot[slot] : null;
+    }
+
+    private void forget(SlotForwards forwards) {
+        bySlot[forwards.slot] = null;
+        slotsInFlight.clear(forwards.slot);
+    }
+
+    /** One attempt in flight. */
+    private final class Sent implements Peer.ReplyHandler {
+        final Operation operation;
+        final Forwarded header;
+        private final SlotForwards forwards;
+        private final SlotForwards.Pipeline pipeline;
+        private final RetryState state;
+        private final long position = ++lastPosition;
+        private final long sentAt;
+
+        /** Null for this node. */
+        private final @Nullable Peer primary;
+
+        /** The format in which the request was sent. */
+        int format = Formats.NEWEST;
+
+        Sent(long now, Operation operation, Assignment assignment, @Nullable Peer primary) {
+            this.sentAt = now;
+            this.primary = primary;
+            SlotForwards existing = inFlightOf(operation.slot());
+            slotsInFlight.set(operation.slot());
+            this.operation = operation;
+            forwards = existing == null
+                    ? new SlotForwards(operation.slot(), assignment.term(), operation.connection())
+                    : existing;
+            bySlot[operation.slot()] = forwards;
+            pipeline = forwards.add(operation.connection());
+            RetryState earlier = operation.retry();
+            state = earlier != null
+                    ? earlier
+                    : usesReplyCache(operation)
+                            ? numbers.next(pipeline.newestNumbered)
+                            : RetryState.withoutId();
+            forwards.isClosed |= state.runsAlone();
+            Attempt attempt = null;
+            if (state.number() != 0) {
+                pipeline.newestNumbered = state;
+                attempt = new Attempt(
+                        numbers.session(),
+                        state.number(),
+                        operation.connection(),
+                        forwards.term,
+                        state.lookupTerm(),
+                        pipeline.inFlight > 1);
+            }
+            header = new Forwarded(views.epoch(), operation.deadline() - now, attempt);
+        }
+
+        @Override
+        public void reply(Reply reply) {
+            if (!reply.isError()) {
+                complete(FrameSender.replyTo(operation.request(), format, reply));
+                return;
+            }
+            if (state.number() != 0
+                    && (reply.isError(ErrorCode.DISK_FULL)
+                            || reply.isError(ErrorCode.CROSS_SLOT))) {
+                // These come from an execution, which the reply cache has allowed.
+                state.markNotApplied();
+            }
+            if (reply.isError(ErrorCode.NOT_PRIMARY)) {
+                retry(operation);
+            } else if (reply.isError(ErrorCode.TERM_ENDED)) {
+                retryIfSafe(reply);
+            } else if (reply.isError(ErrorCode.CROSS_SLOT) && state.number() != 0) {
+                pipeline.leftSlotAt = position;
+                retry(operation.with(operation.request().toBuilder()
+                        .option(Option.CROSS_SLOT)
+                        .build()));
+            } else {
+                // A read never ends UNKNOWN (rule Q2).
+                boolean isUnknownRead = reply.errorClass() == ErrorClass.UNKNOWN
+                        && state.number() != 0
+                        && !operation.request().changes();
+                complete(isUnknownRead ? ReplyCache.OVERTAKEN : reply);
+            }
+        }
+
+        @Override
+        public void lost() {
+            retryIfSafe(OperationReplies.CONNECTION_BROKE);
+        }
+
+        private void retryIfSafe(Reply otherwise) {
+            // The primary executes nothing behind a request that has left its slot (rule R4).
+            boolean isReturned = position > pipeline.leftSlotAt && state.number() != 0;
+            if (isReturned || !operation.request().changes()) {
+                retry(operation);
+            } else if (state.isDeduplicated()) {
+                pipeline.mayHaveExecuted(position, true, state.number() != 0);
+                state.markUncertain();
+                retry(operation);
+            } else {
+                complete(otherwise);
+            }
+        }
+
+        /** A request that has waited for its turn still has its timeout for a failover. */
+        private void retry(Operation next) {
+            long waitedNanos = (primary == null ? lastRetryAt : primary.lastReceivedAt()) - sentAt;
+            forwards.addRetry(
+                    waitedNanos > SHORT_WAIT_NANOS ? next.extendedBy(waitedNanos) : next,
+                    state,
+                    pipeline,
+                    position);
+            leave();
+        }
+
+        private void complete(Reply reply) {
+            pipeline.mayHaveExecuted(position, operation.request().changes(), state.number() != 0);
+            numbers.countReply(reply);
+            leave();
+            replies.complete(operation, state.finishWith(reply));
+        }
+
+        private void leave() {
+            if (forwards.remove(pipeline)) {
+                allReturned(forwards);
+            }
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.ringkv.node.core.execution.serving;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.view.ShardLoad;
+
+import java.util.function.LongSupplier;
+
+/** Measures the load from which the coordinator decides whether to colocate database 0. */
+public final class LoadMeter {
+    private static final long SECOND_NANOS = 1_000_000_000L;
+
+    private final LongSupplier cpuNanos;
+    private ShardLoad lastSecond = ShardLoad.NONE;
+    private long transactions;
+    private long otherRequests;
+    private boolean hasStarted;
+    private long startedAt;
+    private long cpuNanosAtStart;
+
+    LoadMeter(LongSupplier cpuNanos) {
+        this.cpuNanos = cpuNanos;
+    }
+
+    /** Counts on the client's node, which sees a transaction once, however often it is retried. */
+    void countTransaction(int slot) {
+        transactions += slot < Slots.COUNT ? 1 : 0;
+    }
+
+    /** Counts on the primary. */
+    void countRequests(int slot, int count) {
+        otherRequests += slot < Slots.COUNT ? count : 0;
+    }
+
+    void tick(long now) {
+        long elapsed = now - startedAt;
+        if (hasStarted && elapsed < SECOND_NANOS) {
+            return;
+        }
+        long cpu = cpuNanos.getAsLong();
+        if (hasStarted) {
+            lastSecond = new ShardLoad(
+                    per(elapsed, transactions * SECOND_NANOS),
+                    per(elapsed, otherRequests * SECOND_NANOS),
+                    per(elapsed, 100 * (cpu - cpuNanosAtStart)));
+        }
+        hasStarted = true;
+        startedAt = now;
+        cpuNanosAtStart = cpu;
+        transactions = 0;
+        otherRequests = 0;
+    }
+
+    private static long per(long elapsed, long amount) {
+        return Math.max(0, (amount + elapsed / 2) / elapsed);
+    }
+
+    public ShardLoad lastSecond() {
+        return lastSecond;
+    }
+}

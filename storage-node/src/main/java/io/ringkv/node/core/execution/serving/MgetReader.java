@@ -1,0 +1,218 @@
+package io.ringkv.node.core.execution.serving;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.Peer;
+import io.ringkv.node.core.execution.read.ReadConfirmation;
+import io.ringkv.node.core.execution.write.Committer;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.request.forward.Forwarded;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.record.Bytes;
+import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.view.Assignment;
+import io.ringkv.redis.wire.RespWriter;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Reads the strings of several slots on their primary, all at one moment. A batch never waits for a slot: it ends with a
+ * conflict instead, and its client's node then tries again, or sends one request per slot.
+ *
+ * <p>The block of the reply is that of an {@code MGET}. If asked for, the last cross-slot transaction of each key's slot
+ * follows, as {@code term 8 | sequence 8}.
+ */
+final class MgetReader {
+    record SlotKey(int slot, Key key) {
+        static SlotKey of(int database, byte[] bytes) {
+            int slot = Slots.of(database, bytes);
+            return new SlotKey(slot, new Key(slot, bytes));
+        }
+    }
+
+    private static final int COMMIT_BYTES = 2 * Long.BYTES;
+
+    /** Larger values gain nothing from a batch. */
+    private static final int VALUE_BYTES_MAX = 256 << 10;
+
+    private final DurableView views;
+    private final RoleTable roles;
+    private final Rows rows;
+    private final HeldSlots held;
+    private final PrimaryExecutor executor;
+    private final ReadConfirmation confirmation;
+    private final OperationReplies replies;
+    private final LoadMeter load;
+    private final RespWriter writer = new RespWriter();
+    private final ByteBuf block = Unpooled.buffer();
+
+    /** Keeps the JIT compiler from eliminating the prefetch reads. */
+    @SuppressWarnings("UnusedVariable")
+    private long prefetchSink;
+
+    MgetReader(
+            DurableView views,
+            LocalSlots storage,
+            HeldSlots held,
+            PrimaryExecutor executor,
+            ReadConfirmation confirmation,
+            OperationReplies replies,
+            LoadMeter load) {
+        this.views = views;
+        this.roles = storage.roles();
+        this.rows = storage.rows();
+        this.held = held;
+        this.executor = executor;
+        this.confirmation = confirmation;
+        this.replies = replies;
+        this.load = load;
+    }
+
+    /** Returns the commit that a reply to this many keys names for one of them. */
+    static Version lastCommitIn(byte[] block, int keys, int index) {
+        int at = block.length - (keys - index) * COMMIT_BYTES;
+        return new Version(Bytes.getLong(block, at), Bytes.getLong(block, at + Long.BYTES));
+    }
+
+    void read(
+            long now,
+            Operation operation,
+            List<SlotKey> keys,
+            boolean withCommits,
+            Consumer<Reply> onReply) {
+        List<PrimaryRole> serving = rolesOf(now, operation, keys);
+        if (serving.size() < keys.size()) {
+            onReply.accept(Reply.conflict());
+            return;
+        }
+        keys.forEach(key -> prefetchSink += rows.prefetchBucket(key.key()));
+        keys.forEach(key -> prefetchSink += rows.prefetchRow(key.key()));
+        Batch batch = new Batch(now, operation, withCommits, onReply);
+        writer.to(block.clear(), operation.request().longOption(Option.RESP, 2) == 3)
+                .array(keys.size());
+        for (int i = 0; i < keys.size(); i++) {
+            PrimaryRole role = serving.get(i);
+            Row row = executor.readRow(now, role, keys.get(i).key());
+            byte[] value =
+                    row == null || !row.holdsKey() || row.holdsCollection() ? null : row.value();
+            if (row != null && row.holdsPagedString()
+                    || value != null && block.writerIndex() + value.length > VALUE_BYTES_MAX) {
+                batch.reply(Reply.conflict());
+                return;
+            }
+            writer.bulkOrNil(value);
+            load.countRequests(role.slotNumber(), 1);
+            batch.await(role, Committer.sequenceToAwait(role, row));
+        }
+        for (int i = 0; withCommits && i < keys.size(); i++) {
+            Version commit = serving.get(i).lastCommit();
+            block.writeLong(commit.term()).writeLong(commit.sequence());
+        }
+        batch.hold(Reply.ok().withBlock(ByteBufUtil.getBytes(block)));
+    }
+
+    /** Stops at the first key that cannot be read now. */
+    private List<PrimaryRole> rolesOf(long now, Operation operation, List<SlotKey> keys) {
+        List<PrimaryRole> serving = new ArrayList<>(keys.size());
+        for (SlotKey key : keys) {
+            PrimaryRole role = roles.of(key.slot());
+            if (role == null
+                    || !views.accepting()
+                    || held.isHeld(key.slot())
+                    || executor.mustWait(now, operation, role)
+                    || PageKeys.isReserved(key.key().bytes())) {
+                break;
+            }
+            serving.add(role);
+        }
+        return serving;
+    }
+
+    /** A reply that waits for read confirmations. Within one view, one of them covers all slots with the same assignment. */
+    private final class Batch implements Peer.ReplyHandler {
+        private final long epoch = views.epoch();
+        private final List<Assignment> assignments = new ArrayList<>(1);
+        private final Operation part;
+        private final Consumer<Reply> onReply;
+        private @Nullable Reply values;
+        private @Nullable Reply failure;
+
+        /** The confirmations, and the reading itself. */
+        private int awaited = 1;
+
+        Batch(long now, Operation operation, boolean withCommits, Consumer<Reply> onReply) {
+            // The sender's epoch confirms only what held before the read. A transaction may since
+            // have committed in a new term
+            // of one slot, and the old term of another. Only its commits would show that.
+            boolean confirms = withCommits && operation.isConfirmedBySender();
+            this.part = operation.sentBy(
+                    this,
+                    new Forwarded(operation.epoch(), operation.deadline() - now, null, confirms));
+            this.onReply = onReply;
+        }
+
+        void await(PrimaryRole role, long sequence) {
+            if (isNew(role.assignment()) || sequence > role.committed()) {
+                awaited++;
+                confirmation.add(part, role, sequence, Reply.ok());
+            }
+        }
+
+        @SuppressWarnings("ReferenceEquality") // All slots of an assignment share the object.
+        private boolean isNew(Assignment assignment) {
+            for (int i = 0; i < assignments.size(); i++) {
+                if (assignments.get(i) == assignment) {
+                    return false;
+                }
+            }
+            return assignments.add(assignment);
+        }
+
+        void hold(Reply read) {
+            if (replies.canHold(read.blockBytes())) {
+                values = read;
+                replies.hold(read);
+            }
+            reply(values == null ? Reply.conflict() : read);
+        }
+
+        @Override
+        public void reply(Reply reply) {
+            failure = failure == null && !reply.isOk() ? reply : failure;
+            if (--awaited > 0) {
+                return;
+            }
+            if (values != null) {
+                replies.release(values);
+            }
+            onReply.accept(outcome());
+        }
+
+        private Reply outcome() {
+            if (epoch != views.epoch() || values == null) {
+                return Reply.conflict();
+            }
+            return failure == null ? values : failure;
+        }
+
+        @Override
+        public void lost() {
+            reply(Reply.conflict());
+        }
+    }
+}

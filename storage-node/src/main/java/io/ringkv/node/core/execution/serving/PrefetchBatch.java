@@ -1,0 +1,97 @@
+package io.ringkv.node.core.execution.serving;
+
+import io.ringkv.node.core.execution.write.WriteGroups;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.storage.rows.Rows;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+
+/**
+ * Batches the requests of one event loop turn, to prefetch their data into the CPU cache together. Served one by one,
+ * each request has several cache misses, which are half the cost of a GET. In the short loops here no read depends on
+ * the one before, so the misses overlap. To the rest of the node, the requests have merely arrived later in the turn.
+ */
+final class PrefetchBatch {
+    private static final int BATCH_MAX = 32;
+
+    /** Writes to one collection share more of its pages in a larger group. */
+    private static final int GROUP_MAX = 256;
+
+    private final RoleTable roles;
+    private final Rows rows;
+    private final List<Operation> batch = new ArrayList<>(BATCH_MAX);
+
+    /** The slot of the last batch if that was one group, and so has fitted into one time slice; else -1. */
+    private int groupSlot = -1;
+
+    private int groupMax;
+
+    /** Accumulates the results of prefetches, so that the JIT compiler does not eliminate the reads. */
+    @SuppressWarnings("UnusedVariable")
+    private long prefetchSink;
+
+    PrefetchBatch(RoleTable roles, Rows rows) {
+        this.roles = roles;
+        this.rows = rows;
+    }
+
+    /** Adds an operation. Returns whether the batch has space for another one. */
+    boolean add(Operation operation) {
+        batch.add(operation);
+        return batch.size() < (operation.slot() == groupSlot ? groupMax : BATCH_MAX);
+    }
+
+    boolean isEmpty() {
+        return batch.isEmpty();
+    }
+
+    /**
+     * Passes on all batched operations, in order.
+     *
+     * @param group takes writes that can be a group, and returns how many of them it has executed
+     * @param single takes every other operation
+     */
+    void drainTo(ToIntFunction<List<Operation>> group, Consumer<Operation> single) {
+        if (batch.size() > 1) {
+            prefetch();
+        }
+        int groupEnd = 0;
+        groupSlot = -1;
+        for (int next = 0; next < batch.size(); ) {
+            groupEnd = next < groupEnd ? groupEnd : WriteGroups.endOfGroup(batch, next);
+            int executed =
+                    groupEnd - next > 1 ? group.applyAsInt(batch.subList(next, groupEnd)) : 0;
+            if (executed == 0) {
+                single.accept(batch.get(next));
+            } else if (executed == batch.size()) {
+                groupSlot = batch.get(0).slot();
+                groupMax = Math.max(BATCH_MAX, Math.min(GROUP_MAX, 2 * executed));
+            }
+            next += Math.max(1, executed);
+        }
+        batch.clear();
+    }
+
+    private void prefetch() {
+        long read = 0;
+        for (int i = 0; i < batch.size(); i++) {
+            Operation operation = batch.get(i);
+            PrimaryRole role = roles.of(operation.slot());
+            read += role == null ? 0 : role.prefetch() + rows.prefetchBucket(operation.key());
+        }
+        for (int i = 0; i < batch.size(); i++) {
+            Operation operation = batch.get(i);
+            PrimaryRole role = roles.of(operation.slot());
+            if (role != null) {
+                read += rows.prefetchRow(operation.key());
+                read += operation.isWrite() ? role.prefetchForWrite() : 0;
+            }
+        }
+        prefetchSink += read;
+    }
+}

@@ -1,0 +1,216 @@
+package io.ringkv.node.core.execution.serving;
+
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.Handshakes;
+import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.execution.read.ReadConfirmation;
+import io.ringkv.node.core.execution.script.ScriptTable;
+import io.ringkv.node.core.execution.write.WritePath;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.request.pending.OwnRequestIds;
+import io.ringkv.node.core.request.pending.RequestNumbers;
+import io.ringkv.node.core.request.retry.Attempt;
+import io.ringkv.node.core.request.retry.ReplyCache;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.redis.session.LastCommits;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** Builds and wires the components that a data request passes, and gives them their events. ARCHITECTURE.md has a picture. */
+public final class RequestPath implements StatsSource {
+
+    public final DataRequests data;
+    public final ReadConfirmation reads;
+    public final WritePath writes;
+    public final ScriptTable scripts;
+    public final OwnRequestIds ownIds;
+    public final LoadMeter load;
+    public final PendingIntents intents;
+    public final LastCommits lastCommits = new LastCommits();
+
+    private final HeldSlots held = new HeldSlots();
+    private final ReplyCache cache;
+    private final RequestNumbers numbers;
+    private final AttemptGate gate;
+    private final Handshakes handshakes;
+    private final Forwarder forwarder;
+    private final LocalReads localReads;
+    private final Redirects redirects;
+    private final RequestAdmission admission;
+
+    public RequestPath(
+            NodeConfig config,
+            NodePorts ports,
+            LocalSlots storage,
+            ClusterLinks cluster,
+            OperationReplies replies) {
+        DurableView views = cluster.views();
+        Peers peers = cluster.peers();
+        cache = storage.cache();
+        handshakes = cluster.handshakes();
+        load = new LoadMeter(ports.network()::cpuNanos);
+        ownIds = new OwnRequestIds(cluster.clock(), ports.random(), config.timing());
+        numbers = new RequestNumbers(ports.random(), peers, cache);
+        forwarder = new Forwarder(views, replies, cluster.frames(), numbers, ownIds);
+        gate = new AttemptGate(config.rules(), cluster.handshakes(), cache, replies);
+        reads = new ReadConfirmation(
+                peers, handshakes, replies, cache, config, views::epoch, held::restart);
+        writes = new WritePath(
+                config.bounds(),
+                ports,
+                storage.rows(),
+                storage.capacity(),
+                storage.accessTimes(),
+                cache,
+                views,
+                cluster.clock(),
+                cluster.broker(),
+                reads,
+                replies);
+        intents = new PendingIntents(writes.deferred);
+        scripts = new ScriptTable(peers, writes.scripts, ports, config.bounds());
+        redirects = new Redirects(config, views, replies);
+        admission = new RequestAdmission(config, views, replies, scripts, redirects);
+        localReads = new LocalReads(
+                config,
+                storage.rows(),
+                writes,
+                reads,
+                replies,
+                storage.readRepairQueue(),
+                cluster.clock());
+        PrimaryExecutor executor = new PrimaryExecutor(
+                storage.rows(), storage.accessTimes(), views, writes, localReads, gate);
+        MgetReader mgetReader =
+                new MgetReader(views, storage, held, executor, reads, replies, load);
+        data = new DataRequests(
+                config.id(),
+                storage,
+                cluster,
+                admission,
+                replies,
+                held,
+                forwarder,
+                executor,
+                new ReplicaReads(config, storage, localReads, views, peers, replies, held::restart),
+                new MgetSplitter(
+                        config.id(), cluster, held, forwarder, mgetReader, replies, lastCommits),
+                redirects,
+                new WaitTimeouts(views, storage.roles(), writes, intents, reads, replies),
+                load);
+        writes.longOperations.setListener(data);
+        peers.listen(numbers);
+    }
+
+    /**
+     * Sets the receivers of cross-slot transactions.
+     *
+     * @param leftSlot takes those that turn out to be one on their primary, unless their client's node retries them
+     */
+    public void onTransaction(
+            Consumer<Operation> crossSlot, BiConsumer<Operation, PrimaryRole> leftSlot) {
+        data.onCrossSlot(operation -> {
+            if (handshakes.inboundPeer(operation.connection()) == null) {
+                load.countTransaction(operation.slot());
+            }
+            crossSlot.accept(operation);
+        });
+        writes.multiKey.onLeftSlot((operation, role) -> {
+            // It counts as a transaction instead.
+            load.countRequests(operation.slot(), -1);
+            Attempt attempt = operation.attempt();
+            if (attempt == null) {
+                load.countTransaction(operation.slot());
+                leftSlot.accept(operation, role);
+            } else {
+                gate.returnAsTransaction(operation, attempt);
+            }
+        });
+    }
+
+    /** Returns the error for a request that needs a newer format than the cluster has enabled; otherwise null. */
+    public @Nullable Reply formatError(Request request) {
+        return admission.formatError(request);
+    }
+
+    /** Rejects every request from now on, without executing it, because this node is about to stop. */
+    public void stopAdmitting() {
+        admission.stop();
+        gate.stop();
+        writes.longOperations.releaseAll().forEach(redirects::refuseWhileStopping);
+    }
+
+    /** Returns the number of requests that this node has executed as a primary since the process started. */
+    public long served() {
+        return localReads.count() + writes.committer.count();
+    }
+
+    @Override
+    public Reply addStats(Reply stats) {
+        return held.addStats(stats.withItem(StatsSource.count("writes", writes.committer.count()))
+                .withItem(StatsSource.count("reads", localReads.count()))
+                .withItem(StatsSource.count("hits", localReads.hits()))
+                .withItem(StatsSource.count("misses", localReads.misses()))
+                .withItem(StatsSource.count("cached-scripts", scripts.count()))
+                .withItem(StatsSource.count("forwarded", forwarder.remoteCount())));
+    }
+
+    /** Restarts the reads whose term has ended, ahead of all later requests. */
+    public void viewAdopted(long now) {
+        reads.viewAdopted();
+        writes.deferred.viewAdopted();
+        writes.longOperations.checkPending(now);
+        held.requeueRestarted(now);
+        data.viewAdopted(now);
+    }
+
+    /** Fails the reads and waiting requests that have timed out. */
+    public void tick(long now) {
+        reads.expire(now);
+        writes.tick(now);
+        gate.tick();
+        load.tick(now);
+        cache.tick(now);
+        data.retryWaiting(now);
+    }
+
+    public boolean hasPendingWork() {
+        return forwarder.hasReleasedSlots()
+                || writes.longOperations.hasPendingWork()
+                || writes.deferred.hasPendingWork();
+    }
+
+    /** Appends the next entries of large operations. Call it before the turn's records are sent. */
+    public void continueLargeWrites(long now) {
+        writes.longOperations.stagePages(now);
+        if (writes.deferred.applyNext()) {
+            intents.retry(now);
+            data.retryWaiting(now);
+        }
+    }
+
+    /** Routes the requests that are ready. Call it before the turn's records are sent. */
+    public void beginTurnEnd(long now) {
+        data.routeArrivals(now);
+        if (forwarder.hasReleasedSlots()) {
+            data.retryWaiting(now);
+        }
+    }
+
+    /** Ends the turn. Reads that could not be confirmed wait for the next retry. */
+    public void endTurn(long now) {
+        reads.endTurn(now);
+        held.requeueRestarted(now);
+        numbers.endTurn(now);
+        cache.shrink();
+    }
+}

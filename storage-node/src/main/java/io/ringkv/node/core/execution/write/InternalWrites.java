@@ -1,0 +1,203 @@
+package io.ringkv.node.core.execution.write;
+
+import io.ringkv.node.core.cluster.peer.ClusterClock;
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.execution.buffer.OperationRows;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.SlotWatermarks;
+import io.ringkv.node.core.storage.slot.WatermarkCleanup;
+import io.ringkv.protocol.message.KeyEvents;
+import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.record.RequestResult;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredValue;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/** Appends the changes that no client of this primary waits for: its own maintenance, and the steps of cross-slot transactions. */
+public final class InternalWrites {
+
+    private static final Key NO_KEY = new Key(0, new byte[0]);
+
+    private final Rows rows;
+    private final SlotLog log;
+    private final UncommittedMessages messages;
+    private final ClusterClock clock;
+    private final List<PrimaryRole> flushed = new ArrayList<>();
+    private Consumer<List<PrimaryRole>> onFlush = roles -> {};
+    private long expirations;
+    private long commits;
+
+    InternalWrites(Rows rows, SlotLog log, UncommittedMessages messages, ClusterClock clock) {
+        this.rows = rows;
+        this.log = log;
+        this.messages = messages;
+        this.clock = clock;
+    }
+
+    /** Returns the row, or its tombstone if it has expired. It is then deleted first, so that every later primary agrees (rule D3). */
+    public @Nullable Row expireIfDue(long now, PrimaryRole role, Key key, @Nullable Row row) {
+        if (row == null || row.nextExpiryMs() == Row.NEVER) {
+            return row;
+        }
+        long nowMs = clock.millis(now);
+        return row.hasExpiredAt(nowMs) ? expire(role, key, row, nowMs) : row;
+    }
+
+    /** Deletes a value that has expired at this time, or records that some of its fields have. Returns the new row. */
+    public Row expire(PrimaryRole role, Key key, Row expired, long nowMs) {
+        if (expired.isFlushed()) {
+            return delete(role, key, expired);
+        }
+        if (!expired.hasExpiredAt(nowMs)) {
+            return markFieldsExpired(role, key, nowMs);
+        }
+        expirations++;
+        Row tombstone = delete(role, key, expired);
+        KeyEvents.ofExpired(
+                expired,
+                nowMs,
+                (eventClass, event) -> messages.addEvent(role, eventClass, event, key));
+        return tombstone;
+    }
+
+    private Row markFieldsExpired(PrimaryRole role, Key key, long nowMs) {
+        // The caller may hold the row without its value.
+        Row hash = Objects.requireNonNull(rows.find(role.slotNumber(), key));
+        LogEntry entry = log.newEntry(role);
+        Row marked = Row.withValue(
+                role.slotNumber(),
+                key.bytes(),
+                entry.nextVersion(),
+                null,
+                hash.expiryMs(),
+                StoredValue.of(hash).withFieldsExpiredThrough(nowMs));
+        entry.addRow(key, hash, marked);
+        log.append(entry);
+        return marked;
+    }
+
+    /** Deletes a value to free space. */
+    public void evict(PrimaryRole role, Key key, Row value) {
+        delete(role, key, value);
+        messages.addEvent(role, KeyEvents.EVICTED, "evicted", key);
+    }
+
+    public Row delete(PrimaryRole role, Key key, Row value) {
+        LogEntry entry = log.newEntry(role);
+        Row tombstone = Row.tombstone(role.slotNumber(), key.bytes(), entry.nextVersion(), null);
+        entry.addReplacing(key, value, tombstone);
+        log.append(entry);
+        return tombstone;
+    }
+
+    void countExpirations(OperationRows operation) {
+        for (Row row : operation.expired().values()) {
+            expirations += !row.isFlushed() && row.hasExpiredAt(operation.nowMs()) ? 1 : 0;
+        }
+    }
+
+    /** Returns the number of values that this process deleted because they had expired. */
+    public long expirations() {
+        return expirations;
+    }
+
+    /** Deletes all keys of these slots, in one batch of the store. Returns their number. No slot may have an intent. */
+    public long flush(List<PrimaryRole> roles) {
+        long deleted = 0;
+        for (PrimaryRole role : roles) {
+            deleted += role.slot().counts().keys();
+            write(role, new SlotChanges().addFlush());
+        }
+        reportFlushes();
+        return deleted;
+    }
+
+    /** Runs the actions for the slots that have been flushed since the last call, once for all of them. */
+    public void reportFlushes() {
+        if (!flushed.isEmpty()) {
+            onFlush.accept(List.copyOf(flushed));
+            flushed.clear();
+        }
+    }
+
+    /** Adds an action for each flush, whose keys are not reported to {@link SlotLog#onKeyChanged}. It must not write. */
+    public void onFlush(Consumer<List<PrimaryRole>> action) {
+        onFlush = onFlush.andThen(action);
+    }
+
+    /** Raises one of the slot's watermarks: its session floor or its purged version. */
+    public void raiseWatermark(PrimaryRole role, SlotWatermarks watermarks) {
+        int slot = role.slotNumber();
+        boolean isFloor = watermarks.floorMs() != role.slot().watermarks().floorMs();
+        role.storedIds().dropBelow(watermarks.floorMs());
+        if (!isFloor && !role.rules().isEnabled(Rule.D2)) {
+            WatermarkCleanup.raise(rows, role.slot(), watermarks);
+            return;
+        }
+        LogEntry entry = log.newEntry(role);
+        Row row = isFloor
+                ? Row.floor(slot, NO_KEY.bytes(), entry.nextVersion(), watermarks.floorMs())
+                : Row.purge(slot, NO_KEY.bytes(), entry.nextVersion(), watermarks.purged());
+        entry.addRow(NO_KEY, null, row);
+        log.append(entry);
+    }
+
+    /** Appends the changes of a batch of transactions that has committed. Call {@link #reportFlushes} in the same turn. */
+    public void commit(PrimaryRole role, SlotChanges changes) {
+        write(role, changes);
+        commits++;
+        if (role.rules().isEnabled(Rule.X10)) {
+            role.markCommit();
+        }
+    }
+
+    long commits() {
+        return commits;
+    }
+
+    /** Appends changes that were decided earlier. */
+    public void write(PrimaryRole role, SlotChanges changes) {
+        LogEntry entry = log.newEntry(role);
+        if (changes.flushes()) {
+            entry.addRow(
+                    NO_KEY,
+                    null,
+                    Row.flushMark(role.slotNumber(), NO_KEY.bytes(), entry.nextVersion()));
+            flushed.add(role);
+        }
+        addRows(entry, changes.rows());
+        for (SlotChanges.StoredResult result : changes.results()) {
+            entry.addResult(result.key(), result.id(), RequestResult.REPLIED, result.reply());
+        }
+        changes.results().forEach(result -> entry.releaseAcknowledgedIds());
+        if (!entry.records().isEmpty()) {
+            log.append(entry);
+        }
+        messages.add(role, changes.messages(), null);
+    }
+
+    void addRows(LogEntry entry, Map<Key, Row> changes) {
+        int slot = entry.role().slotNumber();
+        changes.forEach((key, row) -> {
+            Row previous = rows.findReplaced(slot, key);
+            if (previous != null || !isDeletedPage(key, row)) {
+                entry.addRow(
+                        key, previous, row.withVersion(slot, key.bytes(), entry.nextVersion()));
+            }
+        });
+    }
+
+    /** One transaction of a batch may delete a page that an earlier one has created. */
+    private static boolean isDeletedPage(Key key, Row row) {
+        return row.isTombstone() && PageKeys.isReserved(key.bytes());
+    }
+}

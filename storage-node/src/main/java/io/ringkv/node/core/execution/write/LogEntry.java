@@ -1,0 +1,147 @@
+package io.ringkv.node.core.execution.write;
+
+import io.ringkv.node.core.config.InvariantViolation;
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.execution.buffer.GarbageList;
+import io.ringkv.node.core.execution.buffer.OperationPages;
+import io.ringkv.node.core.execution.buffer.OperationRows;
+import io.ringkv.node.core.execution.buffer.PageWrite;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.pending.RequestIds;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.protocol.record.CachedReply;
+import io.ringkv.protocol.record.ReplicatedRecord;
+import io.ringkv.protocol.record.RequestId;
+import io.ringkv.protocol.record.RequestResult;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.tree.PageId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** The records of one atomic entry of a slot's log. Adding a record takes a log position, so the entry must be appended. */
+final class LogEntry {
+    /** More than one, because some ids are never acknowledged, and each of them uses up a turn. */
+    private static final int KEYS_CHECKED_PER_ID = 2;
+
+    private final PrimaryRole role;
+    private final RequestIds requestIds;
+    private final boolean carriesReplacedBytes;
+    private final List<ReplicatedRecord> records = new ArrayList<>(2);
+    private final List<CachedReply> replies = new ArrayList<>(1);
+
+    /** Saves hashing the key of a single record again. */
+    private @Nullable Key lastKey;
+
+    /** @param carriesReplacedBytes false while a member of format 1 could not read the length of a replaced row */
+    LogEntry(PrimaryRole role, RequestIds requestIds, boolean carriesReplacedBytes) {
+        this.role = role;
+        this.requestIds = requestIds;
+        this.carriesReplacedBytes = carriesReplacedBytes;
+    }
+
+    PrimaryRole role() {
+        return role;
+    }
+
+    List<ReplicatedRecord> records() {
+        return records;
+    }
+
+    /** Returns the list of the replies that are replicated with this entry. */
+    List<CachedReply> replies() {
+        return replies;
+    }
+
+    Key keyOf(int index) {
+        return index == records.size() - 1 && lastKey != null
+                ? lastKey
+                : new Key(role.slotNumber(), records.get(index).key());
+    }
+
+    /** Takes the next position of the log, for the row that is added next. */
+    Version nextVersion() {
+        return new Version(role.term(), role.nextSequence());
+    }
+
+    /** Adds a row that has its version. The request id of the previous row is kept if a retry can still arrive. */
+    void addRow(Key key, @Nullable Row previous, Row row) {
+        StoredRequestId overwrittenId = previous == null
+                ? null
+                : requestIds.rowForOverwritten(
+                        previous, role.slot().watermarks().floorMs());
+        add(key, previous, row, overwrittenId);
+    }
+
+    /** Like {@link #addRow}, with a garbage list if the row deletes or replaces a value that has pages (rule C1). */
+    void addReplacing(Key key, @Nullable Row previous, Row row) {
+        addRow(key, previous, row);
+        if (previous != null
+                && previous.hasPages()
+                && !row.hasPages()
+                && role.rules().isEnabled(Rule.C1)) {
+            PageId id = new PageId(role.term(), row.sequence() - 1, 0);
+            addPage(PageWrite.ofGarbage(role.slotNumber(), id, GarbageList.ofHead(previous)));
+        }
+    }
+
+    /** Adds the keys that an evaluation has written, and then its pages. */
+    void addAll(List<OperationRows.Written> written, OperationPages pages) {
+        for (OperationRows.Written write : written) {
+            InvariantViolation.require(
+                    write.row().sequence() == role.nextSequence(),
+                    "an operation is written where it was evaluated");
+            addRow(write.key(), write.before(), write.row());
+        }
+        pages.takeAll().forEach(this::addPage);
+    }
+
+    void addPage(PageWrite write) {
+        add(write.key(), write.before(), write.toRow(role.slotNumber(), nextVersion()), null);
+    }
+
+    /** Stores the result of a request under its id. */
+    void addResult(Key key, RequestId id, RequestResult result, byte @Nullable [] reply) {
+        Version position = new Version(role.term(), role.lastSequence() + 1);
+        addNote(key, new StoredRequestId(id, position, result, reply));
+    }
+
+    /** Adds a record that leaves the key's row unchanged. */
+    void addNote(Key key, @Nullable StoredRequestId storedId) {
+        add(key, null, Row.note(role.slotNumber(), key.bytes(), nextVersion()), storedId);
+    }
+
+    /**
+     * An acknowledged request id is dropped by the next record for its key. A key that is written only once would keep
+     * its id for the life of the session, so each new id adds empty records for such keys.
+     */
+    void releaseAcknowledgedIds() {
+        for (int i = 0; i < KEYS_CHECKED_PER_ID && role.hasStoredIds(); i++) {
+            Key key = role.storedIds().nextAcknowledgedKey(requestIds::isAcknowledged);
+            if (key != null
+                    && records.stream().noneMatch(each -> Arrays.equals(each.key(), key.bytes()))) {
+                addNote(key, null);
+            }
+        }
+    }
+
+    private void add(Key key, @Nullable Row previous, Row row, @Nullable StoredRequestId storedId) {
+        lastKey = key;
+        records.add(new ReplicatedRecord(
+                role.slotNumber(),
+                role.term(),
+                previous == null ? Version.NONE : previous.version(),
+                previous != null && !previous.isTombstone(),
+                key.bytes(),
+                row,
+                storedId,
+                previous != null && carriesReplacedBytes
+                        ? previous.length()
+                        : ReplicatedRecord.UNKNOWN_LENGTH));
+    }
+}

@@ -1,0 +1,478 @@
+package io.ringkv.node.core.execution.write;
+
+import io.ringkv.node.core.cluster.peer.ClusterClock;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.execution.buffer.OperationLimits;
+import io.ringkv.node.core.execution.buffer.OperationRows;
+import io.ringkv.node.core.execution.buffer.SlotLogPosition;
+import io.ringkv.node.core.execution.buffer.Staging;
+import io.ringkv.node.core.execution.buffer.WorkingMemory;
+import io.ringkv.node.core.execution.script.BackgroundBudget;
+import io.ringkv.node.core.execution.script.Scripts;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.port.Background;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.message.KeyEvents;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.script.StoppedException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
+
+/**
+ * The operations that exceed their time slice of an event loop turn. Each is evaluated on a background thread, and
+ * locks its slot until it is written or aborted. It restarts if its term ends, or if the slot was written to despite
+ * the lock; that is safe because none of its changes has been written yet.
+ */
+public final class LongOperations {
+    /** Notified when an operation restarts, and when the operations that wait for its slot can continue. */
+    public interface Listener {
+        /** The operation restarts, ahead of all operations that wait for its slot. */
+        void restart(long now, Operation operation);
+
+        /** A slot was unlocked, so the operations that waited for it can continue. */
+        void slotUnlocked(long now);
+    }
+
+    /** The other requests of its slot wait too, and should not time out. */
+    private static final long MEMORY_WAIT_NANOS_MAX = 2_000_000_000L;
+
+    private static final Reply TOO_LONG = Reply.error(
+            ErrorCode.TOO_LARGE,
+            "the script did not finish in time; nothing was written. Do less work per script");
+
+    private static final Reply COMMAND_TOO_LONG = Reply.error(
+            ErrorCode.TOO_LARGE,
+            "the command did not finish in time; nothing was written. Split it");
+    private static final Reply DELAYED = Reply.error(
+                    ErrorCode.OVERLOADED,
+                    "other long scripts or commands have delayed this one; nothing was applied. Try again")
+            .with("retry-after", "1s");
+
+    private final Background background;
+    private final MemoryAccount account;
+    private final NodeBounds bounds;
+    private final Rows rows;
+    private final DurableView views;
+    private final ClusterClock clock;
+    private final OperationReplies replies;
+    private final Committer committer;
+
+    /** The locked slots, in the order in which they were locked. */
+    private final Map<Integer, SlotLock> locks = new LinkedHashMap<>();
+
+    /** The locks whose operations are evaluated, and are written in steps. There are no more of them than threads. */
+    private final Set<SlotLock> writing = new LinkedHashSet<>();
+
+    /** Script engines that no thread is using. */
+    private final Deque<Scripts> idleEngines = new ArrayDeque<>();
+
+    /** The number of attempts that have not finished, including cancelled ones. */
+    private int running;
+
+    private IntConsumer onUnlock = slot -> {};
+    private boolean stopping;
+    private @Nullable MultiKeyWrites writes;
+    private @Nullable Listener listener;
+
+    LongOperations(
+            NodePorts ports,
+            NodeBounds bounds,
+            Rows rows,
+            DurableView views,
+            ClusterClock clock,
+            OperationReplies replies,
+            Committer committer) {
+        this.background = ports.background();
+        this.account = ports.memory();
+        this.bounds = bounds;
+        this.rows = rows;
+        this.views = views;
+        this.clock = clock;
+        this.replies = replies;
+        this.committer = committer;
+    }
+
+    /** An operation that has locked its slot. Its attempt is delayed while too many others are running, or memory is short. */
+    private static final class SlotLock {
+        final PrimaryRole role;
+        Operation operation;
+        long checkedAt;
+        SlotLogPosition position;
+
+        /** What the last attempt needed when it ran out of memory. */
+        long wantedBytes;
+
+        long memoryDeadline = Long.MAX_VALUE;
+
+        /** Until when the operation has waited for its slot or for a thread. */
+        long waitedUntil;
+
+        /** Set once the operation is evaluated, if it is too large to be written at once. */
+        MultiKeyEvaluator.@Nullable Decision staged;
+
+        @Nullable
+        Attempt attempt;
+
+        SlotLock(long now, Operation operation, PrimaryRole role) {
+            this.waitedUntil = now;
+            this.checkedAt = now;
+            this.operation = operation;
+            this.role = role;
+            this.position = SlotLogPosition.of(role);
+        }
+
+        /** Neither the wait for a thread nor the run time counts toward the default timeout, which is meant for faults. */
+        void advanceTo(long now) {
+            waitedUntil = attempt == null ? now : waitedUntil;
+            // Writing its pages depends on the replicas.
+            if (staged == null || operation.request().hasScript()) {
+                operation = operation.extendedBy(now - checkedAt);
+            }
+            checkedAt = now;
+        }
+
+        boolean hasTimedOut(long now) {
+            return operation.deadline() <= now || attempt == null && memoryDeadline <= now;
+        }
+
+        void cancelAttempt() {
+            if (attempt != null) {
+                attempt.cancel();
+                attempt = null;
+                role.readFinished();
+            }
+        }
+    }
+
+    private final class Attempt implements Background.Work {
+        private final SlotLock slotLock;
+        private final long nowMs;
+        private final Scripts scripts;
+        private final boolean mayLeaveSlot;
+        private final boolean findsStoreFull;
+        private final int format = views.view().format();
+        private final KeyEvents keyEvents =
+                Objects.requireNonNull(writes).audience().keyEvents();
+
+        /** The expired values that must be deleted although the operation writes nothing (rule G6). */
+        private final Deque<Map.Entry<Key, Row>> expired = new ArrayDeque<>(0);
+
+        private WorkingMemory memory = WorkingMemory.reservedFrom(account);
+        private Background.@Nullable WorkHandle handle;
+        private MultiKeyEvaluator.@Nullable Decision decision;
+        private boolean isFinished;
+
+        /** @param nowMs the single timestamp at which the whole operation happens (rule G6) */
+        Attempt(SlotLock slotLock, long nowMs) {
+            this.nowMs = nowMs;
+            Scripts idleEngine = idleEngines.poll();
+            this.slotLock = slotLock;
+            this.mayLeaveSlot = Objects.requireNonNull(writes).mayLeaveSlot(slotLock.operation);
+            this.findsStoreFull = committer.findsStoreFull(slotLock.operation, slotLock.role);
+            this.scripts = idleEngine == null ? new Scripts(bounds, account) : idleEngine;
+        }
+
+        void begin() {
+            running++;
+            handle = background.submit(this);
+        }
+
+        void cancel() {
+            if (isFinished) {
+                memory.release();
+            } else if (handle != null) {
+                handle.cancel();
+            }
+        }
+
+        @Override
+        public void run(Background.CoreAccess core) {
+            Request request = slotLock.operation.request();
+            try {
+                // The rows of few keys are rarely deferred, which would take a second evaluation.
+                decision = evaluate(
+                        core,
+                        request.writes()
+                                && !request.hasScript()
+                                && request.keyCount() <= bounds.rowsPerTurn());
+                Staging staging = decision.staging();
+                if (staging != null && staging.mustCopyPages()) {
+                    decision = null;
+                    memory.release();
+                    memory = WorkingMemory.reservedFrom(account);
+                    decision = evaluate(core, false);
+                }
+                if (!decision.hasLeftSlot()
+                        && (decision.isRefused() || !slotLock.operation.isWrite())) {
+                    expired.addAll(decision.rows().expired().entrySet());
+                    expired.removeIf(each -> each.getValue().isFlushed());
+                }
+            } catch (StoppedException | Background.WorkCancelledException e) {
+                // There is no result; the client gets an error that says why.
+                decision = null;
+            }
+        }
+
+        private MultiKeyEvaluator.Decision evaluate(
+                Background.CoreAccess core, boolean overwritesPages) {
+            OperationLimits limits = OperationLimits.inBackground(bounds, format, memory);
+            OperationRows operationRows = new OperationRows(
+                    new BackgroundRowReader(rows, slotLock.role.slot(), core),
+                    slotLock.position,
+                    nowMs,
+                    limits,
+                    new BackgroundAudience(
+                            keyEvents, Objects.requireNonNull(writes).audience(), core));
+            operationRows
+                    .pages()
+                    .allowOverwriting(overwritesPages ? limits.overwritableBytes() : 0);
+            if (findsStoreFull) {
+                operationRows.markFull();
+            }
+            return MultiKeyEvaluator.evaluate(
+                            slotLock.operation,
+                            mayLeaveSlot,
+                            operationRows,
+                            scripts,
+                            new BackgroundBudget(core))
+                    .staged(slotLock.operation.request());
+        }
+
+        @Override
+        public boolean mayNotEnd() {
+            return slotLock.operation.request().hasScript();
+        }
+
+        @Override
+        public void onFinished(long now) {
+            running--;
+            Objects.requireNonNull(writes).scripts().takeNewestFrom(scripts);
+            idleEngines.push(scripts);
+            isFinished = true;
+            if (slotLock.attempt != this) {
+                memory.release();
+            } else if (decision == null && memory.wantedBytes() > 0) {
+                waitForMemory(now);
+            } else if (decision != null && (decision.staging() != null || hasManyExpired())) {
+                slotLock.staged = decision;
+                writing.add(slotLock);
+            } else {
+                finish(now, slotLock, decision);
+            }
+            startNext(now);
+        }
+
+        /** The last ones are left to the commit, so that the reply waits for all deletes. */
+        boolean hasManyExpired() {
+            return expired.size() > bounds.rowsPerTurn();
+        }
+
+        /** An operation that waits holds nothing, so two cannot wait for each other. */
+        private void waitForMemory(long now) {
+            account.budget().countWait();
+            slotLock.wantedBytes = memory.wantedBytes();
+            slotLock.memoryDeadline =
+                    Math.min(slotLock.memoryDeadline, now + MEMORY_WAIT_NANOS_MAX);
+            slotLock.cancelAttempt();
+        }
+    }
+
+    /** Must be called once, before the first operation. */
+    public void setListener(Listener newListener) {
+        listener = newListener;
+    }
+
+    /** Must be called once, before the first operation. */
+    void writeWith(MultiKeyWrites multiKeyWrites) {
+        writes = multiKeyWrites;
+    }
+
+    void onUnlock(IntConsumer action) {
+        onUnlock = action;
+    }
+
+    /** Passes on each operation that is being evaluated, with the time since which it runs. */
+    void forEachRunning(ObjLongConsumer<Operation> action) {
+        for (SlotLock lock : locks.values()) {
+            if (lock.attempt != null && lock.staged == null) {
+                action.accept(lock.operation, lock.waitedUntil);
+            }
+        }
+    }
+
+    /** Whether an operation has locked the slot. */
+    public boolean isLocked(int slot) {
+        return !locks.isEmpty() && locks.containsKey(slot);
+    }
+
+    /** Locks the slot for an operation, which then waits for a thread. The admission of requests bounds their number. */
+    void lock(long now, Operation operation, PrimaryRole role) {
+        locks.put(operation.slot(), new SlotLock(now, operation, role));
+        startNext(now);
+    }
+
+    private void startNext(long now) {
+        for (SlotLock each : locks.values()) {
+            // An operation holds its memory until its pages are appended.
+            if (stopping || running + writing.size() >= background.concurrency()) {
+                return;
+            }
+            if (each.attempt == null
+                    && account.budget().fitsInSteps(Purpose.COMMANDS, each.wantedBytes)) {
+                Attempt attempt = new Attempt(each, clock.millis(now));
+                each.attempt = attempt;
+
+                // Counts as a pending read, which delays a handoff of the slot unless that is
+                // urgent.
+                each.role.readStarted();
+                attempt.begin();
+            }
+        }
+    }
+
+    private void release(SlotLock lock) {
+        locks.remove(lock.operation.slot());
+        writing.remove(lock);
+        lock.cancelAttempt();
+        onUnlock.accept(lock.operation.slot());
+    }
+
+    private void finish(long now, SlotLock lock, MultiKeyEvaluator.@Nullable Decision decision) {
+        release(lock);
+        if (!isStillValid(lock)) {
+            Objects.requireNonNull(listener).restart(now, lock.operation);
+        } else if (decision == null) {
+            replies.complete(lock.operation, timeoutError(lock));
+        } else {
+            Objects.requireNonNull(writes)
+                    .writeIfPossible(now, lock.operation, lock.role, decision);
+        }
+        Objects.requireNonNull(listener).slotUnlocked(now);
+    }
+
+    private Reply timeoutError(SlotLock lock) {
+        if (lock.wantedBytes > 0) {
+            return account.budget().refuse(Purpose.COMMANDS);
+        }
+        if (lock.waitedUntil - lock.operation.arrivedAt()
+                > lock.operation.deadline() - lock.waitedUntil) {
+            return DELAYED;
+        }
+        return lock.operation.request().hasScript() ? TOO_LONG : COMMAND_TOO_LONG;
+    }
+
+    /** Whether an operation can append more of its pages in the next turn. */
+    public boolean hasPendingWork() {
+        return nextToStage() != null;
+    }
+
+    private @Nullable SlotLock nextToStage() {
+        for (SlotLock lock : writing) {
+            if (lock.attempt != null && lock.role.followersKeepUp(bounds.peerBacklogBytes() / 32)) {
+                return lock;
+            }
+        }
+        return null;
+    }
+
+    /** Appends some pages or expiries of one evaluated operation, or commits it once they are all appended. */
+    public void stagePages(long now) {
+        SlotLock lock = nextToStage();
+        if (lock == null) {
+            return;
+        }
+        MultiKeyEvaluator.Decision decision = Objects.requireNonNull(lock.staged);
+        Attempt attempt = Objects.requireNonNull(lock.attempt);
+        Staging staging = decision.staging();
+        if (attempt.hasManyExpired() && isStillValid(lock)) {
+            for (int i = 0; i < bounds.rowsPerTurn(); i++) {
+                committer.expireEarly(lock.role, decision.rows(), attempt.expired.remove());
+            }
+            lock.position = SlotLogPosition.of(lock.role);
+        } else if (staging == null || staging.isDone() || !isStillValid(lock)) {
+            finish(now, lock, decision);
+        } else if (committer.stage(lock.operation, lock.role, staging)) {
+            lock.position = SlotLogPosition.of(lock.role);
+        } else {
+            release(lock);
+            Objects.requireNonNull(listener).slotUnlocked(now);
+        }
+        startNext(now);
+    }
+
+    private boolean isStillValid(SlotLock lock) {
+        return lock.position.isLogEndOf(lock.role) && views.accepting();
+    }
+
+    /** Fails the operations that have timed out, and restarts those whose slot has changed. */
+    public void checkPending(long now) {
+        idleEngines.forEach(Scripts::shrinkCache);
+        locks.values().forEach(each -> each.advanceTo(now));
+        for (SlotLock lock : releaseIf(each -> each.hasTimedOut(now) || !isStillValid(each))) {
+            if (lock.hasTimedOut(now)) {
+                replies.complete(lock.operation, timeoutError(lock));
+            } else {
+                Objects.requireNonNull(listener).restart(now, lock.operation);
+            }
+        }
+        startNext(now);
+    }
+
+    /** Kills all scripts that run in the background. Returns their number. */
+    int kill(long now) {
+        List<SlotLock> killed = releaseIf(each -> each.attempt != null
+                && each.staged == null
+                && each.operation.request().hasScript());
+        killed.forEach(lock ->
+                replies.complete(lock.operation, ScriptKill.replyTo(lock.operation.request())));
+        Objects.requireNonNull(listener).slotUnlocked(now);
+        return killed.size();
+    }
+
+    /**
+     * Cancels all scripts, because this node is stopping. Their operations wait, and are forwarded to the next
+     * primaries of their slots.
+     */
+    public void cancelAll() {
+        stopping = true;
+        locks.values().forEach(SlotLock::cancelAttempt);
+    }
+
+    /** Unlocks all slots, and returns the operations that no other node has taken over. */
+    public List<Operation> releaseAll() {
+        return releaseIf(each -> true).stream().map(lock -> lock.operation).toList();
+    }
+
+    private List<SlotLock> releaseIf(Predicate<SlotLock> condition) {
+        if (locks.isEmpty()) {
+            return List.of();
+        }
+        List<SlotLock> released = new ArrayList<>(locks.values());
+        released.removeIf(condition.negate());
+        released.forEach(this::release);
+        return released;
+    }
+}

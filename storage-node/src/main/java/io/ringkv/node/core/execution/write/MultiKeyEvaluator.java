@@ -1,0 +1,335 @@
+package io.ringkv.node.core.execution.write;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.execution.buffer.OperationLimits;
+import io.ringkv.node.core.execution.buffer.OperationRows;
+import io.ringkv.node.core.execution.buffer.OperationStore;
+import io.ringkv.node.core.execution.buffer.ReplyVersions;
+import io.ringkv.node.core.execution.buffer.RowKeyStore;
+import io.ringkv.node.core.execution.buffer.Staging;
+import io.ringkv.node.core.execution.buffer.VerbExecutor;
+import io.ringkv.node.core.execution.buffer.WatchPosition;
+import io.ringkv.node.core.execution.buffer.WriteSize;
+import io.ringkv.node.core.execution.script.ScriptBudget;
+import io.ringkv.node.core.execution.script.Scripts;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.codec.RespArray;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.CommandExecutor;
+import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.tree.DamagedCollectionException;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespValue;
+import io.ringkv.script.StoppedException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Evaluates multi-key operations (batches, scripts, Redis commands, COPY and RENAME), each atomically and
+ * at one timestamp. An evaluation needs only the operation's own rows and script engine, so it can also run outside the
+ * event loop.
+ */
+public final class MultiKeyEvaluator {
+    /** A node that decodes the reply to a batch needs this much for each part. */
+    private static final int PART_REPLY_BYTES = 128;
+
+    private static final int STEPS_PER_PART = 5;
+
+    public static final Reply LEFT_SLOT =
+            Reply.error(ErrorCode.CROSS_SLOT, "the operation needs another slot");
+    private static final String MEMORY_FIELD = "memory-max";
+
+    /**
+     * The result of evaluating an operation.
+     *
+     * @param rows the operation's writes; they are discarded if the reply is not OK
+     * @param chunks the reply to a read that is too long for one message; otherwise empty
+     * @param staging null if the writes are one log entry
+     */
+    public record Decision(
+            OperationRows rows,
+            Reply reply,
+            List<byte[]> chunks,
+            @Nullable Staging staging) {
+        Decision(OperationRows rows, Reply reply) {
+            this(rows, reply, List.of(), null);
+        }
+
+        /** Divides the writes of an evaluation in the background into log entries. */
+        Decision staged(Request request) {
+            if (isRefused() || !request.writes()) {
+                return this;
+            }
+            if (rows.limits().format() < Formats.LARGE_OPERATIONS) {
+                return rows.size().fitsIntoEntry(rows.limits().protocol())
+                        ? new Decision(
+                                rows, reply, chunks, Staging.of(rows, Staging.Deferral.NEVER))
+                        : new Decision(rows, OperationReplies.UNSUPPORTED_FORMAT);
+            }
+            // Deferred rows are copied into pages.
+            rows.limits().memory().require(rows.count() > 1 ? rows.bytes() : 0);
+            Staging.Deferral deferral = ReplyVersions.areReportedFor(request)
+                    ? Staging.Deferral.IF_NEEDED
+                    : Staging.Deferral.IF_LARGE;
+            return new Decision(rows, reply, chunks, Staging.of(rows, deferral));
+        }
+
+        /** Whether the operation has to run as a cross-slot transaction instead. */
+        boolean hasLeftSlot() {
+            return reply.isError(ErrorCode.CROSS_SLOT);
+        }
+
+        boolean isRefused() {
+            return !reply.isOk();
+        }
+    }
+
+    private final Scripts scripts;
+    private final ScriptBudget budget;
+
+    /** The database that the batch has selected. */
+    private OperationStore store;
+
+    private MultiKeyEvaluator(OperationStore store, Scripts scripts, ScriptBudget budget) {
+        this.store = store;
+        this.scripts = scripts;
+        this.budget = budget;
+    }
+
+    /**
+     * Evaluates an operation in one slot. Throws {@link StoppedException} if the budget ran out first.
+     *
+     * @param mayLeaveSlot whether the operation becomes a cross-slot transaction if it needs another slot
+     */
+    static Decision evaluate(
+            Operation operation,
+            boolean mayLeaveSlot,
+            OperationRows operationRows,
+            Scripts scripts,
+            ScriptBudget budget) {
+        Request request = operation.request();
+        if (request.has(Option.WAITER) && !request.isIn(operation.slot())) {
+            return new Decision(operationRows, LEFT_SLOT);
+        }
+        RowKeyStore store = new RowKeyStore(operationRows, budget::isExhausted, operation.seed());
+        if (mayLeaveSlot) {
+            store.stopAtOtherSlots();
+        }
+        try {
+            if (operationRows.limits().inBackground() && mayReplyInChunks(request)) {
+                return joinedIfShort(store, scripts.callInChunks(request, store));
+            }
+            return new Decision(operationRows, evaluate(request, store, scripts, budget));
+        } catch (StoppedException e) {
+            if (store.hasLeftSlot()) {
+                return new Decision(operationRows, LEFT_SLOT);
+            }
+            if (store.isOutOfMemory() && operationRows.limits().inBackground()) {
+                return new Decision(operationRows, outOfMemory(operationRows.limits()));
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Runs the request, and returns its reply. The store's changes must be discarded unless that is OK. Throws
+     * {@link StoppedException} if the budget or the store has stopped the operation.
+     */
+    public static Reply evaluate(
+            Request request, OperationStore store, Scripts scripts, ScriptBudget budget) {
+        if (request.isLarge() && !store.limits().inBackground()) {
+            throw new StoppedException();
+        }
+        MultiKeyEvaluator evaluator =
+                new MultiKeyEvaluator(store, scripts, new SizeLimitedBudget(store, budget));
+        try {
+            Reply reply = request.verb() == Verb.BATCH
+                    ? evaluator.batch(request)
+                    : evaluator.run(request);
+            store.allRows().forEach(OperationRows::loadReplacedRows);
+            stopIfTooLarge(store);
+            return reply;
+        } catch (DamagedCollectionException e) {
+            return Reply.error(ErrorCode.COMMAND_FAILED, "ERR " + e.getMessage());
+        } catch (StoppedException e) {
+            if (store.limits().inBackground() && isTooLarge(store)) {
+                return tooLarge(store.limits());
+            }
+            throw e;
+        }
+    }
+
+    /** The replies of a command that is split by slot are merged, so they cannot be passed on in chunks. */
+    private static boolean mayReplyInChunks(Request request) {
+        return request.verb() == Verb.CALL
+                && !request.writes()
+                && !request.has(Option.WAITER)
+                && Args.of(request).command().merge() == null;
+    }
+
+    private static Decision joinedIfShort(RowKeyStore store, List<byte[]> chunks) {
+        long bytes = chunks.stream().mapToLong(chunk -> chunk.length).sum();
+        OperationLimits limits = store.limits();
+        return bytes > Math.min(limits.bounds().rowBytes(false), limits.memoryBytes() / 2)
+                ? new Decision(store.rows(), Reply.ok(), chunks, null)
+                : new Decision(
+                        store.rows(), Reply.ok().withBlock(CommandExecutor.join(chunks, store)));
+    }
+
+    private static Reply tooLarge(OperationLimits limits) {
+        return Reply.error(
+                ErrorCode.TOO_LARGE,
+                "one operation writes up to " + (limits.bounds().rowBytes(true) >> 20)
+                        + " MiB; nothing was written. Split it, or " + Limits.RAISE_HEAP);
+    }
+
+    public static Reply outOfMemory(OperationLimits limits) {
+        return Reply.error(
+                        ErrorCode.TOO_LARGE,
+                        "the operation needs more than the " + (limits.memoryBytes() >> 20)
+                                + " MiB of memory that one may use on this node; nothing was written. Split it, or "
+                                + Limits.RAISE_HEAP)
+                .with(MEMORY_FIELD, limits.memoryBytes());
+    }
+
+    /** Stops a script as soon as it has written too much, so that it cannot exhaust the memory. */
+    private record SizeLimitedBudget(OperationStore store, ScriptBudget budget)
+            implements ScriptBudget {
+        @Override
+        public boolean isExhausted() {
+            return budget.isExhausted();
+        }
+
+        @Override
+        public boolean mayHold(long bytes) {
+            return store.limits().memory().tryHoldForScript(bytes);
+        }
+
+        @Override
+        public void onCommand(long bytes) {
+            budget.onCommand(bytes);
+            // Check here, because the engine polls the budget only every few thousand steps, in
+            // which a script can write gigabytes.
+            stopIfTooLarge(store);
+        }
+    }
+
+    private Reply run(Request request) {
+        return switch (request.verb()) {
+            case CALL -> call(request);
+            case EVAL -> scripts.run(request, store, budget);
+            default -> VerbExecutor.execute(request, store);
+        };
+    }
+
+    /** A blocking read of several slots that finds nothing learns where to wait from, as from a wait queue. */
+    private Reply call(Request request) {
+        Reply reply = scripts.call(request, store);
+        if (request.writes()
+                || !request.has(Option.WAITER)
+                || !request.has(Option.CROSS_SLOT)
+                || Args.of(request).command().blocking() == null
+                || !RespValue.isNil(Objects.requireNonNull(reply.block()))) {
+            return reply;
+        }
+        Args args = Args.of(request);
+        try {
+            Args resolved = Objects.requireNonNull(args.command().blocking())
+                    .resolve(args, new Keyspace(store));
+            return Reply.notFound().withBlock(RespArray.encode(resolved.words()));
+        } catch (RespException e) {
+            return Reply.error(ErrorCode.COMMAND_FAILED, e.error());
+        }
+    }
+
+    private Reply batch(Request request) {
+        List<Item> items = new ArrayList<>(request.parts().size());
+        boolean continuesOnFailure = request.has(Option.EACH);
+        long replyBytes =
+                request.isLarge() ? (long) PART_REPLY_BYTES * request.parts().size() : 0;
+        for (Request part : request.parts()) {
+            Version since = WatchPosition.of(part);
+            if (since != null) {
+                if (!store.rowsOf(part.key()).isUnchanged(part.key(), since)) {
+                    return failedAt(Reply.conflict(), items);
+                }
+                items.add(new Item(Reply.ok().line()));
+                continue;
+            }
+            if (!select(part)) {
+                return failedAt(
+                        Reply.error(
+                                ErrorCode.COMMAND_FAILED,
+                                "ERR SELECT is not allowed in cluster mode"),
+                        items);
+            }
+            Reply reply = run(part);
+            byte[] block = reply.block();
+            replyBytes += block == null ? 0 : block.length;
+            if (replyBytes > store.limits().protocol().commandBytesMax()) {
+                return Reply.error(
+                        ErrorCode.TOO_LARGE,
+                        "the replies are longer than "
+                                + (store.limits().protocol().commandBytesMax() >> 20)
+                                + " MiB together; nothing was written. "
+                                + Limits.READ_FEWER);
+            }
+            store.limits().memory().require(PART_REPLY_BYTES + reply.blockBytes());
+            String commandError = part.verb() == Verb.CALL ? RespValue.errorIn(block) : null;
+            if (!continuesOnFailure && commandError != null) {
+                return failedAt(Reply.error(ErrorCode.COMMAND_FAILED, commandError), items);
+            }
+            if (!continuesOnFailure && VerbExecutor.hasFailed(part, reply)) {
+                return failedAt(reply, items);
+            }
+            items.add(new Item(reply.line()));
+            stopIfTooLarge(store);
+            store.spend(STEPS_PER_PART);
+        }
+        return Reply.ok().withItems(items);
+    }
+
+    /** Returns false if the part selects a database that the operation cannot use. */
+    private boolean select(Request part) {
+        int current = Slots.databaseOf(store.slot());
+        int next = Args.databaseAfter(part, current);
+        OperationStore selected = next == current ? store : store.inDatabase(next);
+        store = selected == null ? store : selected;
+        return selected != null;
+    }
+
+    /** Adds the position of the failed request to the reply, starting at 1. */
+    private static Reply failedAt(Reply reply, List<Item> before) {
+        return reply.with("at", before.size() + 1L);
+    }
+
+    private static void stopIfTooLarge(OperationStore store) {
+        if (isTooLarge(store)) {
+            throw new StoppedException();
+        }
+    }
+
+    /** On the event loop, the values that were overwritten again count too, because they have taken time. */
+    static boolean isTooLarge(OperationStore store) {
+        WriteSize size = store.size();
+        OperationLimits limits = store.limits();
+        boolean fits = size.fitsIntoEntry(limits.protocol());
+        return limits.inBackground()
+                ? !fits && size.memoryBytes() > limits.bounds().rowBytes(true)
+                : !fits || size.bytesProduced() > size.bytes() + Limits.OPERATION_BYTES_MAX;
+    }
+}

@@ -1,0 +1,253 @@
+package io.ringkv.node.core.execution.write;
+
+import io.ringkv.node.core.cluster.peer.ClusterClock;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.execution.buffer.Audience;
+import io.ringkv.node.core.execution.buffer.NewestRows;
+import io.ringkv.node.core.execution.buffer.OperationLimits;
+import io.ringkv.node.core.execution.buffer.OperationRows;
+import io.ringkv.node.core.execution.buffer.SlotLogPosition;
+import io.ringkv.node.core.execution.script.Scripts;
+import io.ringkv.node.core.execution.script.TimeSliceBudget;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.storage.rows.AccessTimes;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.collection.StringLimits;
+import io.ringkv.redis.command.KeyUsage;
+import io.ringkv.script.StoppedException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.function.BiConsumer;
+
+/**
+ * Evaluates multi-key operations, on the event loop or in the background, and passes their results to the {@link Committer}.
+ */
+public final class MultiKeyWrites {
+    /** The reply to a blocked client's pop is also stored and replicated. */
+    private static final int COPIES_PER_POP = 8;
+
+    private final Rows rows;
+    private final Committer committer;
+    private final Audience audience;
+    private final DurableView views;
+    private final OperationReplies replies;
+    private final ClusterClock clock;
+    private final NodeBounds bounds;
+
+    private final LargeReplies largeReplies;
+    private final Scripts scripts;
+    private final LongOperations longOperations;
+    private final AccessTimes accessTimes;
+    private final BulkWrites bulkWrites = new BulkWrites();
+    private WaiterGate waiterGate = (now, attempt, role) -> WaiterGate.Admission.RUN;
+    private BiConsumer<Operation, PrimaryRole> onLeftSlot = (operation, role) -> {};
+
+    MultiKeyWrites(
+            Rows rows,
+            Committer committer,
+            Audience audience,
+            DurableView views,
+            OperationReplies replies,
+            ClusterClock clock,
+            NodeBounds bounds,
+            LargeReplies largeReplies,
+            Scripts scripts,
+            LongOperations longOperations,
+            AccessTimes accessTimes) {
+        this.rows = rows;
+        this.committer = committer;
+        this.audience = audience;
+        this.views = views;
+        this.replies = replies;
+        this.clock = clock;
+        this.bounds = bounds;
+        this.largeReplies = largeReplies;
+        this.scripts = scripts;
+        this.longOperations = longOperations;
+        this.accessTimes = accessTimes;
+    }
+
+    /**
+     * Evaluates the operation now. If it exceeds its time slice, locks the slot and runs it in the background.
+     *
+     * @param first the newest row of its first key, which the caller has read already
+     */
+    public void execute(long now, Operation operation, PrimaryRole role, @Nullable Row first) {
+        if (operation.request().has(Option.WAITER)) {
+            WaiterGate.Admission admission = waiterGate.admit(now, operation, role);
+            if (admission == WaiterGate.Admission.CONFLICT) {
+                finish(
+                        now,
+                        operation,
+                        role,
+                        new MultiKeyEvaluator.Decision(peek(now, role), Reply.conflict()));
+            }
+            if (admission != WaiterGate.Admission.RUN) {
+                return;
+            }
+        }
+        long nowMs = clock.millis(now);
+        NewestRows newest = new NewestRows() {
+            @Override
+            public @Nullable Row find(Key key) {
+                return key.equals(operation.key()) ? first : rows.find(operation.slot(), key);
+            }
+
+            @Override
+            public KeyUsage usageOf(Key key) {
+                return accessTimes.usageOf(now, operation.slot(), key);
+            }
+        };
+        if (!isKnownToBeLong(now, operation)) {
+            OperationRows operationRows = newRows(newest, SlotLogPosition.of(role), nowMs);
+            if (committer.findsStoreFull(operation, role)) {
+                operationRows.markFull();
+            }
+            MultiKeyEvaluator.Decision decision = evaluateNow(operation, operationRows);
+            if (decision != null) {
+                finish(now, operation, role, decision);
+                return;
+            }
+            bulkWrites.wasTooLong(now, operation);
+        }
+        longOperations.lock(now, operation, role);
+    }
+
+    boolean isKnownToBeLong(long now, Operation operation) {
+        return bulkWrites.isTooLong(now, operation);
+    }
+
+    /** Sets the action for an operation that turns out to need another slot than that of its first key. */
+    public void onLeftSlot(BiConsumer<Operation, PrimaryRole> action) {
+        onLeftSlot = action;
+    }
+
+    boolean mayLeaveSlot(Operation operation) {
+        return views.view().format() >= Formats.TRANSACTIONS && !operation.followsRedirection();
+    }
+
+    public void admitWaitersWith(WaiterGate gate) {
+        waiterGate = gate;
+    }
+
+    StringLimits stringLimits() {
+        return bounds.strings(views.view().format());
+    }
+
+    Scripts scripts() {
+        return scripts;
+    }
+
+    Audience audience() {
+        return audience;
+    }
+
+    /** Returns the rows of a slot for a short read outside of an operation. */
+    public OperationRows peek(long now, PrimaryRole role) {
+        return newRows(SlotLogPosition.of(role), clock.millis(now));
+    }
+
+    /** Returns the newest row of a key, which may be a tombstone. */
+    public @Nullable Row newestRow(int slot, Key key) {
+        return rows.find(slot, key);
+    }
+
+    private OperationRows newRows(SlotLogPosition position, long nowMs) {
+        return newRows(key -> rows.find(position.slot(), key), position, nowMs);
+    }
+
+    private OperationRows newRows(NewestRows newest, SlotLogPosition position, long nowMs) {
+        return new OperationRows(
+                newest,
+                position,
+                nowMs,
+                OperationLimits.onEventLoop(bounds, views.view().format()),
+                audience());
+    }
+
+    /** Returns null if the operation exceeds its time slice. */
+    private MultiKeyEvaluator.@Nullable Decision evaluateNow(
+            Operation operation, OperationRows operationRows) {
+        try {
+            return MultiKeyEvaluator.evaluate(
+                    operation,
+                    mayLeaveSlot(operation),
+                    operationRows,
+                    scripts,
+                    new TimeSliceBudget());
+        } catch (StoppedException e) {
+            return null;
+        }
+    }
+
+    /**
+     * Executes a read on this node's replica, for consistency level one. Returns null if it exceeds
+     * its time slice, because only the primary can keep the slot unchanged for longer.
+     */
+    public @Nullable Reply readReplica(long now, Operation operation, Rules rules) {
+        MultiKeyEvaluator.Decision decision = evaluateNow(
+                operation,
+                newRows(
+                        new SlotLogPosition(operation.slot(), 0, 0, Version.NONE, rules),
+                        clock.millis(now)));
+        return decision == null || decision.hasLeftSlot() ? null : decision.reply();
+    }
+
+    private void finish(
+            long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision) {
+        if (decision.hasLeftSlot()) {
+            onLeftSlot.accept(operation, role);
+            return;
+        }
+        long replyBytes = decision.reply().blockBytes();
+        boolean isLargePop = replyBytes > MemoryBudget.SMALL_BYTES
+                && operation.isWrite()
+                && operation.request().has(Option.WAITER);
+        if (replies.refuseIfTooLong(operation, replyBytes)
+                || replies.refuseIfCannotHold(
+                        operation,
+                        replyBytes + (isLargePop ? COPIES_PER_POP * replies.heldBytes() : 0))) {
+            return;
+        }
+        for (Key key : decision.rows().keys()) {
+            // The first key was recorded before the evaluation.
+            if (!key.equals(operation.key()) && operation.touchesKeys()) {
+                accessTimes.recordAccess(now, key);
+            }
+        }
+        if (operation.isWrite() && !Operation.isMultiKey(operation.request())) {
+            Row previous = rows.findReplaced(operation.slot(), operation.key());
+            committer.commitPagedChange(operation, role, previous, decision);
+        } else if (operation.isWrite()) {
+            committer.commitDecision(operation, role, decision);
+        } else {
+            Reply reply = decision.chunks().isEmpty()
+                    ? decision.reply()
+                    : largeReplies.store(now, operation, decision.chunks());
+            committer.commitRead(operation, role, decision.rows(), reply);
+        }
+    }
+
+    /**
+     * Writes the result of an operation that was evaluated in the background, unless the slot can no longer accept the
+     * write.
+     */
+    public void writeIfPossible(
+            long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision) {
+        if (!operation.isWrite() || committer.admit(now, operation, role)) {
+            finish(now, operation, role, decision);
+        }
+    }
+}

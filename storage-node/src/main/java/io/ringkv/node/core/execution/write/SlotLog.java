@@ -1,0 +1,263 @@
+package io.ringkv.node.core.execution.write;
+
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.Peer;
+import io.ringkv.node.core.execution.buffer.OperationRows;
+import io.ringkv.node.core.execution.buffer.PageWrite;
+import io.ringkv.node.core.replication.primary.Follower;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.pending.RequestIds;
+import io.ringkv.node.core.storage.rows.DurableEffects;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.AppliedRecord;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.record.ReplicatedRecord;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
+
+/** Appends records to their slot's log: applies them to this node's rows, and streams them to the followers. */
+public final class SlotLog {
+    /**
+     * From this format on, records carry the length of the row that they replace, and drop acknowledged request ids.
+     */
+    private static final int EXTENDED_RECORDS_FORMAT = 2;
+
+    /** The stream entry of each record of an operation but the last; its acknowledgement alone commits nothing. */
+    private static final Peer.StreamEntry NON_FINAL_RECORD = streamPosition -> {};
+
+    private static final int PREFETCHED_WRITES = 32;
+
+    /** Notified of each key that is written or deleted. It must not write. */
+    @FunctionalInterface
+    public interface KeyListener {
+        /** @param writer the value of {@link Option#WRITER}; 0 for none */
+        void changed(PrimaryRole role, Key key, Row row, long writer);
+    }
+
+    private record LocalWrite(PrimaryRole role, long sequence) {}
+
+    /** An operation in flight to one follower. */
+    private record WriteEntry(Follower follower, long sequence) implements Peer.StreamEntry {
+        @Override
+        public void acknowledged(long streamPosition) {
+            follower.acknowledged(streamPosition, sequence);
+        }
+
+        @Override
+        public long prefetch() {
+            return follower.matchSequence() + follower.role().prefetchForReply();
+        }
+    }
+
+    private final Rows rows;
+    private final DurableView views;
+    private final RequestIds requestIds;
+    private final long backlogBytesMax;
+    private List<LocalWrite> writtenThisTurn = new ArrayList<>();
+    private @Nullable AppendListener listener;
+    private BiConsumer<PrimaryRole, byte[]> onNewGarbageList = (role, key) -> {};
+    private Consumer<PrimaryRole> onDeferredRows = role -> {};
+    private KeyListener onKeyChanged = (role, key, row, writer) -> {};
+    private Predicate<Key> isWatched = key -> false;
+    private ObjLongConsumer<PrimaryRole> onTombstones = (role, change) -> {};
+    private final WrittenRows writtenRows = new WrittenRows();
+
+    /** Keeps the JIT compiler from eliminating the prefetch reads. */
+    @SuppressWarnings("UnusedVariable")
+    private long prefetchSink;
+
+    SlotLog(Rows rows, DurableView views, RequestIds requestIds, long backlogBytesMax) {
+        this.rows = rows;
+        this.views = views;
+        this.requestIds = requestIds;
+        this.backlogBytesMax = backlogBytesMax;
+    }
+
+    /** Sets the listener that is notified of each appended record; null removes it. */
+    public void setListener(@Nullable AppendListener newListener) {
+        listener = newListener;
+    }
+
+    /** This node's own replica counts toward the quorum once the turn's writes are durable (rule W2). */
+    public void endTurn(DurableEffects durableEffects) {
+        if (!writtenThisTurn.isEmpty()) {
+            List<LocalWrite> written = writtenThisTurn;
+            writtenThisTurn = new ArrayList<>(written.size());
+            durableEffects.afterTurn(() -> stored(written));
+        }
+    }
+
+    /** The roles of a large turn have left the CPU cache by now, and in a short loop their misses overlap. */
+    private void stored(List<LocalWrite> written) {
+        for (int from = 0; from < written.size(); from += PREFETCHED_WRITES) {
+            int to = Math.min(written.size(), from + PREFETCHED_WRITES);
+            for (int i = from; i < to; i++) {
+                prefetchSink += written.get(i).role.prefetchForReply();
+            }
+            for (int i = from; i < to; i++) {
+                written.get(i).role.storedLocally(written.get(i).sequence);
+            }
+        }
+    }
+
+    LogEntry newEntry(PrimaryRole role) {
+        return new LogEntry(role, requestIds, views.view().format() >= EXTENDED_RECORDS_FORMAT);
+    }
+
+    /**
+     * Appends an entry. Only its last log position is counted as acknowledged, so that a majority never commits a part of
+     * it (rule G1).
+     */
+    void append(LogEntry entry) {
+        append(entry, 0);
+    }
+
+    /** @param writer the id of a client that needs no invalidations for the entry's keys; 0 for none */
+    void append(LogEntry entry, long writer) {
+        PrimaryRole role = entry.role();
+        List<ReplicatedRecord> records = entry.records();
+        int last = records.size() - 1;
+        int bytes = 0;
+        long tombstonesBefore = role.slot().counts().unpurged();
+        for (int i = 0; i <= last; i++) {
+            Key key = entry.keyOf(i);
+            ReplicatedRecord record = withAcknowledgedIdsDropped(role, key, records.get(i));
+            record = i < last ? record.joinedToNext() : record.withReplies(entry.replies());
+            bytes += record.wireBytes();
+            if (record.replacesLive() && views.view().format() >= Formats.DELTAS) {
+                record = record.withDelta(rows.deltaTo(key, record.row()));
+            }
+            apply(role, key, record, writer);
+            records.set(i, record);
+        }
+        long sequence = records.get(last).row().sequence();
+        for (Follower follower : role.followers()) {
+            if (!follower.receivesRecords()) {
+                continue;
+            }
+            if (follower.peer().tryMakeRoomFor(bytes, backlogBytesMax)) {
+                for (int i = 0; i < last; i++) {
+                    follower.peer().stream(recordFor(follower, records.get(i)), NON_FINAL_RECORD);
+                }
+                follower.peer().stream(
+                        recordFor(follower, records.get(last)), new WriteEntry(follower, sequence));
+            } else {
+                follower.outOfSync(0);
+            }
+        }
+        writtenThisTurn.add(new LocalWrite(role, sequence));
+        long tombstones = role.slot().counts().unpurged();
+        if (tombstones != tombstonesBefore) {
+            onTombstones.accept(role, tombstones - tombstonesBefore);
+        }
+    }
+
+    /** During a transfer, the replica may lack the row that a delta applies to. */
+    private static ReplicatedRecord recordFor(Follower follower, ReplicatedRecord record) {
+        return follower.state() == Follower.State.IN_SYNC ? record : record.withDelta(null);
+    }
+
+    /** Appends changes of internal rows as one entry. */
+    public void appendPages(PrimaryRole role, List<PageWrite> writes) {
+        LogEntry entry = newEntry(role);
+        writes.forEach(entry::addPage);
+        append(entry);
+    }
+
+    /** Sets the action for each garbage list that is written, with the key of its row. */
+    public void onNewGarbageList(BiConsumer<PrimaryRole, byte[]> action) {
+        onNewGarbageList = action;
+    }
+
+    /** Sets the action for each entry after which its slot has deferred rows. */
+    void onDeferredRows(Consumer<PrimaryRole> action) {
+        onDeferredRows = action;
+    }
+
+    /** @param notifiesClient whether the action may wake a blocked client, or invalidate its cache */
+    public void onKeyChanged(KeyListener action, Predicate<Key> notifiesClient) {
+        onKeyChanged = action;
+        isWatched = notifiesClient;
+    }
+
+    /** Whether a client may be notified when the key changes. */
+    public boolean isWatched(Key key) {
+        return isWatched.test(key);
+    }
+
+    /** Sets the action for each entry that changes a slot's number of unpurged tombstones, with the change. It must not write. */
+    public void onTombstones(ObjLongConsumer<PrimaryRole> action) {
+        onTombstones = action;
+    }
+
+    public WrittenRows written() {
+        return writtenRows;
+    }
+
+    /** Whether every member of the cluster can store collections. */
+    boolean acceptsCollections() {
+        return views.view().format() >= Formats.COLLECTIONS;
+    }
+
+    boolean acceptsIdsBesideDeletes() {
+        return views.view().format() >= Formats.IDS_BESIDE_DELETES;
+    }
+
+    boolean acceptsKeys(List<OperationRows.Written> written) {
+        int format = views.view().format();
+        return format >= Formats.LONG_KEYS
+                || written.stream()
+                        .allMatch(each -> Formats.allowsKey(format, each.key().bytes()));
+    }
+
+    private void apply(PrimaryRole role, Key key, ReplicatedRecord record, long writer) {
+        AppliedRecord.apply(rows, role.slot(), key, record, true);
+        writtenRows.add(record);
+        if (PageKeys.isReserved(key.bytes())) {
+            if (record.previous().isNone() && PageKeys.isGarbageList(key.bytes())) {
+                onNewGarbageList.accept(role, key.bytes());
+            } else if (record.row().isPage() && PageKeys.isDeferredRows(key.bytes())) {
+                onDeferredRows.accept(role);
+            }
+            return;
+        }
+        if (listener != null) {
+            listener.appended(role, key, record.row());
+        }
+        if (record.row().holdsKey()
+                || record.row().isTombstone() && !replacesFlushedKey(role, record)) {
+            onKeyChanged.changed(role, key, record.row(), writer);
+        }
+    }
+
+    private static boolean replacesFlushedKey(PrimaryRole role, ReplicatedRecord record) {
+        return record.replacesLive()
+                && record.previous().compareTo(role.slot().watermarks().flushed()) < 0;
+    }
+
+    /** Returns the record, extended to drop the request ids of its key that their clients have acknowledged. */
+    private ReplicatedRecord withAcknowledgedIdsDropped(
+            PrimaryRole role, Key key, ReplicatedRecord record) {
+        List<StoredRequestId> acknowledgedIds = !role.hasStoredIds()
+                        || record.row().isWatermark()
+                        || views.view().format() < EXTENDED_RECORDS_FORMAT
+                ? List.of()
+                : role.storedIds().takeAcknowledged(key, requestIds::isAcknowledged);
+        if (record.storedId() != null) {
+            role.storedIds().add(key, record.storedId());
+        }
+        return acknowledgedIds.isEmpty() ? record : record.withDroppedIds(acknowledgedIds);
+    }
+}

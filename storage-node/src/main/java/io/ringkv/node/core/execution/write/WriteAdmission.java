@@ -1,0 +1,246 @@
+package io.ringkv.node.core.execution.write;
+
+import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.execution.buffer.OperationRows;
+import io.ringkv.node.core.execution.read.ReadConfirmation;
+import io.ringkv.node.core.replication.primary.Follower;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.StoreCapacity;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.record.RequestId;
+import io.ringkv.protocol.record.StoredRequestId;
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Flag;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Admission control for writes: rejects them when space or replicas are lacking. A rejection always comes before a
+ * version is assigned (rules W3 and W4).
+ */
+public final class WriteAdmission {
+    public static final Reply FULL = Reply.error(
+            ErrorCode.DISK_FULL,
+            "the store of one of the key's nodes is full; nothing was written. Delete keys or add space");
+
+    private final Rows rows;
+    private final StoreCapacity capacity;
+    private final ReadConfirmation reads;
+    private final OperationReplies replies;
+    private final NodeBounds bounds;
+    private final MemoryBudget memory;
+    private boolean diskFull;
+
+    public WriteAdmission(
+            Rows rows,
+            StoreCapacity capacity,
+            ReadConfirmation reads,
+            OperationReplies replies,
+            NodeBounds bounds,
+            MemoryBudget memory) {
+        this.memory = memory;
+        this.rows = rows;
+        this.capacity = capacity;
+        this.reads = reads;
+        this.replies = replies;
+        this.bounds = bounds;
+    }
+
+    /** Starts or stops refusing puts. Deletes are always accepted (rule W4). */
+    public void diskFull(boolean full) {
+        diskFull = full;
+    }
+
+    public boolean diskIsFull() {
+        return diskFull;
+    }
+
+    /** Whether puts are refused because the disk is full or the store's size limit is reached. */
+    public boolean full() {
+        return diskFull || capacity.full();
+    }
+
+    boolean refuseIfNotAdmitted(long now, Operation operation, PrimaryRole role) {
+        if (refuseIfNoSpace(operation, role)) {
+            return true;
+        }
+        if (!followersKeepUp(role)) {
+            replies.overloaded(
+                    operation,
+                    "the key's replicas are lagging; nothing was written. Slow down and try again",
+                    "50ms");
+            return true;
+        }
+        String unreachable = reads.unreachableReason(now, operation.level(), role);
+        if (unreachable != null) {
+            replies.unavailable(operation, unreachable);
+            return true;
+        }
+        return false;
+    }
+
+    /** Whether a write at level {@code quorum} would be admitted, whatever it writes and returns. */
+    boolean admitsAnyWrite(long now, PrimaryRole role) {
+        return hasSpace(role)
+                && hasSpaceForIds(role)
+                && canReplicate(now, role)
+                && replies.canHold(WriteGroups.BYTES_MAX);
+    }
+
+    /** Whether the slot's replicas have space for more values. */
+    public boolean hasSpace(PrimaryRole role) {
+        return !diskFull && !isOverLimit(role) && rows.bytesLeft() >= bounds.storeReserveBytes();
+    }
+
+    public boolean hasSpaceForIds(PrimaryRole role) {
+        return role.slot().requestIds() < bounds.slotRequestIdsMax();
+    }
+
+    /** Whether a majority can be reached and keeps up. */
+    public boolean canReplicate(long now, PrimaryRole role) {
+        return followersKeepUp(role)
+                && reads.unreachableReason(now, Operation.Level.QUORUM, role) == null;
+    }
+
+    /** Once replication has used up the reserve of the memory budget, its backlog must stay short. */
+    private boolean followersKeepUp(PrimaryRole role) {
+        return role.followersKeepUp(bounds.peerBacklogBytes() / 64)
+                || memory.fitsIntoReserve(0) && role.followersKeepUp(bounds.peerBacklogBytes() / 2);
+    }
+
+    /** Like {@link #refuseIfFull}, but lets operations pass that only delete. */
+    boolean refuseIfNoSpace(Operation operation, PrimaryRole role) {
+        return mayNeedSpace(operation.request()) && refuseIfFull(operation, role);
+    }
+
+    /** A full store still runs the scripts that release a lock or remove jobs. */
+    boolean refuseIfScriptNeedsSpace(
+            Operation operation, PrimaryRole role, BooleanSupplier needsSpace) {
+        return !hasSpace(role)
+                && operation.request().hasScript()
+                && needsSpace.getAsBoolean()
+                && refuseAsFull(operation);
+    }
+
+    /** Refuses the operation if a replica of its slot has no space for more values. */
+    private boolean refuseIfFull(Operation operation, PrimaryRole role) {
+        return diskFull || isOverLimit(role)
+                ? refuseAsFull(operation)
+                : refuseIfBelowReserve(operation, bounds.storeReserveBytes());
+    }
+
+    /** Whether the request may need more space. Reads and deletes do not, and a script is judged by its result. */
+    private static boolean mayNeedSpace(Request request) {
+        return switch (request.verb()) {
+            case BATCH -> request.parts().stream().anyMatch(WriteAdmission::mayNeedSpace);
+            case CALL -> Args.of(request).command().has(Flag.DENYOOM);
+            case DELETE, EVAL -> false;
+            default -> request.writes();
+        };
+    }
+
+    /** Whether a replica of the slot exceeds its size limit, despite any eviction. */
+    private boolean isOverLimit(PrimaryRole role) {
+        boolean over = capacity.rejectsPutsAt(capacity.overLimit());
+        for (Follower follower : role.followers()) {
+            over |= capacity.rejectsPutsAt(follower.peer().storeOverLimit().reported());
+        }
+        return over;
+    }
+
+    /** Refuses an operation that a full store accepts, once half of the reserve is used. */
+    boolean refuseIfReserveIsLow(Operation operation) {
+        return refuseIfBelowReserve(operation, bounds.storeReserveBytes() / 2);
+    }
+
+    /** Whether a delete, which is never refused, may add a row for its request id. */
+    boolean hasSpaceForIdOfDelete(PrimaryRole role) {
+        return hasSpaceForIds(role) && rows.bytesLeft() >= bounds.storeReserveBytes() / 2;
+    }
+
+    /** Checks that the slot can store one more request id. If it cannot, refuses the operation and returns false. */
+    boolean admitRequestId(Operation operation, PrimaryRole role) {
+        // A node acknowledges its ids with its next write, so they take next to no space.
+        boolean isOfNode = operation.request().has(Option.ID_OF_NODE)
+                || operation.request().has(Option.WAITER);
+        return (isOfNode || !refuseIfReserveIsLow(operation))
+                && !refuseIfTooManyIds(operation, role, 2 * bounds.slotRequestIdsMax());
+    }
+
+    /** Refuses an operation by its result: a command such as EXPIRE or GETEX may or may not need space. */
+    boolean refuseIfCannotStore(
+            Operation operation,
+            PrimaryRole role,
+            List<OperationRows.Written> written,
+            OperationRows result) {
+        boolean overwritesId = false;
+        boolean hasString = false;
+        boolean hasCollection = false;
+        for (OperationRows.Written each : written) {
+            overwritesId |= each.before() != null && each.before().requestId() != null;
+            hasString |= each.row().type() == ValueType.STRING;
+            hasCollection |= each.row().holdsCollection();
+        }
+        // Commands such as XREADGROUP are accepted by a full store, so that a queue can drain.
+        return hasString && refuseIfFull(operation, role)
+                || hasCollection && result.growth() > 0 && refuseIfReserveIsLow(operation)
+                || overwritesId
+                        && refuseIfTooManyIds(operation, role, 2 * bounds.slotRequestIdsMax());
+    }
+
+    /**
+     * Refuses a write of one row that would add a request id to a slot with too many. The id of a value that expires
+     * counts now, because there is no request to refuse when it gets a separate row.
+     */
+    boolean refuseIfIdsAccumulate(
+            Operation operation,
+            PrimaryRole role,
+            @Nullable RequestId id,
+            @Nullable StoredRequestId overwrittenId,
+            boolean expires) {
+        // A session that overwrites another session's unacknowledged ids did not cause the
+        // problem, and adds at most one id. It gets the higher limit.
+        boolean isSameSession =
+                id != null && overwrittenId != null && overwrittenId.id().isOfSession(id);
+        return (overwrittenId != null || id != null && expires)
+                && refuseIfTooManyIds(
+                        operation, role, bounds.slotRequestIdsMax() * (isSameSession ? 1 : 2));
+    }
+
+    /** Refuses the operation if the slot already stores too many unacknowledged request ids. */
+    private boolean refuseIfTooManyIds(Operation operation, PrimaryRole role, int idsMax) {
+        if (role.slot().requestIds() < idsMax) {
+            return false;
+        }
+        replies.overloaded(
+                operation,
+                "this slot keeps too many request ids; nothing was written. Send"
+                        + " --settled=N with writes to release finished ones, or wait ten minutes",
+                "1s");
+        return true;
+    }
+
+    /**
+     * Refuses the operation if an in-memory store has less free space than the reserve. Deletes and the writes of other
+     * primaries need the reserve.
+     */
+    private boolean refuseIfBelowReserve(Operation operation, long reserveBytes) {
+        return rows.bytesLeft() < reserveBytes && refuseAsFull(operation);
+    }
+
+    private boolean refuseAsFull(Operation operation) {
+        replies.complete(operation, FULL);
+        return true;
+    }
+}

@@ -1,0 +1,97 @@
+package io.ringkv.node.core.execution.write;
+
+import io.ringkv.node.core.cluster.peer.ClusterClock;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.pubsub.Broker;
+import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.execution.read.ReadConfirmation;
+import io.ringkv.node.core.execution.script.Scripts;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.request.pending.RequestIds;
+import io.ringkv.node.core.request.retry.ReplyCache;
+import io.ringkv.node.core.storage.rows.AccessTimes;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.StoreCapacity;
+
+/** Builds the components through which a primary writes: the evaluators, the committer, and the log below it. */
+public final class WritePath {
+
+    public final RequestIds requestIds;
+    public final WriteAdmission admission;
+    public final UncommittedMessages messages;
+    public final SlotLog log;
+    public final InternalWrites internal;
+    public final DeferredWrites deferred;
+    public final Committer committer;
+    public final Scripts scripts;
+    public final LargeReplies largeReplies;
+    public final MaintenanceLocks maintenanceLocks = new MaintenanceLocks();
+    public final LongOperations longOperations;
+    public final MultiKeyWrites multiKey;
+    public final WriteGroups groups;
+    public final Writes single;
+
+    public WritePath(
+            NodeBounds bounds,
+            NodePorts ports,
+            Rows rows,
+            StoreCapacity capacity,
+            AccessTimes accessTimes,
+            ReplyCache replyCache,
+            DurableView views,
+            ClusterClock clock,
+            Broker broker,
+            ReadConfirmation reads,
+            OperationReplies replies) {
+        requestIds = new RequestIds(rows, clock);
+        admission = new WriteAdmission(
+                rows, capacity, reads, replies, bounds, ports.memory().budget());
+        messages = new UncommittedMessages(broker, replies, ports.memory());
+        log = new SlotLog(rows, views, requestIds, bounds.peerBacklogBytes());
+        internal = new InternalWrites(rows, log, messages, clock);
+        deferred = new DeferredWrites(rows, log, internal, bounds);
+        committer = new Committer(
+                log, admission, requestIds, replyCache, messages, internal, reads, replies);
+        scripts = new Scripts(bounds, ports.memory());
+        largeReplies = new LargeReplies(ports.memory(), ports.journal());
+        longOperations = new LongOperations(ports, bounds, rows, views, clock, replies, committer);
+        multiKey = new MultiKeyWrites(
+                rows,
+                committer,
+                messages,
+                views,
+                replies,
+                clock,
+                bounds,
+                largeReplies,
+                scripts,
+                longOperations,
+                accessTimes);
+        longOperations.writeWith(multiKey);
+        groups = new WriteGroups(multiKey, committer, accessTimes);
+        single = new Writes(rows, committer, internal, multiKey, replies, clock);
+    }
+
+    /**
+     * Whether a long operation, a cross-slot transaction or maintenance has locked the slot. Nothing else is written to the slot
+     * meanwhile, because the operation would have to restart.
+     */
+    public boolean isLocked(PrimaryRole role) {
+        return role.isInTransaction() || isBusy(role.slotNumber());
+    }
+
+    /** Whether a long operation is evaluated or written in the slot, or maintenance catches up with it. */
+    public boolean isBusy(int slot) {
+        return longOperations.isLocked(slot)
+                || deferred.isPending(slot)
+                || maintenanceLocks.isLocked(slot);
+    }
+
+    public void tick(long now) {
+        scripts.shrinkCache();
+        largeReplies.tick(now);
+        longOperations.checkPending(now);
+    }
+}

@@ -1,5 +1,0 @@
-/** Term recovery: the new primary queries the replicas, chooses the newest state and replicates it. */
-@NullMarked
-package io.ringkv.node.core.recovery;
-
-import org.jspecify.annotations.NullMarked;

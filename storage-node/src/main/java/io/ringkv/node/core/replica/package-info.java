@@ -1,5 +1,0 @@
-/** The replica's side of a slot: the stream of records, reports, fencing and granted leases. */
-@NullMarked
-package io.ringkv.node.core.replica;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,55 @@
+package io.ringkv.node.core.replication.primary;
+
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.Peer;
+import io.ringkv.node.core.request.retry.ReplyCache;
+import io.ringkv.node.core.storage.slot.Slot;
+import io.ringkv.protocol.Formats;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Sends the cached replies of a slot to each follower that has got in sync. From there on, it gets them with the records. */
+public final class ReplyCacheSync {
+
+    private final RoleTable roles;
+    private final DurableView views;
+    private final ReplyCache cache;
+    private boolean wasEnabled;
+
+    public ReplyCacheSync(RoleTable roles, DurableView views, ReplyCache cache) {
+        this.roles = roles;
+        this.views = views;
+        this.cache = cache;
+    }
+
+    /** Call this after the turn's records are sent, because a follower takes the replies only at the same log position. */
+    public void endTurn() {
+        List<Follower> followers = roles.newlySynced();
+        boolean isEnabled = views.view().format() >= Formats.REPLY_CACHE;
+        if (isEnabled && !wasEnabled) {
+            roles.slots()
+                    .forEach(slot -> followers.addAll(
+                            Objects.requireNonNull(roles.of(slot)).followers()));
+        }
+        wasEnabled = isEnabled;
+        if (isEnabled && !followers.isEmpty()) {
+            send(followers);
+        }
+        followers.clear();
+    }
+
+    private void send(List<Follower> followers) {
+        Map<Peer, List<Slot>> byPeer = new LinkedHashMap<>();
+        for (Follower follower : followers) {
+            if (follower.state() == Follower.State.IN_SYNC && !follower.role().hasEnded()) {
+                byPeer.computeIfAbsent(follower.peer(), any -> new ArrayList<>())
+                        .add(follower.role().slot());
+            }
+        }
+        byPeer.forEach((peer, slots) -> peer.sendOneWay(cache.copyOf(slots).toRequest()));
+    }
+}

@@ -1,0 +1,57 @@
+package io.ringkv.node.core.replication.replica;
+
+import io.ringkv.node.core.cluster.peer.Handshakes;
+import io.ringkv.node.core.cluster.peer.InboundPeer;
+import io.ringkv.node.core.request.retry.CacheUpdate;
+import io.ringkv.node.core.request.retry.ReplyCache;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.actor.NodesOnly;
+
+/**
+ * Dispatches replication requests from other nodes to their handlers. Such requests from ordinary clients are rejected.
+ */
+public final class PeerRequests {
+    private final Network network;
+    private final Handshakes handshakes;
+    private final ReplicaStream stream;
+    private final ReplicaReports reports;
+    private final ReplyCache replyCache;
+    private final ChunkRequests chunks;
+
+    public PeerRequests(
+            Network network,
+            Handshakes handshakes,
+            ReplicaStream stream,
+            ReplicaReports reports,
+            ReplyCache replyCache,
+            ChunkRequests chunks) {
+        this.network = network;
+        this.handshakes = handshakes;
+        this.stream = stream;
+        this.reports = reports;
+        this.replyCache = replyCache;
+        this.chunks = chunks;
+    }
+
+    public void request(long now, long connection, long sequence, Request request) {
+        InboundPeer from = handshakes.inboundPeer(connection);
+        if (from == null) {
+            network.sendReply(connection, sequence, NodesOnly.refusal(request.verb()));
+            return;
+        }
+        switch (request.verb()) {
+            case REPLICATE -> stream.replicate(from, sequence, request);
+            case SYNC_SLOT -> stream.sync(from, sequence, request);
+            case CONFIRM -> reports.confirm(now, from, sequence, request);
+            case TAKE_OVER -> reports.promise(now, from, sequence, request);
+            case DIGEST -> reports.digest(from, sequence, request);
+            case REPLY_CACHE -> {
+                replyCache.apply(CacheUpdate.decode(request.requiredValue()));
+                network.sendReply(connection, sequence, Reply.ok());
+            }
+            default -> chunks.handle(from, sequence, request);
+        }
+    }
+}

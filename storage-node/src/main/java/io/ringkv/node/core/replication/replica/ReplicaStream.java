@@ -1,0 +1,383 @@
+package io.ringkv.node.core.replication.replica;
+
+import io.ringkv.node.core.cluster.peer.InboundPeer;
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.request.retry.ReplyCache;
+import io.ringkv.node.core.storage.rows.DurableEffects;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.AppliedRecord;
+import io.ringkv.node.core.storage.slot.Slot;
+import io.ringkv.node.core.storage.slot.SlotReport;
+import io.ringkv.node.core.storage.slot.SlotTable;
+import io.ringkv.node.core.storage.slot.StoreCapacity;
+import io.ringkv.node.core.storage.transfer.StagedTransfers;
+import io.ringkv.node.core.storage.transfer.TransferChunk;
+import io.ringkv.node.core.storage.transfer.TransferInstaller;
+import io.ringkv.node.core.storage.transfer.TransferWriter;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.record.ReplicatedRecord;
+import io.ringkv.protocol.record.RequestResult;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The receiving end of a primary's replication stream. It applies records in order, reading old rows only for
+ * deltas, and acknowledges them cumulatively once they are durable here. A slot that is not in sync in the record's
+ * term is refused individually. The refusal comes before the acknowledgement that covers its position (rule W0).
+ */
+public final class ReplicaStream implements StatsSource {
+    private static final int SMALL_INTENT_BYTES = 4 << 10;
+
+    private static final Reply TEXT_RECORDS_UNSUPPORTED = Reply.error(
+            ErrorCode.UNSUPPORTED,
+            "this build does not support records in text form; a stream carries them in blocks: REPLICATE --pos= --count= --length=");
+
+    private final SlotTable slots;
+    private final Rows rows;
+    private final TransferWriter writer;
+    private final StagedTransfers staged;
+    private final TransferInstaller installer;
+    private final ReplyCache replyCache;
+    private final Fence fence;
+    private final DurableEffects durableEffects;
+    private final StoreCapacity capacity;
+    private final Network network;
+    private final Rules rules;
+    private long applied;
+    private long refused;
+
+    /** Keeps the JIT compiler from eliminating the prefetch reads. */
+    @SuppressWarnings("UnusedVariable")
+    private long prefetchSink;
+
+    public ReplicaStream(
+            SlotTable slots,
+            Rows rows,
+            TransferWriter writer,
+            StagedTransfers staged,
+            TransferInstaller installer,
+            ReplyCache replyCache,
+            Fence fence,
+            DurableEffects durableEffects,
+            StoreCapacity capacity,
+            Network network,
+            Rules rules) {
+        this.slots = slots;
+        this.rows = rows;
+        this.writer = writer;
+        this.staged = staged;
+        this.installer = installer;
+        this.replyCache = replyCache;
+        this.fence = fence;
+        this.durableEffects = durableEffects;
+        this.capacity = capacity;
+        this.network = network;
+        this.rules = rules;
+    }
+
+    @Override
+    public Reply addStats(Reply stats) {
+        return stats.withItem(StatsSource.count("records-applied", applied))
+                .withItem(StatsSource.count("records-refused", refused))
+                .withItem(StatsSource.count("leftovers-dropped", writer.orphanRowsDropped()));
+    }
+
+    /**
+     * Starts or stops refusing values because the disk is exhausted. They are refused like out-of-order records, and
+     * the primary sends them again once there is space.
+     */
+    public void diskExhausted(boolean isExhausted) {
+        capacity.diskExhausted(isExhausted);
+    }
+
+    /** Handles {@code REPLICATE}. */
+    void replicate(InboundPeer from, long sequence, Request request) {
+        if (request.has(Option.SLOT)) {
+            network.sendReply(from.connection(), sequence, TEXT_RECORDS_UNSUPPORTED);
+            return;
+        }
+        if (refuseIfOutOfOrder(from, sequence, request)) {
+            return;
+        }
+        List<Item> refusals = new ArrayList<>(0);
+        List<ReplicatedRecord> records = ReplicatedRecord.decodeAll(request.requiredValue());
+        if (records.size() != request.longOption(Option.COUNT, -1)) {
+            throw new IllegalArgumentException(
+                    "the number of records in a REPLICATE message does not match its --count");
+        }
+        prefetch(records);
+        for (int i = 0; i < records.size(); ) {
+            ReplicatedRecord first = records.get(i);
+            int end = rules.isEnabled(Rule.G1) ? endOfOperation(records, i) : i + 1;
+            if (!tryApply(from, records.subList(i, end))) {
+                refusals.add(refuse(first.slot(), first.term(), from.nextPosition() + i));
+            }
+            i = end;
+        }
+        from.advance(records.size());
+        acknowledge(from, sequence, refusals);
+    }
+
+    /** In this short loop the cache misses of many slots overlap. */
+    private void prefetch(List<ReplicatedRecord> records) {
+        for (int i = 0; i < records.size(); i++) {
+            prefetchSink += slots.get(records.get(i).slot()).prefetch();
+        }
+    }
+
+    /** Returns the index after the records of the operation that starts at this index. */
+    private static int endOfOperation(List<ReplicatedRecord> records, int first) {
+        int last = first;
+        while (records.get(last).joined()) {
+            last++;
+        }
+        return last + 1;
+    }
+
+    /** Applies all records of one operation, or none. That is decided before the first one is applied (rule G1). */
+    private boolean tryApply(InboundPeer from, List<ReplicatedRecord> received) {
+        ReplicatedRecord[] records = new ReplicatedRecord[received.size()];
+        long bytes = 0;
+        boolean hasDeltas = false;
+        for (int i = 0; i < records.length; i++) {
+            ReplicatedRecord record = resolve(received.get(i));
+            if (record == null) {
+                return false;
+            }
+            records[i] = record;
+            bytes += permanentBytes(record);
+            hasDeltas |= received.get(i).delta() != null;
+            if (record.slot() != records[0].slot()
+                    || record.term() != records[0].term()
+                    || record.row().sequence() != records[0].row().sequence() + i) {
+                throw new IllegalArgumentException(
+                        "the records of one operation are not consecutive");
+            }
+        }
+        if (!accepts(from, records[0], bytes)) {
+            return false;
+        }
+        for (ReplicatedRecord record : records) {
+            apply(slots.get(record.slot()), record);
+        }
+        applied += records.length;
+        if (hasDeltas) {
+            // The size of the message does not bound the rows that its deltas produce.
+            rows.flushIfLarge();
+        }
+        return true;
+    }
+
+    /** Returns the record with its row; null if this replica lacks the row that its delta applies to. */
+    private @Nullable ReplicatedRecord resolve(ReplicatedRecord record) {
+        if (record.delta() == null) {
+            return record;
+        }
+        Row base = rows.findBase(record.slot(), new Key(record.slot(), record.key()));
+        ReplicatedRecord resolved = base != null && base.version().equals(record.previous())
+                ? record.resolve(base)
+                : null;
+        // Until this node has saved the new format, an older release may open its store.
+        return resolved == null || fence.format() >= Formats.DELTAS
+                ? resolved
+                : resolved.withDelta(null);
+    }
+
+    private void apply(Slot slot, ReplicatedRecord record) {
+        boolean isStaged =
+                (slot.transferTerm() != 0 || slot.isInstalling()) && staged.add(slot, record);
+        if (!isStaged && !slot.awaitsTransfer(record.key())) {
+            AppliedRecord.apply(rows, slot, new Key(record.slot(), record.key()), record, false);
+            replyCache.addReplicated(record.slot(), record.replies());
+        }
+    }
+
+    /** Deletes count as 0 bytes, since a purge removes their tombstones. */
+    private static int permanentBytes(ReplicatedRecord record) {
+        Row row = record.row();
+        if (PageKeys.isGroupIntent(record.key())) {
+            // A refusal would leave the group undecided. Our acknowledgement stops further groups.
+            return 0;
+        }
+        if (PageKeys.isDecision(record.key())
+                || PageKeys.isIntent(record.key()) && row.length() <= SMALL_INTENT_BYTES) {
+            // A full replica must still take part in a transaction that only reads or deletes its
+            // keys.
+            return 0;
+        }
+        if (row.holdsCollection() || row.isPage()) {
+            // A full replica must still accept a command that shrinks or deletes a collection.
+            return PageKeys.isGarbageList(record.key())
+                    ? 0
+                    : Math.max(0, row.length() - record.replacedBytes());
+        }
+        StoredRequestId id = record.storedId();
+        boolean storesResult = row.isNote() && id != null && id.result() != RequestResult.DELETED;
+        return row.isPut() || storesResult ? record.key().length + row.bytes().length : 0;
+    }
+
+    /** @param bytes the space needed by the operation that starts with this record */
+    private boolean accepts(InboundPeer from, ReplicatedRecord record, long bytes) {
+        if (!fence.isCurrent(from, record.slot(), record.term())) {
+            return false;
+        }
+        Slot slot = slots.get(record.slot());
+        if (bytes > 0 && !admits(slot, bytes)) {
+            return false;
+        }
+        if (slot.isInstalling()) {
+            return staged.isContinuedBy(record);
+        }
+        if (!rules.isEnabled(Rule.W0)
+                || !rules.isEnabled(Rule.E4) && record.term() < slot.syncedTerm()) {
+            return true;
+        }
+        if (slot.transferTerm() == record.term()) {
+            return true;
+        }
+        return slot.syncedTerm() == record.term()
+                && !slot.transferring()
+                && record.row().sequence() == slot.position() + 1;
+    }
+
+    private boolean admits(Slot slot, long bytes) {
+        boolean hasSpace = capacity.hasSpaceFor(bytes);
+        if (!hasSpace) {
+            slot.markWritesRefused();
+        }
+        return hasSpace;
+    }
+
+    /** Handles {@code SYNC_SLOT}: a term bump for many slots whose content matches, or one chunk of a slot transfer. */
+    void sync(InboundPeer from, long sequence, Request request) {
+        if (refuseIfOutOfOrder(from, sequence, request)) {
+            return;
+        }
+        List<Item> refusals = new ArrayList<>(0);
+        long position = from.nextPosition();
+        byte[] block = request.requiredValue();
+        if (!request.has(Option.SLOT)) {
+            for (SlotReport bumped : SlotReport.decode(block)) {
+                if (!bumpTerm(from, bumped)) {
+                    refusals.add(refuse(bumped.slot(), bumped.syncedTerm(), position));
+                }
+            }
+        } else {
+            int slot = (int) request.longOption(Option.SLOT, -1);
+            long term = request.longOption(Option.TERM, 0);
+            if (!fence.isCurrent(from, slot, term)
+                    || !admits(slots.get(slot), block.length)
+                    || !applyChunk(
+                            slots.get(slot),
+                            term,
+                            TransferChunk.decode(block),
+                            request.option(Option.MODE))) {
+                refusals.add(refuse(slot, term, position));
+            }
+        }
+        from.advance(1);
+        acknowledge(from, sequence, refusals);
+    }
+
+    private boolean bumpTerm(InboundPeer from, SlotReport bumped) {
+        Slot slot = slots.get(bumped.slot());
+        if (!fence.isCurrent(from, bumped.slot(), bumped.syncedTerm())
+                || slot.transferring()
+                || slot.digest() != bumped.digest()
+                || slot.syncedTerm() > bumped.syncedTerm()) {
+            return false;
+        }
+        markSynced(slot, bumped.syncedTerm(), bumped.position());
+        return true;
+    }
+
+    private boolean applyChunk(Slot slot, long term, TransferChunk chunk, @Nullable String mode) {
+        if (slot.syncedTerm() > term || slot.isInstalling() || writer.recounts().isRunning(slot)) {
+            return false;
+        }
+        boolean isContinued = StagedTransfers.CONTINUED_MODE.equals(mode);
+        if (isContinued
+                || StagedTransfers.MODE.equals(mode)
+                || !chunk.first() && staged.awaitsChunks(slot)) {
+            return stage(slot, term, chunk, isContinued);
+        }
+        if (chunk.first()) {
+            staged.discard(slot);
+        } else if (slot.transferTerm() != term || !slot.isTransferredThrough(chunk.after())) {
+            return false;
+        }
+        if (!writer.fitsInTurn(slot, chunk)) {
+            // The stream cannot wait for many turns, so the rest of the transfer is staged.
+            return staged.begin(slot, term, chunk.after()) && stage(slot, term, chunk, false);
+        }
+        if (!writer.apply(slot, term, chunk)) {
+            return false;
+        }
+        if (chunk.last()) {
+            markSynced(slot, term, chunk.position());
+        }
+        return true;
+    }
+
+    /**
+     * Refuses the last chunk unless the transfer is continued, because the primary would otherwise count this replica.
+     * In both cases the primary queries the slot, and gets no report until the transfer has replaced its content.
+     */
+    private boolean stage(Slot slot, long term, TransferChunk chunk, boolean isContinued) {
+        boolean accepted = staged.add(slot, term, chunk, isContinued);
+        if (accepted && chunk.last()) {
+            installer.begin(slot, digestMatches -> {});
+        }
+        return accepted && (isContinued || !chunk.last());
+    }
+
+    private void markSynced(Slot slot, long term, long position) {
+        slot.markSynced(term, position);
+        rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
+    }
+
+    private Item refuse(int slot, long term, long position) {
+        refused++;
+        if (slots.get(slot).transferTerm() == term) {
+            slots.get(slot).abortTransfer();
+        }
+        return Item.of("REFUSED").with("slot", slot).with("pos", position);
+    }
+
+    private boolean refuseIfOutOfOrder(InboundPeer from, long sequence, Request request) {
+        if (!from.superseded() && request.longOption(Option.POS, -1) == from.nextPosition()) {
+            return false;
+        }
+        network.sendReply(
+                from.connection(),
+                sequence,
+                Reply.error(
+                        ErrorCode.STALE_EPOCH,
+                        "this is not the next message of the stream; open a new connection"));
+        network.close(from.connection());
+        return true;
+    }
+
+    private void acknowledge(InboundPeer from, long sequence, List<Item> refusals) {
+        long position = from.nextPosition();
+        durableEffects.afterTurn(() -> {
+            Reply reply = capacity.withOverLimit(Reply.ok().with("pos", position));
+            network.sendReply(from.connection(), sequence, reply.withItems(refusals));
+        });
+    }
+}

@@ -1,0 +1,102 @@
+package io.ringkv.node.core.request.pending;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.config.InvariantViolation;
+import io.ringkv.node.core.request.retry.ReplyCache;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Invocation;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.codec.ProtocolException;
+import io.ringkv.protocol.codec.ReplyDecoder;
+import io.ringkv.protocol.codec.ReplyEncoder;
+import io.ringkv.protocol.codec.RespArray;
+import io.ringkv.protocol.record.StoredRequestId;
+import io.ringkv.script.Sha1;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The reply of a multi-key operation, stored under its request id, since the rows cannot reproduce it (rule G5). */
+public final class StoredReply {
+    /** Limited, because a slot keeps such replies until their sessions expire. */
+    public static final int BYTES_MAX = 64 << 10;
+
+    /** A node acknowledges its ids with its next write to their slot, so their replies are not kept for long. */
+    public static final int NODE_BYTES_MAX = 1 << 20;
+
+    public static final Reply TOO_LONG = Reply.error(
+                    ErrorCode.TOO_LARGE,
+                    "the reply is longer than the " + (BYTES_MAX >> 10)
+                            + " KiB that can be stored under a request id; nothing was written. Read large values in a"
+                            + " request of their own, or leave out the request id")
+            .with("stored-reply-max", BYTES_MAX);
+
+    private StoredReply() {}
+
+    /** Returns what to store for a reply; null if the request must be refused with {@link #TOO_LONG}. */
+    public static byte @Nullable [] encodeIfShort(Request request, Reply reply) {
+        // The node of a blocked client acknowledges each id with its next pop, so those replies are
+        // not kept for long.
+        long bytesMax = request.has(Option.WAITER)
+                ? Long.MAX_VALUE
+                : request.has(Option.ID_OF_NODE) ? NODE_BYTES_MAX : BYTES_MAX;
+        byte[] encoded = reply.blockBytes() <= bytesMax ? encode(request, reply) : null;
+        if (encoded != null && encoded.length <= bytesMax) {
+            return encoded;
+        }
+        return request.has(Option.ID_OF_NODE) ? encode(request, ReplyCache.NOT_KEPT) : null;
+    }
+
+    /** Stores the request's fingerprint as the tag of the reply, which versions that do not check it ignore. A node never reuses an id. */
+    public static byte[] encode(Request request, Reply reply) {
+        ByteBuf bytes = Unpooled.buffer();
+        ReplyEncoder.encode(
+                reply.withTag(request.has(Option.ID_OF_NODE) ? null : fingerprint(request)), bytes);
+        return ByteBufUtil.getBytes(bytes);
+    }
+
+    /** Returns the stored reply; null if it belongs to other Redis commands than those of this request. */
+    static @Nullable Reply forRetry(Request retry, StoredRequestId stored) {
+        Reply reply = decode(stored);
+        // During an upgrade, the retry of a command may arrive as a script.
+        boolean matches = reply.tag() == null
+                || retry.verb() == Verb.EVAL
+                || reply.tag().equals(fingerprint(retry));
+        return matches ? reply.withTag(null) : null;
+    }
+
+    /** Returns a hash of the Redis commands in the request; null if it has none. */
+    private static @Nullable String fingerprint(Request request) {
+        List<byte[]> commands = new ArrayList<>();
+        for (Request part : request.parts().isEmpty() ? List.of(request) : request.parts()) {
+            Invocation command = part.invocation();
+            if (command != null) {
+                commands.add(RespArray.encode(command.words()));
+            }
+        }
+        return commands.isEmpty() ? null : Sha1.of(RespArray.encode(commands)).substring(0, 16);
+    }
+
+    private static Reply decode(StoredRequestId storedId) {
+        byte[] bytes = storedId.reply();
+        try {
+            if (bytes != null
+                    && new ReplyDecoder(Limits.DEFAULT.withValueBytesMax(bytes.length))
+                                    .next(Unpooled.wrappedBuffer(bytes))
+                            instanceof Reply reply) {
+                return reply;
+            }
+        } catch (ProtocolException e) {
+            throw new InvariantViolation("a stored reply cannot be read: " + e.getMessage());
+        }
+        throw new InvariantViolation("a stored reply is truncated");
+    }
+}

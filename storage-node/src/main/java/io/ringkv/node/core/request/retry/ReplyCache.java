@@ -1,0 +1,263 @@
+package io.ringkv.node.core.request.retry;
+
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.storage.slot.Slot;
+import io.ringkv.node.core.storage.slot.SlotReport;
+import io.ringkv.node.core.storage.slot.SlotTable;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.protocol.record.CachedReply;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The replies to the requests that their clients' nodes may still retry. The cache is in memory only, and is a part of each
+ * slot's state: replicas get the replies with the records, and whoever copies a slot copies its replies too. Where it
+ * cannot tell whether a request has been applied, it says so (rule R2).
+ */
+public final class ReplyCache {
+
+    /** The most replies in one entry of a log, or in one update. */
+    public static final int MESSAGE_BYTES_MAX = 32 << 20;
+
+    /** Twice the longest timeout of a request. */
+    private static final long SESSION_NANOS = 120_000_000_000L;
+
+    public static final Reply NOT_KEPT = Reply.error(
+            ErrorCode.TIMEOUT,
+            "the request was applied, but its reply was too long to be stored. Read the keys");
+
+    private static final Reply OUTCOME_UNKNOWN = Reply.error(
+            ErrorCode.TIMEOUT,
+            "the key's primary has failed, and its replicas have restarted or were short of memory; the write may have taken"
+                    + " effect. Read the key");
+
+    /** The reply to a request that cannot be retried, because it would take effect after a later one of its pipeline. */
+    public static final Reply OVERTAKEN = Reply.error(
+            ErrorCode.UNAVAILABLE, "the key's primary is changing; nothing was applied. Try again");
+
+    private final SlotTable slots;
+    private final Rules rules;
+    private final Reservation memory;
+    private final BinaryReplies codec = new BinaryReplies();
+    private final Map<Long, SessionReplies> sessions = new LinkedHashMap<>();
+
+    private @Nullable SessionReplies lastUsed;
+
+    public ReplyCache(SlotTable slots, Rules rules, MemoryAccount account) {
+        this.slots = slots;
+        this.rules = rules;
+        this.memory = account.reservation(Purpose.REPLY_CACHE);
+    }
+
+    private long stateOf(int slot) {
+        return (long) slots.get(slot).repliesGeneration() << Integer.SIZE | slot;
+    }
+
+    private SessionReplies session(long id) {
+        return sessions.computeIfAbsent(id, any -> new SessionReplies(id, memory));
+    }
+
+    private SessionReplies use(long id) {
+        if (lastUsed == null || lastUsed.id != id) {
+            lastUsed = session(id);
+            lastUsed.isUsed = true;
+        }
+        return lastUsed;
+    }
+
+    // On the primary
+
+    /** Keeps the reply to a request that has written nothing, in case a write follows in its pipeline. */
+    public void addUnlogged(Attempt attempt, int slot, Reply reply) {
+        use(attempt.session()).addUnlogged(attempt, stateOf(slot), reply);
+    }
+
+    /**
+     * Keeps the reply to a write. Once that is applied, the requests before it in its pipeline cannot run again either (rule R3).
+     *
+     * @param replicated gets what the write's log entry must carry
+     */
+    public void addLogged(Attempt write, int slot, Reply reply, List<CachedReply> replicated) {
+        SessionReplies session = use(write.session());
+        long spaceBytes = MESSAGE_BYTES_MAX - reply.blockBytes();
+        boolean isKept = reply.blockBytes() <= MemoryBudget.SMALL_BYTES
+                || spaceBytes >= 0 && memory.fits(reply.blockBytes());
+        if (write.isPipelined() && rules.isEnabled(Rule.R3)) {
+            for (SessionReplies.Entry earlier : session.unloggedBefore(write, stateOf(slot))) {
+                spaceBytes -= earlier.bytes();
+                if (spaceBytes >= 0 && memory.admits(earlier.bytes())) {
+                    replicated.add(log(
+                            write,
+                            earlier.number(),
+                            slot,
+                            Objects.requireNonNull(earlier.unlogged())));
+                }
+            }
+        }
+        replicated.add(log(write, write.number(), slot, isKept ? reply : NOT_KEPT));
+    }
+
+    private CachedReply log(Attempt write, long number, int slot, Reply reply) {
+        CachedReply cached = CachedReply.of(
+                write.session(), number, write.client(), codec.encode(reply, CachedReply.REPLY_AT));
+        add(slot, cached);
+        return cached;
+    }
+
+    /** Returns the reply to a retry, which may be an error; null if the request must be executed. */
+    public @Nullable Reply replyTo(Attempt retry, Slot slot) {
+        SessionReplies session = use(retry.session());
+        Map.Entry<Long, byte[]> found = session.firstLoggedFrom(retry, stateOf(slot.number()));
+        if (found != null && found.getKey() == retry.number()) {
+            return rules.isEnabled(Rule.R1)
+                    ? codec.decode(found.getValue(), CachedReply.REPLY_AT)
+                    : null;
+        }
+        boolean isComplete = slot.repliesSince() <= retry.lookupTerm()
+                && !session.released().contains(retry.number());
+        if (!isComplete && rules.isEnabled(Rule.R2)) {
+            return OUTCOME_UNKNOWN;
+        }
+        return found != null && rules.isEnabled(Rule.R3) ? OVERTAKEN : null;
+    }
+
+    public boolean isReleased(Attempt attempt) {
+        return session(attempt.session()).released().contains(attempt.number());
+    }
+
+    // Between replicas
+
+    /** Adds the replies of a record that this replica has applied. */
+    public void addReplicated(int slot, byte[] replies) {
+        for (int at = 0; at < replies.length; ) {
+            CachedReply cached = CachedReply.at(replies, at);
+            add(slot, cached);
+            at += cached.bytes().length;
+        }
+    }
+
+    private void add(int slot, CachedReply cached) {
+        use(cached.session()).addLogged(cached, stateOf(slot));
+    }
+
+    /** Returns the replies of these slots. Leaves out the slots for which they are unknown, or too large. */
+    public CacheUpdate copyOf(List<Slot> wanted) {
+        Map<Long, SlotReplies> byState = new LinkedHashMap<>();
+        for (Slot slot : wanted) {
+            if (slot.repliesSince() != Slot.NO_REPLIES) {
+                byState.put(
+                        stateOf(slot.number()),
+                        new SlotReplies(
+                                slot.number(),
+                                slot.syncedTerm(),
+                                slot.position(),
+                                slot.repliesSince(),
+                                new ArrayList<>()));
+            }
+        }
+        long bytes = 0;
+        for (SessionReplies session : sessions.values()) {
+            for (SessionReplies.Entry entry : session.entries()) {
+                SlotReplies copy = byState.get(entry.state());
+                byte[] reply = entry.logged();
+                if (copy == null || reply == null) {
+                    continue;
+                }
+                if (bytes + entry.bytes() > MESSAGE_BYTES_MAX) {
+                    byState.remove(entry.state());
+                } else {
+                    bytes += entry.bytes();
+                    copy.replies().add(new CachedReply(reply));
+                }
+            }
+        }
+        return new CacheUpdate(
+                sessions.values().stream().map(SessionReplies::released).toList(),
+                List.copyOf(byState.values()));
+    }
+
+    /** Releases replies, and takes those of each slot of which this replica has the same state. */
+    public void apply(CacheUpdate update) {
+        update.released().forEach(this::release);
+        for (SlotReplies offered : update.slots()) {
+            Slot slot = slots.get(offered.slot());
+            if (offered.belongsTo(slot.report()) && offered.since() < slot.repliesSince()) {
+                replace(slot, offered.since(), offered.replies());
+            }
+        }
+    }
+
+    public void release(Released released) {
+        SessionReplies session = session(released.session());
+        if (released.through() > session.released().through()) {
+            session.isUsed = true;
+        }
+        session.release(released);
+    }
+
+    /**
+     * Marks a slot as in sync with a term that this node starts as its primary, with the most complete replies that
+     * belong to the recovered state.
+     */
+    public void startTerm(Slot slot, long term, SlotReport recovered, List<SlotReplies> promised) {
+        boolean isOwnState = slot.syncedTerm() == recovered.syncedTerm()
+                && slot.position() == recovered.position();
+        long ownSince = isOwnState ? slot.repliesSince() : Slot.NO_REPLIES;
+        slot.markSynced(term, 0);
+        if (ownSince == Slot.NO_REPLIES) {
+            replace(slot, term, List.of());
+        } else {
+            slot.repliesSince(ownSince);
+        }
+        for (SlotReplies offered : promised) {
+            if (offered.belongsTo(recovered) && offered.since() < slot.repliesSince()) {
+                replace(slot, offered.since(), offered.replies());
+            }
+        }
+    }
+
+    private void replace(Slot slot, long since, List<CachedReply> replies) {
+        slot.invalidateReplies();
+        slot.repliesSince(since);
+        replies.forEach(cached -> add(slot.number(), cached));
+    }
+
+    // Bounds
+
+    /** Drops replies while the cache exceeds its part of the memory budget, those of reads first. */
+    public void shrink() {
+        if (memory.mustShrink()) {
+            sessions.values().forEach(session -> session.removeIf(entry -> entry.logged() == null));
+        }
+        while (memory.mustShrink()) {
+            Collections.max(sessions.values(), Comparator.comparingLong(SessionReplies::bytes))
+                    .releaseAll();
+        }
+    }
+
+    /** Forgets the sessions whose requests have all timed out. */
+    public void tick(long now) {
+        lastUsed = null;
+        sessions.values().removeIf(session -> {
+            boolean isIdle = session.idleNanos(now) > SESSION_NANOS;
+            if (isIdle) {
+                session.releaseAll();
+            }
+            return isIdle;
+        });
+    }
+}

@@ -1,5 +1,0 @@
-/** The reply cache, with which a primary executes a retried request only once. */
-@NullMarked
-package io.ringkv.node.core.retry;
-
-import org.jspecify.annotations.NullMarked;

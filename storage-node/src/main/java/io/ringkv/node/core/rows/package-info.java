@@ -1,5 +1,0 @@
-/** The rows of an event loop turn: read through a cache, written as one batch, and acknowledged once durable. */
-@NullMarked
-package io.ringkv.node.core.rows;
-
-import org.jspecify.annotations.NullMarked;

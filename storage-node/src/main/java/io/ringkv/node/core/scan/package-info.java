@@ -1,5 +1,0 @@
-/** Lists, counts and deletes the keys of all slots. */
-@NullMarked
-package io.ringkv.node.core.scan;
-
-import org.jspecify.annotations.NullMarked;

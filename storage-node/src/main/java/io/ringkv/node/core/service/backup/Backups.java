@@ -1,0 +1,160 @@
+package io.ringkv.node.core.service.backup;
+
+import io.ringkv.node.core.cluster.peer.ClusterClock;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.execution.serving.RequestPath;
+import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.replication.recovery.PrimaryRoles;
+import io.ringkv.node.core.service.scan.MultiSlotReadBarrier;
+import io.ringkv.node.core.service.scan.Primaries;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.actor.Network;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Handles {@code BACKUP}. A client sends BEGIN to any node. That node has all primaries snapshot their rows at one
+ * consistent point in time, and the client then reads each primary's snapshot.
+ */
+public final class Backups {
+    /** The field of a first page that lists the node's shards with a part of the backup, unless that is only the first. */
+    public static final String SHARDS = "shards";
+
+    private static final int PENDING_MAX = 16;
+
+    private record PendingBackup(long connection, long sequence, BackupSnapshotProtocol snapshot) {}
+
+    private final Network network;
+    private final DurableView views;
+    private final RequestPath requests;
+    private final ClusterClock clock;
+    private final RandomGenerator random;
+    private final Supplier<Users> users;
+    private final MultiSlotReadBarrier readBarrier;
+    private final NodeSnapshots snapshots = new NodeSnapshots();
+    private final SnapshotParticipant participant;
+    private final Primaries primaries;
+    private final List<PendingBackup> pending = new ArrayList<>();
+
+    /** @param users returns the current users, which are part of a backup */
+    public Backups(
+            NodeConfig config,
+            Network network,
+            DurableView views,
+            Peers peers,
+            PrimaryRoles roles,
+            RoleTable roleTable,
+            Rows rows,
+            RequestPath requests,
+            ClusterClock clock,
+            RandomGenerator random,
+            Supplier<Users> users) {
+        this.network = network;
+        this.views = views;
+        this.requests = requests;
+        this.clock = clock;
+        this.random = random;
+        this.users = users;
+        readBarrier =
+                new MultiSlotReadBarrier(config.id(), views, roles, roleTable, requests.reads);
+        participant = new SnapshotParticipant(
+                config, views, roles, rows, requests, readBarrier, snapshots);
+        primaries = new Primaries(config, views, peers, participant::request);
+    }
+
+    public void request(long now, long connection, long sequence, Request request) {
+        Reply formatError = requests.formatError(request);
+        if (formatError != null) {
+            network.sendReply(connection, sequence, formatError);
+        } else if (request.has(Option.FORWARDED)) {
+            participant.request(
+                    now, request, reply -> network.sendReply(connection, sequence, reply));
+        } else if (request.argument(0).toUpperCase(Locale.ROOT).equals("BEGIN")) {
+            begin(now, connection, sequence);
+        } else {
+            network.sendReply(connection, sequence, snapshots.handleRead(now, connection, request));
+        }
+    }
+
+    private void begin(long now, long connection, long sequence) {
+        if (pending.size() >= PENDING_MAX) {
+            network.sendReply(
+                    connection,
+                    sequence,
+                    Reply.error(
+                                    ErrorCode.OVERLOADED,
+                                    "too many backups are starting on this node; try again later")
+                            .with("retry-after", "50ms"));
+            return;
+        }
+        String id = Long.toHexString(random.nextLong());
+        pending.add(new PendingBackup(
+                connection,
+                sequence,
+                new BackupSnapshotProtocol(primaries, views.view(), id, clock.millis(now), now)));
+    }
+
+    public void tick(long now) {
+        participant.tick(now);
+        snapshots.tick(now);
+        pending.forEach(backup -> backup.snapshot.tick(now));
+    }
+
+    /**
+     * Starts the next steps. A step may release paused writes, so call this before the writes of this event loop turn
+     * are sent.
+     */
+    public void beginTurnEnd(long now) {
+        for (PendingBackup backup : pending) {
+            while (backup.snapshot.isReady()) {
+                backup.snapshot.advance(now);
+            }
+        }
+    }
+
+    /** Sends the replies that are confirmed. */
+    public void endTurn(long now) {
+        readBarrier.endTurn(now);
+        for (Iterator<PendingBackup> all = pending.iterator(); all.hasNext(); ) {
+            PendingBackup backup = all.next();
+            Reply result = backup.snapshot.result();
+            if (result != null) {
+                all.remove();
+                network.sendReply(backup.connection, backup.sequence, withUsers(result));
+            }
+        }
+    }
+
+    private Reply withUsers(Reply result) {
+        Users current = users.get().forBackup();
+        return result.isError() || current.version() == 0
+                ? result
+                : result.withBlock(current.encode());
+    }
+
+    /** Whether a step can start immediately. */
+    public boolean hasPendingWork() {
+        return !pending.isEmpty() && pending.stream().anyMatch(backup -> backup.snapshot.isReady());
+    }
+
+    public void disconnected(long connection) {
+        snapshots.disconnected(connection);
+    }
+
+    /** Discards all snapshots, because the store needs their disk space. */
+    public void diskFull() {
+        snapshots.releaseAll();
+    }
+}

@@ -1,0 +1,453 @@
+package io.ringkv.node.core.service.blocking;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.request.pending.OwnRequestIds;
+import io.ringkv.node.core.request.pending.RetryState;
+import io.ringkv.protocol.ErrorClass;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Status;
+import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.protocol.value.WholeNumber;
+import io.ringkv.redis.RedisCommands;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Blocking;
+import io.ringkv.redis.session.LastCommits;
+import io.ringkv.redis.wire.CommandReader;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespValue;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * One blocking command on its client's node. It tries its slots one after the other, with at most one attempt in flight
+ * (rule K1), and sleeps when none has anything. This class decides what follows each reply; {@link BlockedClients} does it.
+ */
+final class Waiter {
+    enum Next {
+        ATTEMPT,
+        /** Attempt again after a pause. */
+        RETRY,
+        SLEEP,
+        /** Send {@link #result} to the client. */
+        FINISH
+    }
+
+    /** How long attempts may fail before the client gets the error. A failover takes a few seconds. */
+    private static final long FAILING_NANOS_MAX = 30_000_000_000L;
+
+    private static final long ATTEMPT_NANOS_MIN = 1_000_000_000L;
+    private static final long YEARS_100_MILLIS = 3_155_760_000_000L;
+    private static final int KEY_BYTES = 300;
+    private static final int WORD_BYTES = 24;
+
+    /** The command for the keys of one slot. */
+    static final class Part {
+        final int slot;
+        Args args;
+
+        /** Whether the slot's primary may have this part in its wait queues. */
+        boolean isQueued;
+
+        /** The command as its primary has resolved it, which counts once the round is complete. */
+        private @Nullable Args resolved;
+
+        private long ticket;
+        private boolean skipsQueue;
+
+        Part(int slot, Args args, boolean skipsQueue) {
+            this.slot = slot;
+            this.args = args;
+            this.skipsQueue = skipsQueue;
+        }
+    }
+
+    /** The id of the first part. The others have the following ones. */
+    final long id;
+
+    final long connection;
+    final long sequence;
+    final long deadline;
+    final List<Part> parts = new ArrayList<>();
+    final Request request;
+    private final Blocking blocking;
+    private final List<byte[]> found = new ArrayList<>(1);
+    private final Reservation memory;
+    private @Nullable RoundCheck check;
+
+    /** Until then, a failed attempt is retried even if the wait is shorter, so that it outlasts a failover. */
+    private long requestDeadline = Long.MAX_VALUE;
+
+    private long foundBytes;
+    private int current;
+    private boolean hasSlept;
+    private boolean isWoken;
+    private boolean isTimedOut;
+    private boolean isGone;
+    private long failingSince = Long.MAX_VALUE;
+    private @Nullable RetryState pop;
+
+    /** The command that puts back what was taken for a client that is gone. */
+    private @Nullable Part undo;
+
+    /** The command for all keys, while it is tried as a cross-slot transaction. */
+    private @Nullable Part whole;
+
+    private @Nullable Reply cancellation;
+    private @Nullable Reply result;
+
+    /**
+     * @param memory takes what one slot has returned, while the others are tried
+     * @param commits null if some primaries cannot check the conditions of attempts yet
+     */
+    Waiter(
+            long id,
+            long now,
+            long connection,
+            long sequence,
+            Request request,
+            Reservation memory,
+            @Nullable LastCommits commits)
+            throws RespException {
+        this.memory = memory;
+        this.id = id;
+        this.connection = connection;
+        this.sequence = sequence;
+        this.request = request;
+        Args args = Args.of(request);
+        this.blocking = Objects.requireNonNull(args.command().blocking());
+        long millis = args.blockMillis();
+        this.deadline = millis == 0 || millis > YEARS_100_MILLIS
+                ? Long.MAX_VALUE
+                : now + millis * 1_000_000;
+        // A move waits for its source alone, wherever its destination is.
+        boolean isOnePart = args.isInOneSlot(request.database())
+                || blocking.waitedKeys(args).size() == 1;
+        // A transaction cannot wait for all replicas.
+        boolean isChecked = commits != null
+                && !isOnePart
+                && !(args.writes() && "all".equalsIgnoreCase(request.option(Option.LEVEL)));
+        for (int i = 0; i < (isOnePart ? 1 : args.keys().size()); i++) {
+            parts.add(new Part(
+                    Slots.of(request.database(), args.keys().get(i)),
+                    isOnePart ? args : blocking.forKey(args, i),
+                    !isChecked && blocking.runsFirst(args)));
+        }
+        check = isChecked
+                ? new RoundCheck(
+                        Objects.requireNonNull(commits),
+                        parts.stream().mapToInt(part -> part.slot).toArray(),
+                        args.writes() && blocking.readsAllKeys())
+                : null;
+        whole = isChecked && blocking.runsFirst(args) ? new Part(request.slot(), args, true) : null;
+    }
+
+    /** Estimates the memory of a waiting command, on its node or on a primary. Each key may get a copy of the options. */
+    static long bytesOf(Args args) {
+        long keys = args.keys().size();
+        long optionWords = Math.max(0, args.count() - 2 * keys);
+        return args.size()
+                + (long) WORD_BYTES * args.count()
+                + keys * (KEY_BYTES + Long.BYTES * optionWords);
+    }
+
+    private Part part() {
+        return undo != null ? undo : whole != null ? whole : parts.get(current);
+    }
+
+    /** Returns the next attempt; null if the wait is over, and {@link #result} is ready. */
+    @Nullable
+    Request attempt(long now, OwnRequestIds ids, long timeoutNanos) {
+        requestDeadline = Math.min(requestDeadline, now + timeoutNanos);
+        if (isOver()) {
+            dropPartialRead();
+            finish(endOfWait());
+            return null;
+        }
+        Part part = part();
+        isWoken &= current > 0;
+        // The repetition of a pop must store its result, so that the original cannot take effect
+        // later.
+        boolean skipsQueue = part.skipsQueue || isUncertain();
+        part.isQueued |= !skipsQueue;
+        long timeout = Math.min(timeoutNanos, Math.max(ATTEMPT_NANOS_MIN, deadline - now));
+        Request.Builder attempt = Request.call(part.args).in(request.database()).toBuilder()
+                .option(Option.WAITER, skipsQueue ? 0 : id + current)
+                .option(Option.TICKET, part.ticket)
+                .option(Option.RESP, request.longOption(Option.RESP, 2))
+                .option(Option.TIMEOUT, timeout / 1_000_000 + "ms");
+        if (request.has(Option.FORWARDED) && !hasSlept && undo == null && !isUncertain()) {
+            attempt.option(Option.FORWARDED);
+        }
+        if (check != null && undo == null) {
+            if (whole == null) {
+                check.addCondition(current, attempt);
+            } else {
+                attempt.option(Option.CROSS_SLOT);
+            }
+        }
+        String level = request.option(Option.LEVEL);
+        if (level != null && part.args.writes()) {
+            attempt.option(Option.LEVEL, level);
+        }
+        if (part.args.writes()) {
+            pop = pop == null ? ids.next(now, part.slot) : pop;
+            pop.addIdTo(attempt);
+        }
+        return attempt.build();
+    }
+
+    /** A pop that may have happened is always resolved first (rule K3). */
+    private boolean isOver() {
+        return !isUncertain() && undo == null && (cancellation != null || isTimedOut && hasSlept);
+    }
+
+    private Reply endOfWait() {
+        if (!found.isEmpty()) {
+            return Reply.ok().withBlock(found.size() == 1 ? found.get(0) : merged());
+        }
+        return cancellation == null ? nil() : cancellation;
+    }
+
+    Reply nil() {
+        return Reply.ok()
+                .withBlock((request.longOption(Option.RESP, 2) == 3 ? "_\r\n" : "*-1\r\n")
+                        .getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** Joins arrays or maps that have one element each. */
+    private byte[] merged() {
+        ByteBuf all = Unpooled.buffer()
+                .writeByte(found.get(0)[0])
+                .writeBytes(WholeNumber.text(found.size()));
+        all.writeByte('\r').writeByte('\n');
+        found.forEach(
+                one -> all.writeBytes(one, "*1\r\n".length(), one.length - "*1\r\n".length()));
+        return ByteBufUtil.getBytes(all);
+    }
+
+    /** @param repeatsPops false only to show what rule K3 prevents */
+    Next onReply(long now, Reply reply, boolean repeatsPops) {
+        if (whole != null && undo == null && reply.isError(ErrorCode.TOO_LARGE) && !isUncertain()) {
+            // A consumer whose backlog exceeds one transaction would otherwise be stuck.
+            finishPop();
+            whole = null;
+            check = null;
+            return Next.ATTEMPT;
+        }
+        if (reply.isError()) {
+            return onError(now, reply, repeatsPops);
+        }
+        boolean skippedQueue = part().skipsQueue || isUncertain();
+        failingSince = Long.MAX_VALUE;
+        finishPop();
+        if (undo != null) {
+            return finish(RespValue.errorIn(reply.block()) == null ? endOfWait() : reply);
+        }
+        Part part = part();
+        if (whole != null) {
+            return onTransactionReply(part, reply);
+        }
+        if (check != null) {
+            check.observe(current, reply);
+            if (reply.status() == Status.CONFLICT) {
+                return repeatRound(check);
+            }
+        }
+        part.skipsQueue = false;
+        part.isQueued &= reply.status() == Status.NOT_FOUND || skippedQueue;
+        byte[] block = reply.block();
+        if (reply.status() == Status.NOT_FOUND) {
+            part.ticket = reply.longField("ticket", 0);
+            part.resolved = block == null
+                    ? null
+                    : new Args(part.args.command(), CommandReader.parse(block));
+            return nextPart();
+        }
+        if (block == null || RespValue.isNil(block)) {
+            // The attempt was not queued, so nobody would wake it.
+            return Next.ATTEMPT;
+        }
+        return RespValue.errorIn(block) == null
+                ? onData(part, block)
+                : finish(found.isEmpty() ? reply : endOfWait());
+    }
+
+    private Next onTransactionReply(Part part, Reply reply) {
+        byte[] block = Objects.requireNonNull(reply.block());
+        if (reply.status() == Status.NOT_FOUND) {
+            Args resolved = new Args(part.args.command(), CommandReader.parse(block));
+            for (int i = 0; i < parts.size(); i++) {
+                parts.get(i).args = blocking.forKey(resolved, i);
+            }
+        } else if (!RespValue.isNil(block)) {
+            return RespValue.errorIn(block) == null ? onData(part, block) : finish(reply);
+        }
+        // All keys were empty, so the wait may time out. The next round joins their queues.
+        whole = null;
+        hasSlept = true;
+        return Next.ATTEMPT;
+    }
+
+    private Next repeatRound(RoundCheck failed) {
+        if (failed.needsTransactionAfterConflict(current)) {
+            whole = new Part(
+                    request.slot(),
+                    blocking.forAllKeys(
+                            Args.of(request),
+                            parts.stream().map(part -> part.args).toList()),
+                    true);
+        }
+        dropPartialRead();
+        parts.forEach(part -> part.resolved = null);
+        current = 0;
+        return Next.ATTEMPT;
+    }
+
+    /** What some of the slots have returned may be half of a transaction. Without the check it may have been taken, too. */
+    private void dropPartialRead() {
+        if (check != null && !found.isEmpty()) {
+            found.clear();
+            memory.release(foundBytes);
+            foundBytes = 0;
+            current = 0;
+        }
+    }
+
+    private Next onData(Part part, byte[] block) {
+        List<byte[]> putBack =
+                isGone ? blocking.undo(part.args, RespValue.parse(block)) : List.of();
+        if (!putBack.isEmpty()) {
+            undo = new Part(
+                    Slots.of(request.database(), putBack.get(1)),
+                    new Args(Objects.requireNonNull(RedisCommands.TABLE.find(putBack)), putBack),
+                    true);
+            return Next.ATTEMPT;
+        }
+        found.add(block);
+        if (whole == null
+                && blocking.readsAllKeys()
+                && foundBytes + block.length < Limits.OPERATION_BYTES_MAX
+                && memory.tryAdd(block.length)) {
+            foundBytes += block.length;
+            return nextPart();
+        }
+        return finish(endOfWait());
+    }
+
+    /** Returns the memory that is reserved for a partial result. */
+    long foundBytes() {
+        return foundBytes;
+    }
+
+    private Next nextPart() {
+        if (current + 1 < parts.size()) {
+            current++;
+            return Next.ATTEMPT;
+        }
+        if (check != null) {
+            boolean hasResult =
+                    !found.isEmpty() || parts.stream().anyMatch(part -> part.resolved != null);
+            if (hasResult && check.mayBeTorn()) {
+                return repeatRound(check);
+            }
+            check.resetConflicts();
+        }
+        for (Part part : parts) {
+            part.args = Objects.requireNonNullElse(part.resolved, part.args);
+            part.resolved = null;
+        }
+        current = 0;
+        hasSlept = true;
+        if (!found.isEmpty() || isOver()) {
+            return finish(endOfWait());
+        }
+        return isWoken ? Next.ATTEMPT : Next.SLEEP;
+    }
+
+    private Next onError(long now, Reply error, boolean repeatsPops) {
+        dropPartialRead();
+        boolean isUnknown = error.errorClass() == ErrorClass.UNKNOWN;
+        boolean isExpired = error.isError(ErrorCode.TOO_OLD);
+        boolean mustRepeat = isUncertain() || isUnknown && !isExpired && repeatsPops;
+        if (isUnknown && pop != null) {
+            pop.markUncertain();
+        }
+        if (!mustRepeat) {
+            finishPop();
+        }
+        failingSince = Math.min(failingSince, now);
+        boolean isTemporary = isUnknown
+                || error.isError(ErrorCode.UNAVAILABLE)
+                || error.isError(ErrorCode.OVERLOADED);
+        boolean mustResolve = isUncertain() || undo != null;
+        boolean keepsTrying = mustResolve
+                ? !(isUncertain() && isExpired)
+                : isTemporary
+                        && found.isEmpty()
+                        && (hasSlept || !isTimedOut || now < requestDeadline);
+        if (keepsTrying && now - failingSince < FAILING_NANOS_MAX) {
+            return Next.RETRY;
+        }
+        if (!found.isEmpty()) {
+            return finish(endOfWait());
+        }
+        return finish(
+                mustResolve
+                        ? Reply.error(
+                                ErrorCode.TIMEOUT,
+                                "the key's primary did not confirm the pop; an element may have been taken")
+                        : error);
+    }
+
+    /** Whether the last pop may have happened. */
+    private boolean isUncertain() {
+        return pop != null && pop.isUncertain();
+    }
+
+    private void finishPop() {
+        if (pop != null) {
+            pop.finish();
+            pop = null;
+        }
+    }
+
+    private Next finish(Reply reply) {
+        result = reply;
+        return Next.FINISH;
+    }
+
+    Reply result() {
+        return Objects.requireNonNull(result);
+    }
+
+    /** Whether an element was taken for a client that is gone, and could not be put back. */
+    boolean mayHaveLostElement() {
+        return isGone && (isUncertain() || undo != null && !result().equals(cancellation));
+    }
+
+    void wake() {
+        isWoken = true;
+    }
+
+    void timeOut() {
+        isTimedOut = true;
+    }
+
+    /** @param clientIsGone whether what an attempt in flight takes must be put back (rule K4) */
+    void cancel(Reply reply, boolean clientIsGone) {
+        cancellation = reply;
+        isGone |= clientIsGone;
+    }
+}

@@ -1,0 +1,355 @@
+package io.ringkv.node.core.service.clients;
+
+import io.ringkv.node.core.cluster.peer.ClusterClock;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.Handshakes;
+import io.ringkv.node.core.cluster.peer.InboundPeer;
+import io.ringkv.node.core.cluster.peer.Peer;
+import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.cluster.pubsub.Broker;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.execution.maintenance.Expiries;
+import io.ringkv.node.core.execution.script.ReadKeys;
+import io.ringkv.node.core.execution.serving.RequestPath;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.service.blocking.BlockedClients;
+import io.ringkv.node.core.service.blocking.WaitQueues;
+import io.ringkv.node.core.service.scan.Flushes;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Push;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.actor.ClientInfo;
+import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.actor.NodesOnly;
+import io.ringkv.protocol.message.KeyEvents;
+import io.ringkv.protocol.message.Message;
+import io.ringkv.protocol.message.Topic;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.clients.Tracking;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespValue;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Builds and wires what this node does for connections instead of for keys: blocking commands, subscriptions, client-side
+ * caches and the {@code CLIENT} commands. It dispatches their requests and events.
+ */
+public final class ClientServices implements StatsSource {
+    private final Network network;
+    private final Handshakes handshakes;
+    private final RequestPath requests;
+    private final Broker broker;
+    private final Expiries expiries;
+    private final WaitQueues waitQueues;
+    private final BlockedClients blocked;
+    private final TrackedKeys trackedKeys;
+    private final ClientCaches caches;
+    private final PubSubRequests pubSub;
+    private final ClientDirectory directory;
+    private KeyEvents keyEvents = KeyEvents.NONE;
+
+    public ClientServices(
+            NodeConfig config,
+            NodePorts ports,
+            DurableView views,
+            Peers peers,
+            Handshakes handshakes,
+            RoleTable roles,
+            RequestPath requests,
+            OperationReplies replies,
+            ClusterClock clock,
+            Broker broker,
+            Expiries expiries) {
+        this.network = ports.network();
+        this.handshakes = handshakes;
+        this.requests = requests;
+        this.broker = broker;
+        this.expiries = expiries;
+        this.waitQueues = new WaitQueues(
+                config,
+                ports,
+                requests,
+                replies,
+                clock,
+                handshakes::isCurrentPeer,
+                this::wakeLocal);
+        this.blocked = new BlockedClients(
+                config,
+                ports,
+                views,
+                peers,
+                requests.data,
+                waitQueues,
+                requests.ownIds,
+                requests.lastCommits);
+        this.trackedKeys = new TrackedKeys(
+                network,
+                roles,
+                requests.writes.multiKey::newestRow,
+                ports.memory(),
+                this::invalidateLocal,
+                expiries::expirePromptly);
+        this.caches = new ClientCaches(config, ports, views, peers, trackedKeys);
+        this.pubSub = new PubSubRequests(config, broker, network);
+        this.directory = new ClientDirectory(config, network, views, peers, blocked);
+        replies.sendLocalRepliesTo(blocked::onReply);
+        replies.filterScriptReplies(caches::trackScripts);
+        replies.onBatchExecuted(this::executed);
+        requests.writes.multiKey.admitWaitersWith(waitQueues);
+        requests.writes.log.onKeyChanged(this::keyChanged, this::isWatched);
+        requests.writes.internal.onFlush(flushed -> allKeysChanged());
+        broker.subscribers().invalidateWith(caches::send);
+        peers.listen(broker);
+        peers.listen(blocked);
+        peers.listen(caches);
+    }
+
+    private void wakeLocal(Push push) {
+        blocked.wake(push, null);
+    }
+
+    private void invalidateLocal(Push push) {
+        caches.invalidate(push);
+    }
+
+    private boolean isWatched(Key key) {
+        return waitQueues.hasWaiters(key)
+                || trackedKeys.isTracked(key)
+                || broker.table().count(Topic.Kind.KEY_PREFIX) > 0;
+    }
+
+    private void keyChanged(PrimaryRole role, Key key, Row row, long writer) {
+        waitQueues.keyChanged(key, row);
+        trackedKeys.keyChanged(key, writer);
+        expiries.keyChanged(role, key, row);
+        if (!keyEvents.isEmpty()) {
+            broker.mayHavePublished();
+        }
+        if (broker.table().count(Topic.Kind.KEY_PREFIX) > 0) {
+            broker.publishOrReportGap(Message.invalidation(key.bytes(), writer), () -> {});
+        }
+    }
+
+    private void allKeysChanged() {
+        waitQueues.allKeysChanged();
+        trackedKeys.invalidateAll();
+        if (broker.table().count(Topic.Kind.KEY_PREFIX) > 0) {
+            broker.publishOrReportGap(Message.invalidationOfAllKeys(), () -> {});
+        }
+    }
+
+    /** Takes a client's request that has succeeded. */
+    public void executed(Request request) {
+        if (Flushes.isFlush(request)) {
+            caches.announceFlush();
+        }
+    }
+
+    /** Whether {@link #call} executes a data request, instead of a primary. */
+    public static boolean serves(Request request) {
+        return request.invocation() instanceof Args args
+                && (!args.command().isData() || args.blocks() && !request.has(Option.WAITER));
+    }
+
+    /** See {@link ClientCaches#withWriter}. */
+    public Request withWriter(long connection, Request request) {
+        return caches.withWriter(connection, request);
+    }
+
+    public void call(long now, long connection, long sequence, Request call) {
+        Consumer<Reply> respond = reply -> network.sendReply(connection, sequence, reply);
+        Args args = Args.of(call);
+        switch (args.name()) {
+            case "client|list", "client|kill", "client|unblock" ->
+                directory.request(connection, call, respond);
+            case "reset" -> {
+                caches.disable(connection);
+                broker.subscribers().unsubscribeAll(connection);
+                respond.accept(Reply.ok());
+            }
+            default -> {
+                Reply formatError = requests.formatError(call);
+                if (formatError != null) {
+                    respond.accept(formatError);
+                } else if (ClientDirectory.changesPause(args)) {
+                    directory.request(connection, call, respond);
+                } else if (args.blocks()) {
+                    blocked.add(now, connection, sequence, call);
+                } else if (args.name().equals("client|tracking")) {
+                    setTracking(connection, call, respond);
+                } else {
+                    pubSub.request(connection, call, respond);
+                }
+            }
+        }
+    }
+
+    private void setTracking(long connection, Request call, Consumer<Reply> respond) {
+        Tracking options;
+        try {
+            options = Tracking.parse(Args.of(call));
+        } catch (RespException e) {
+            respond.accept(Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
+            return;
+        }
+        if (options == null) {
+            caches.disable(connection);
+            List.copyOf(broker.subscribers().topics(connection, Topic.Kind.KEY_PREFIX))
+                    .forEach(prefix -> broker.subscribers().unsubscribe(connection, prefix));
+            respond.accept(Reply.ok());
+            return;
+        }
+        long receiver =
+                options.redirect() == 0 ? connection : network.connectionOf(options.redirect());
+        if (receiver < 0) {
+            respond.accept(Reply.error(
+                    ErrorCode.COMMAND_FAILED,
+                    "ERR The client ID you want redirect to does not exist on this node"));
+            return;
+        }
+        List<Topic> prefixes = options.prefixes().stream()
+                .map(prefix -> new Topic(Topic.Kind.KEY_PREFIX, prefix))
+                .toList();
+        pubSub.subscribe(connection, call, prefixes, (prefix, out) -> {}, reply -> {
+            ClientInfo client = network.client(connection);
+            if (reply.isOk() && client != null) {
+                caches.enable(client, receiver, options);
+                if (call.has(Option.READ_KEYS)) {
+                    caches.send(connection, Message.invalidationOfAllKeys());
+                }
+            }
+            respond.accept(reply);
+        });
+    }
+
+    /** Returns the reply to a verb between nodes, or to the {@code TRACK} of a client's session. */
+    public Reply request(long connection, Request request) {
+        InboundPeer peer = handshakes.inboundPeer(connection);
+        if (request.verb() == Verb.TRACK && caches.isTracking(connection)) {
+            caches.track(connection, request.database(), keys(request));
+            return Reply.ok();
+        }
+        if (peer == null) {
+            return NodesOnly.refusal(request.verb());
+        }
+        return switch (request.verb()) {
+            case MESSAGES -> broker.receive(peer, request);
+            case CLIENTS -> directory.fromPeer(request);
+            case TRACK -> {
+                if (request.has(Option.FLUSH)) {
+                    caches.flushed();
+                } else if (request.has(Option.READ_KEYS)) {
+                    trackedKeys.trackAfterRead(
+                            connection,
+                            request.database(),
+                            ReadKeys.decode(request.requiredValue()));
+                } else {
+                    keys(request)
+                            .forEach(key -> trackedKeys.track(connection, request.database(), key));
+                }
+                yield Reply.ok();
+            }
+            default -> {
+                waitQueues.cancel(connection, request.longOption(Option.POS, 0));
+                yield Reply.ok();
+            }
+        };
+    }
+
+    private static List<byte[]> keys(Request track) {
+        return RespValue.parse(track.requiredValue()).elements().stream()
+                .map(RespValue::bytes)
+                .toList();
+    }
+
+    /** Takes a push of a primary. Returns false if it is not for this class. */
+    public boolean push(Peer primary, Push push) {
+        switch (push.event()) {
+            case Push.WAKE -> blocked.wake(push, primary);
+            case Push.INVALIDATE -> caches.invalidate(push);
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    public void cancelWait(long connection) {
+        blocked.cancel(connection);
+    }
+
+    public void clientDisconnected(long connection) {
+        blocked.cancel(connection);
+        broker.subscribers().unsubscribeAll(connection);
+        caches.disconnected(connection);
+    }
+
+    /** Another node's connection to this one has closed, or was replaced. */
+    public void inboundPeersChanged() {
+        waitQueues.peersChanged();
+        trackedKeys.retainConnections(handshakes::isCurrentPeer);
+    }
+
+    public void usersChanged(Users users) {
+        keyEvents = users.settings().keyEvents();
+        requests.writes.messages.setKeyEvents(keyEvents);
+        broker.subscribers().usersChanged();
+    }
+
+    public void viewAdopted(long now) {
+        waitQueues.viewAdopted();
+        trackedKeys.viewAdopted();
+        requests.writes.messages.publishCommitted();
+        broker.tick(now);
+    }
+
+    public void tick(long now) {
+        broker.tick(now);
+        waitQueues.tick(now);
+        blocked.tick(now);
+        caches.tick();
+        if (keyEvents.has(KeyEvents.EXPIRED) || broker.table().count(Topic.Kind.KEY_PREFIX) > 0) {
+            expiries.expirePromptly();
+        }
+    }
+
+    public boolean hasPendingWork() {
+        return broker.hasPendingWork()
+                || waitQueues.hasPendingWork()
+                || blocked.hasPendingWork()
+                || caches.hasPendingWork();
+    }
+
+    /** Pops for the clients that this turn's writes have woken, so that both are replicated together. */
+    public void beginTurnEnd(long now) {
+        waitQueues.wakeForChanges(now);
+        blocked.attempt(now);
+    }
+
+    public void endTurn(long now) {
+        requests.writes.messages.publishCommitted();
+        caches.endTurn();
+        broker.endTurn(now);
+    }
+
+    @Override
+    public Reply addStats(Reply stats) {
+        Reply counts = caches.addStats(blocked.addStats(broker.addStats(stats)));
+        return keyEvents.isEmpty()
+                ? counts
+                : counts.withItem(Item.of(KeyEvents.NAME, keyEvents.toString()));
+    }
+}

@@ -1,0 +1,16 @@
+/**
+ * The features that span slots, or outlast one request. Each package may use those before it:
+ *
+ * <ol>
+ *   <li>{@code scan}: lists, counts and deletes keys
+ *   <li>{@code transaction}: cross-slot transactions
+ *   <li>{@code blocking}: blocked clients, and the wait queues of primaries
+ *   <li>{@code clients}: the pub/sub and {@code CLIENT} commands, and tracked keys
+ *   <li>{@code backup}: consistent snapshots
+ *   <li>{@code follow}: the change feed
+ * </ol>
+ */
+@NullMarked
+package io.ringkv.node.core.service;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,93 @@
+package io.ringkv.node.core.service.scan;
+
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.Slot;
+import io.ringkv.node.port.RowCursor;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
+
+import java.util.List;
+
+/**
+ * Estimates how many keys of a database have a time to live, from its first rows. There is no exact count, because replicas
+ * write without reading the old row.
+ */
+final class ExpirySample {
+    private static final int ROWS_MAX = 500;
+    private static final int BYTES_MAX = 1 << 20;
+
+    private static final long REUSE_MS = 5_000;
+
+    private final long takenAtMs;
+    private final int firstSlot;
+
+    /** The number of keys in the slots that may have keys with a time to live. */
+    private final long candidates;
+
+    private int read;
+    private long bytes;
+    private int sampled;
+    private int expiring;
+    private double ttlSumMs;
+
+    ExpirySample(Rows rows, List<PrimaryRole> roles, long nowMs) {
+        this.takenAtMs = nowMs;
+        this.firstSlot = roles.get(0).slotNumber();
+        this.candidates = candidatesIn(roles);
+        for (int i = 0; candidates > 0 && i < roles.size() && !isFull(); i++) {
+            if (mayExpire(roles.get(i).slot())) {
+                add(rows, roles.get(i).slot());
+            }
+        }
+    }
+
+    private static boolean mayExpire(Slot slot) {
+        return slot.counts().firstExpiryMs() != Long.MAX_VALUE;
+    }
+
+    private static long candidatesIn(List<PrimaryRole> roles) {
+        long keys = 0;
+        for (PrimaryRole role : roles) {
+            keys += mayExpire(role.slot()) ? role.slot().counts().keys() : 0;
+        }
+        return keys;
+    }
+
+    /** Many clients send {@code INFO} when they connect. A sample of all keys is never reused, so that it stays exact. */
+    boolean isReusable(List<PrimaryRole> roles, long nowMs) {
+        return isFull()
+                && roles.get(0).slotNumber() == firstSlot
+                && nowMs - takenAtMs < REUSE_MS
+                && Math.abs(candidatesIn(roles) - candidates) <= candidates / 100;
+    }
+
+    private void add(Rows rows, Slot slot) {
+        try (RowCursor all = new KeyRows(rows, slot.number(), null)) {
+            while (!isFull() && all.next()) {
+                add(Row.of(all.row()), slot.watermarks().flushed());
+            }
+        }
+    }
+
+    private void add(Row row, Version flushMark) {
+        read++;
+        bytes += row.bytes().length;
+        boolean exists = row.holdsKey() && !row.isBelow(flushMark);
+        sampled += exists ? 1 : 0;
+        if (exists && row.expiryMs() != Row.NEVER) {
+            expiring++;
+            ttlSumMs += Math.max(0, row.expiryMs() - takenAtMs);
+        }
+    }
+
+    private boolean isFull() {
+        return read >= ROWS_MAX || bytes >= BYTES_MAX;
+    }
+
+    void addTo(KeyCounts counts, int database) {
+        if (expiring > 0) {
+            counts.addExpiring(database, candidates * expiring / sampled, ttlSumMs / expiring);
+        }
+    }
+}

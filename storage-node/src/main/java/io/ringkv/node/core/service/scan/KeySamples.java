@@ -1,0 +1,163 @@
+package io.ringkv.node.core.service.scan;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.cluster.peer.ClusterClock;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.Slot;
+import io.ringkv.node.port.KeyCursor;
+import io.ringkv.node.port.RowCursor;
+import io.ringkv.protocol.record.Row;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** Chooses a random key that has not expired. That is cheap, but not uniform. */
+final class KeySamples {
+    private static final int KEYS_MAX = 100;
+    private static final int ATTEMPTS = 4;
+    private static final int HALVINGS_MAX = 64;
+
+    /** The halves of a range are weighted by their keys, up to this many. */
+    private static final int WEIGHT_MAX = 32;
+
+    private static final int WEIGHT_BYTES_MAX = 4 << 10;
+
+    /** Sampling gives up after this many deleted or expired rows. */
+    private static final int ROWS_MAX = 2_000;
+
+    private final Rows rows;
+    private final ClusterClock clock;
+    private final RandomGenerator random;
+    private final @Nullable ExpirySample[] lastExpiries = new ExpirySample[Slots.DATABASES];
+    private int rowsLeft;
+
+    KeySamples(Rows rows, ClusterClock clock, RandomGenerator random) {
+        this.rows = rows;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    /** @param roles some of one database */
+    ExpirySample expiries(long now, List<PrimaryRole> roles) {
+        long nowMs = clock.millis(now);
+        int database = Slots.databaseOf(roles.get(0).slotNumber());
+        ExpirySample sample = lastExpiries[database];
+        if (sample == null || !sample.isReusable(roles, nowMs)) {
+            sample = new ExpirySample(rows, roles, nowMs);
+            lastExpiries[database] = sample;
+        }
+        return sample;
+    }
+
+    /** Returns null if it finds no key. */
+    byte @Nullable [] key(long now, List<PrimaryRole> roles) {
+        long nowMs = clock.millis(now);
+        int start = roles.isEmpty() ? 0 : random.nextInt(roles.size());
+        rowsLeft = ROWS_MAX;
+        byte[] chosen = null;
+        for (int i = 0; i < roles.size() && chosen == null && rowsLeft > 0; i++) {
+            Slot slot = roles.get((start + i) % roles.size()).slot();
+            if (slot.counts().keys() > 0) {
+                chosen = Slots.databaseOf(slot.number()) > 0
+                        ? sampleDatabase(slot.number(), nowMs)
+                        : sampleSlot(slot.number(), nowMs);
+            }
+        }
+        return chosen;
+    }
+
+    private byte @Nullable [] sampleSlot(int slot, long nowMs) {
+        byte[] chosen = null;
+        int seen = 0;
+        try (RowCursor cursor = new KeyRows(rows, slot, null)) {
+            while (seen < KEYS_MAX && rowsLeft > 0 && cursor.next()) {
+                if (isLive(rows.peek(slot, new Key(slot, cursor.key())), nowMs)
+                        && random.nextInt(++seen) == 0) {
+                    chosen = cursor.key();
+                }
+            }
+        }
+        return chosen;
+    }
+
+    private byte @Nullable [] sampleDatabase(int slot, long nowMs) {
+        byte[] first = boundaryKey(slot, false);
+        byte[] last = boundaryKey(slot, true);
+        if (first == null || last == null) {
+            return null;
+        }
+        byte[] chosen = null;
+        for (int i = 0; i < ATTEMPTS && chosen == null; i++) {
+            chosen = firstLive(
+                    slot, randomKeyBetween(slot, first, last), ROWS_MAX / 2 / ATTEMPTS, nowMs);
+        }
+        return chosen == null ? firstLive(slot, first, rowsLeft, nowMs) : chosen;
+    }
+
+    private byte @Nullable [] boundaryKey(int slot, boolean last) {
+        try (KeyCursor keys = rows.listed(Slots.databaseOf(slot), null, last)) {
+            return keys.next() ? keys.key() : null;
+        }
+    }
+
+    private byte @Nullable [] firstLive(int slot, byte[] from, int rowsMax, long nowMs) {
+        try (KeyCursor keys = rows.listed(Slots.databaseOf(slot), from, false)) {
+            for (int i = 0; i < rowsMax && keys.next(); i++) {
+                byte[] key = keys.key();
+                if (isLive(rows.peek(slot, new Key(slot, key)), nowMs)) {
+                    return key;
+                }
+            }
+        }
+        return null;
+    }
+
+    private boolean isLive(@Nullable Row row, long nowMs) {
+        boolean isLive = row != null && row.holdsKey() && !row.hasExpiredAt(nowMs);
+        rowsLeft -= isLive ? 0 : 1;
+        return isLive;
+    }
+
+    /** Halves the range until one key is left. A single seek would almost always end at the first key of a prefix. */
+    private byte[] randomKeyBetween(int slot, byte[] first, byte[] last) {
+        byte[] low = first;
+        byte[] high = last;
+        for (int i = 0; i < HALVINGS_MAX && !Arrays.equals(low, high); i++) {
+            int at = Arrays.mismatch(low, high);
+            int lowByte = at < low.length ? low[at] & 0xff : -1;
+            byte[] middle = Arrays.copyOf(high, at + 1);
+            middle[at] = (byte) ((lowByte + (high[at] & 0xff) + 1) / 2);
+            List<byte[]> below = keysUpTo(slot, middle, low, true);
+            List<byte[]> above = keysUpTo(slot, middle, high, false);
+            if (random.nextInt(below.size() + above.size()) < below.size()) {
+                high = below.get(0);
+            } else {
+                low = above.get(0);
+            }
+        }
+        return low;
+    }
+
+    private List<byte[]> keysUpTo(int slot, byte[] from, byte[] last, boolean backwards) {
+        List<byte[]> found = new ArrayList<>();
+        try (KeyCursor keys = rows.listed(Slots.databaseOf(slot), from, backwards)) {
+            boolean hasEnded = false;
+            int bytes = 0;
+            while (!hasEnded && keys.next()) {
+                byte[] key = keys.key();
+                found.add(key);
+                bytes += key.length;
+                hasEnded = found.size() == WEIGHT_MAX
+                        || bytes >= WEIGHT_BYTES_MAX
+                        || Arrays.equals(key, last);
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,162 @@
+package io.ringkv.node.core.service.scan;
+
+import io.ringkv.node.core.cluster.peer.ClusterClock;
+import io.ringkv.node.core.execution.buffer.WholeStrings;
+import io.ringkv.node.core.execution.write.WritePath;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.rows.ScanCursor;
+import io.ringkv.node.port.KeyCursor;
+import io.ringkv.node.port.RowCursor;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.keys.KeyText;
+import io.ringkv.protocol.keys.ListedKey;
+import io.ringkv.protocol.record.Row;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Reads the keys of this primary's slots, a bounded number at a time. Keys come from the store's ordered key list. A
+ * row is read only for its value or type, or if a value of its slot may have expired or been flushed. Like any
+ * other read, it deletes the expired keys that it finds (rule D3).
+ */
+final class LocalKeyReader {
+    /** About a millisecond of work. Examining a key takes one step, and reading a row takes {@link #STEPS_PER_ROW}. */
+    private static final int STEPS_MAX = 4_000;
+
+    /** The reply field with the key at which an unfinished search for a numeric cursor has stopped. */
+    static final String LAST_SCANNED_FIELD = "looked";
+
+    private static final int STEPS_PER_ROW = 16;
+
+    /** Matching a pattern can take a million steps for one key, which is a few milliseconds. */
+    private static final int PATTERN_STEPS_MAX = 1_000_000;
+
+    private static final int BYTES_MAX = 1 << 20;
+
+    private final RoleTable roles;
+    private final Rows rows;
+    private final WholeStrings strings;
+    private final WritePath writes;
+    private final ClusterClock clock;
+
+    LocalKeyReader(RoleTable roles, WholeStrings strings, WritePath writes, ClusterClock clock) {
+        this.roles = roles;
+        this.rows = strings.rows();
+        this.strings = strings;
+        this.writes = writes;
+        this.clock = clock;
+    }
+
+    private record Found(PrimaryRole role, byte[] key) {
+        boolean mayHaveExpired(long nowMs) {
+            return role.slot().counts().firstExpiryMs() <= nowMs
+                    || role.slot().counts().flushedKeys() > 0;
+        }
+    }
+
+    /** @param limit the most keys to return */
+    PartialScan read(long now, KeyQuery query, long limit, DeferredExpiries deferred) {
+        List<Found> found = new ArrayList<>();
+        byte[] through = collect(query, limit, found);
+        long nowMs = clock.millis(now);
+        List<ListedKey> keys = new ArrayList<>(found.size());
+        int steps = 0;
+        long bytes = 0;
+        long deleted = 0;
+        for (int i = 0; i < found.size(); i++) {
+            if (steps >= STEPS_MAX || bytes >= BYTES_MAX) {
+                return new PartialScan(keys, found.get(i - 1).key, deleted);
+            }
+            Found candidate = found.get(i);
+            ListedKey listed = ListedKey.of(candidate.key);
+            if (query.needsRows() || candidate.mayHaveExpired(nowMs)) {
+                steps += STEPS_PER_ROW;
+                Key key = new Key(candidate.role.slot().number(), candidate.key);
+                Row row = rows.peek(candidate.role.slot().number(), key);
+                if (row == null || !row.holdsKey()) {
+                    continue;
+                }
+                if (row.isFlushed() || query.type() != null && query.type() != row.type()) {
+                    bytes += row.length();
+                    continue;
+                }
+                boolean live = !row.hasExpiredAt(nowMs);
+                if (query.deletes()) {
+                    writes.internal.delete(candidate.role, key, row);
+                    deleted += live ? 1 : 0;
+                } else if (!live && writes.isLocked(candidate.role)) {
+                    deferred.add(now, candidate.role.slotNumber(), candidate.key);
+                } else if (!live) {
+                    writes.internal.expire(candidate.role, key, row, nowMs);
+                }
+                if (query.deletes() || !live) {
+                    continue;
+                }
+                listed = query.values()
+                        ? ListedKey.of(
+                                candidate.key, row, strings.read(candidate.role.slotNumber(), row))
+                        : listed;
+            }
+            keys.add(listed);
+            bytes += listed.bytes();
+        }
+        return new PartialScan(keys, through, deleted);
+    }
+
+    /**
+     * Searches for the key that a numeric cursor stands for, including recently deleted keys.
+     *
+     * @param after where an earlier search has stopped; null for the first search
+     */
+    Reply find(long number, int slot, byte @Nullable [] after) {
+        try (RowCursor cursor = new KeyRows(rows, slot, after)) {
+            for (int steps = 1; cursor.next(); steps++) {
+                if (ScanCursor.standsFor(number, slot, cursor.key())) {
+                    return new PartialScan(List.of(), cursor.key(), 0).toReply();
+                }
+                if (steps == STEPS_MAX) {
+                    return Reply.ok().with(LAST_SCANNED_FIELD, KeyText.of(cursor.key()));
+                }
+            }
+        }
+        return new PartialScan(List.of(), null, 0).toReply();
+    }
+
+    /** Collects the matching keys. Returns the last key examined; null if all were examined. */
+    private byte @Nullable [] collect(KeyQuery query, long limit, List<Found> found) {
+        if (query.range().isEmpty()) {
+            return null;
+        }
+        long bytes = 0;
+        long before = query.patternSteps();
+        byte[] begin = query.range().begin(query.backwards());
+        try (KeyCursor listed = rows.listed(query.database(), begin, query.backwards())) {
+            for (int steps = 1; listed.next(); steps++) {
+                byte[] key = listed.key();
+                if (!query.range().contains(key)) {
+                    return null;
+                }
+                PrimaryRole role = roles.of(listed.slot());
+                if (role != null
+                        && role.slot().counts().keys() > 0
+                        && query.matches(listed.slot(), key)) {
+                    found.add(new Found(role, key));
+                }
+                bytes += key.length;
+                if (steps == STEPS_MAX
+                        || bytes >= BYTES_MAX
+                        || found.size() >= limit
+                        || query.patternSteps() - before > PATTERN_STEPS_MAX) {
+                    return key;
+                }
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,175 @@
+package io.ringkv.node.core.service.scan;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.execution.serving.RequestPath;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.replication.recovery.PrimaryRoles;
+import io.ringkv.node.core.storage.rows.ScanCursor;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Executes the part of a scan, count, delete or sync that concerns this primary's slots, for the node that received the
+ * client's request.
+ */
+final class LocalScanHandler {
+    static final long LIMIT_MAX = 1_000;
+
+    private final DurableView views;
+    private final PrimaryRoles roles;
+    private final RoleTable roleTable;
+    private final LocalKeyReader keys;
+    private final KeySamples samples;
+    private final MultiSlotReadBarrier readBarrier;
+    private final SyncWaits syncWaits;
+    private final RequestPath requests;
+    private final CursorNumbers cursorNumbers;
+
+    LocalScanHandler(
+            DurableView views,
+            PrimaryRoles roles,
+            RoleTable roleTable,
+            LocalKeyReader keys,
+            KeySamples samples,
+            MultiSlotReadBarrier readBarrier,
+            SyncWaits syncWaits,
+            RequestPath requests,
+            CursorNumbers cursorNumbers) {
+        this.cursorNumbers = cursorNumbers;
+        this.syncWaits = syncWaits;
+        this.views = views;
+        this.roles = roles;
+        this.roleTable = roleTable;
+        this.keys = keys;
+        this.samples = samples;
+        this.readBarrier = readBarrier;
+        this.requests = requests;
+    }
+
+    /** The keys of a committed transaction may still be in its intents. */
+    void request(long now, Request request, Consumer<Reply> onReply) {
+        long deadline = now + request.nanosOption(Option.TIMEOUT, 1_000_000_000L);
+        requests.intents.whenNone(
+                now, deadline, at -> execute(at, deadline, request, onReply), onReply);
+    }
+
+    /** Both nodes must have the same view. Otherwise a slot might be covered by no node, or by two. */
+    private void execute(long now, long deadline, Request request, Consumer<Reply> onReply) {
+        long epoch = request.longOption(Option.EPOCH, -1);
+        if (epoch != views.epoch()) {
+            onReply.accept(
+                    Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again")
+                            .with("epoch", views.epoch()));
+            return;
+        }
+        Reply refusal = request.verb() == Verb.DELETE_ALL && requests.data.writesHeld()
+                ? Reply.error(
+                        ErrorCode.UNAVAILABLE, "writes are paused while a backup starts; try again")
+                : readBarrier.refusal();
+        if (refusal != null) {
+            onReply.accept(refusal);
+            return;
+        }
+        if (request.verb() == Verb.WAIT_SYNC) {
+            // A primary that has been replaced would have synced without the newest writes.
+            readBarrier.add(
+                    now,
+                    deadline,
+                    Reply.ok(),
+                    confirmed -> awaitSyncs(deadline, request, confirmed, onReply));
+            return;
+        }
+        if (request.verb() == Verb.COUNT) {
+            readBarrier.add(now, deadline, count(now, request), onReply);
+            return;
+        }
+        long number = CursorNumbers.numberIn(request);
+        if (number != 0) {
+            readBarrier.add(now, deadline, resolve(number, request), onReply);
+            return;
+        }
+        DeferredExpiries deferred = new DeferredExpiries(requests.data, onReply);
+        readBarrier.add(now, deadline, scan(now, request, deferred).toReply(), deferred::complete);
+    }
+
+    private Reply resolve(long cursor, Request request) {
+        byte[] issuedFor = cursorNumbers.keyOf(cursor);
+        int slot = ScanCursor.slotOf(cursor, request.database());
+        return issuedFor == null && roleTable.of(slot) != null
+                ? keys.find(cursor, slot, CursorNumbers.resumeKeyIn(request))
+                : new PartialScan(List.of(), issuedFor, 0).toReply();
+    }
+
+    private void awaitSyncs(
+            long deadline, Request request, Reply confirmation, Consumer<Reply> onReply) {
+        if (confirmation.isError()) {
+            onReply.accept(confirmation);
+        } else {
+            syncWaits.add(roles.all(), request.longOption(Option.COUNT, 0), deadline, onReply);
+        }
+    }
+
+    private PartialScan scan(long now, Request request, DeferredExpiries deferred) {
+        KeyQuery query = KeyQuery.of(request);
+        Stream<PrimaryRole> withKeys = rolesOf(query.onlySlot()).stream()
+                .filter(role -> Slots.databaseOf(role.slotNumber()) == query.database()
+                        && role.slot().counts().keys() > 0);
+        if (query.isFlush() && views.view().format() >= Formats.FLUSH_MARKS) {
+            return new PartialScan(
+                    List.of(), null, requests.writes.internal.flush(withKeys.toList()));
+        }
+        long limit = Math.min(LIMIT_MAX, request.longOption(Option.LIMIT, LIMIT_MAX));
+        // The key list of an empty database may still have millions of flushed keys.
+        return withKeys.findFirst().isEmpty()
+                ? new PartialScan(List.of(), null, 0)
+                : keys.read(now, query, Math.max(1, limit), deferred);
+    }
+
+    /** @param slot -1 for all slots */
+    private List<PrimaryRole> rolesOf(int slot) {
+        PrimaryRole role = slot < 0 ? null : roleTable.of(slot);
+        return slot < 0 ? roles.all() : role == null ? List.of() : List.of(role);
+    }
+
+    private Reply count(long now, Request request) {
+        int slot = KeyQuery.slotOf(request);
+        List<PrimaryRole> selected = rolesOf(slot);
+        KeyCounts counts = new KeyCounts();
+        // The keys that the request selects are reported as database 0.
+        List<PrimaryRole> ofDatabase0 = new ArrayList<>();
+        for (PrimaryRole role : selected) {
+            int database = slot < 0 ? Slots.databaseOf(role.slotNumber()) : 0;
+            long stored = role.slot().counts().keys();
+            counts.add(database, stored);
+            if (stored > 0 && request.has(Option.SAMPLE) && database == 0) {
+                ofDatabase0.add(role);
+            } else if (stored > 0 && request.has(Option.SAMPLE)) {
+                samples.expiries(now, List.of(role)).addTo(counts, database);
+            }
+        }
+        if (request.has(Option.PACKED)) {
+            BitSet withKeys = new BitSet();
+            selected.forEach(
+                    role -> withKeys.set(role.slotNumber(), role.slot().counts().keys() > 0));
+            return counts.toReply().withBlock(withKeys.toByteArray());
+        }
+        if (ofDatabase0.isEmpty()) {
+            return counts.toReply();
+        }
+        samples.expiries(now, ofDatabase0).addTo(counts, 0);
+        byte[] key = samples.key(now, ofDatabase0);
+        return key == null ? counts.toReply() : counts.toReply().withBlock(key);
+    }
+}

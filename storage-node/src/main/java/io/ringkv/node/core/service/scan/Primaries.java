@@ -1,0 +1,107 @@
+package io.ringkv.node.core.service.scan;
+
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.Peer;
+import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.view.Assignment;
+import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.protocol.view.View;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The nodes that are primaries of slots, including this node, and a uniform way to send a request to each. */
+public final class Primaries {
+    /** Handles the requests that this node sends to itself. */
+    @FunctionalInterface
+    public interface LocalHandler {
+        void request(long now, Request subRequest, Consumer<Reply> onReply);
+    }
+
+    private static final Reply UNREACHABLE = Reply.error(
+            ErrorCode.UNAVAILABLE,
+            "the primary of some keys cannot be reached; see the nodes with: kv status");
+
+    private final NodeConfig config;
+    private final DurableView views;
+    private final Peers peers;
+    private final LocalHandler local;
+    private List<String> all = List.of();
+    private long epoch = -1;
+
+    public Primaries(NodeConfig config, DurableView views, Peers peers, LocalHandler local) {
+        this.config = config;
+        this.views = views;
+        this.peers = peers;
+        this.local = local;
+    }
+
+    public long epoch() {
+        return views.epoch();
+    }
+
+    int format() {
+        return views.view().format();
+    }
+
+    /** Returns the nodes in the order of their ids; none while the cluster has not formed. */
+    public List<String> all() {
+        View view = views.view();
+        if (!views.accepting() || !view.formed()) {
+            return List.of();
+        }
+        if (epoch != view.epoch()) {
+            epoch = view.epoch();
+            Set<String> ids = new TreeSet<>();
+            view.assignedSlots()
+                    .forEach(assigned -> ids.add(assigned.assignment().primary()));
+            all = List.copyOf(ids);
+        }
+        return all;
+    }
+
+    /** Returns the primaries of these slots, in the order of their ids; none while this node has no view. */
+    public List<String> of(SlotSet slots) {
+        Set<String> ids = new TreeSet<>();
+        if (views.accepting()) {
+            views.view().assignedSlots().stream()
+                    .filter(assigned -> assigned.slots().intersects(slots))
+                    .forEach(assigned -> ids.add(assigned.assignment().primary()));
+        }
+        return List.copyOf(ids);
+    }
+
+    List<String> of(int slot) {
+        Assignment assignment = views.accepting() ? views.view().assignment(slot) : null;
+        return assignment == null ? List.of() : List.of(assignment.primary());
+    }
+
+    /** Returns this shard, and the other shards of this node that are primaries. */
+    List<String> ofThisNode() {
+        return Stream.concat(Stream.of(config.id()), all().stream().filter(config::isOfThisNode))
+                .distinct()
+                .toList();
+    }
+
+    /** @param onReply receives the reply, or an error if the node cannot be reached */
+    public void send(long now, String node, Request subRequest, Consumer<Reply> onReply) {
+        if (node.equals(config.id())) {
+            local.request(now, subRequest, onReply);
+            return;
+        }
+        Peer peer = peers.get(node);
+        if (peer == null || !peer.ready()) {
+            onReply.accept(UNREACHABLE);
+            return;
+        }
+        peer.sendRequest(subRequest, new ReplyOrLoss(onReply, UNREACHABLE));
+    }
+}

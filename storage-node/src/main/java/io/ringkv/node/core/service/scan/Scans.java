@@ -1,0 +1,235 @@
+package io.ringkv.node.core.service.scan;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.cluster.peer.ClusterClock;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.execution.buffer.WholeStrings;
+import io.ringkv.node.core.execution.serving.RequestPath;
+import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.replication.recovery.PrimaryRoles;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.storage.rows.DurableEffects;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+/**
+ * Handles requests about the keys of all slots. A client sends them to any node, which queries each primary for its
+ * slots and merges the results.
+ */
+public final class Scans {
+    private static final int PENDING_MAX = 256;
+
+    private record PendingScan(
+            long connection, ScatterGatherRequest request, Consumer<Reply> respond) {}
+
+    private final NodeConfig config;
+    private final Reservation memory;
+    private final Network network;
+    private final RequestPath requests;
+    private final RandomGenerator random;
+    private final MultiSlotReadBarrier readBarrier;
+    private final SyncWaits syncWaits;
+    private final LocalScanHandler local;
+    private final Primaries primaries;
+    private final CursorNumbers cursorNumbers = new CursorNumbers();
+    private final List<PendingScan> pending = new ArrayList<>();
+
+    public Scans(
+            NodeConfig config,
+            NodePorts ports,
+            DurableView views,
+            Peers peers,
+            PrimaryRoles roles,
+            RoleTable roleTable,
+            Rows rows,
+            DurableEffects durableEffects,
+            RequestPath requests,
+            ClusterClock clock) {
+        this.config = config;
+        this.requests = requests;
+        this.random = ports.random();
+        this.network = ports.network();
+        this.memory = ports.memory().reservation(Purpose.SCANS);
+        readBarrier =
+                new MultiSlotReadBarrier(config.id(), views, roles, roleTable, requests.reads);
+        WholeStrings strings = new WholeStrings(rows, config.bounds().limits().valueBytesMax());
+        LocalKeyReader keys = new LocalKeyReader(roleTable, strings, requests.writes, clock);
+        KeySamples samples = new KeySamples(rows, clock, this.random);
+        syncWaits = new SyncWaits(durableEffects, peers, config.bounds().hasStoreInMemory());
+        local = new LocalScanHandler(
+                views,
+                roles,
+                roleTable,
+                keys,
+                samples,
+                readBarrier,
+                syncWaits,
+                requests,
+                cursorNumbers);
+        primaries = new Primaries(config, views, peers, local::request);
+    }
+
+    /** @param onDeleted takes a client's {@code DELETE_ALL} once it has succeeded */
+    public void request(
+            long now,
+            long connection,
+            long sequence,
+            Request request,
+            Consumer<Request> onDeleted) {
+        start(now, connection, request, reply -> {
+            if (request.verb() == Verb.DELETE_ALL
+                    && reply.isOk()
+                    && !request.has(Option.FORWARDED)) {
+                onDeleted.accept(request);
+            }
+            network.sendReply(connection, sequence, reply);
+        });
+    }
+
+    private void start(long now, long connection, Request request, Consumer<Reply> respond) {
+        Reply formatError = requests.formatError(request);
+        if (formatError != null) {
+            respond.accept(formatError);
+            return;
+        }
+        try {
+            if (request.has(Option.FORWARDED)) {
+                local.request(now, request, respond);
+            } else if (request.has(Option.ALL_DATABASES)) {
+                deleteInEachDatabase(now, connection, request, respond);
+            } else if (pending.size() >= PENDING_MAX) {
+                respond.accept(Reply.error(
+                                ErrorCode.OVERLOADED,
+                                "too many scans are open on this node; try again later")
+                        .with("retry-after", "50ms"));
+            } else {
+                pending.add(new PendingScan(connection, newRequest(now, request), respond));
+            }
+        } catch (IllegalArgumentException e) {
+            respond.accept(Reply.error(ErrorCode.BAD_ARGUMENT, String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void deleteInEachDatabase(
+            long now, long connection, Request request, Consumer<Reply> respond) {
+        if (request.has(Option.SLOT)) {
+            throw new IllegalArgumentException("only database 0 has several slots");
+        }
+        List<Reply> replies = new ArrayList<>();
+        for (int database = 0; database < Slots.DATABASES; database++) {
+            Request part = request.toBuilder()
+                    .without(Option.ALL_DATABASES)
+                    .option(Option.DB, database)
+                    .build();
+            start(now, connection, part, reply -> {
+                replies.add(reply);
+                if (replies.size() == Slots.DATABASES) {
+                    respond.accept(ScatterGatherScan.sumOfDeletes(replies));
+                }
+            });
+        }
+    }
+
+    /** Starts a request of this node itself. */
+    public void start(long now, Request request, Consumer<Reply> respond) {
+        start(now, OperationReplies.LOCAL, request, respond);
+    }
+
+    private ScatterGatherRequest newRequest(long now, Request request) {
+        long timeout = request.nanosOption(Option.TIMEOUT, config.timing().requestTimeoutNanos());
+        return switch (request.verb()) {
+            case COUNT -> new ScatterGatherCount(primaries, random, request, now + timeout);
+            case WAIT_SYNC -> new ScatterGatherSync(primaries, request, now + timeout);
+            default ->
+                new ScatterGatherScan(
+                        primaries, cursorNumbers, request, now, now + timeout, config.bounds());
+        };
+    }
+
+    public void tick(long now) {
+        for (int i = 0; i < pending.size(); i++) {
+            ScatterGatherRequest request = pending.get(i).request;
+            request.tick(
+                    now,
+                    request.isReady() && !mayStartRound(i)
+                            ? memory::refuse
+                            : request::timeoutError);
+        }
+    }
+
+    /** Starts the next rounds. They may write, so call this before everything else at the end of an event loop turn. */
+    public void beginTurnEnd(long now) {
+        syncWaits.beginTurnEnd();
+        memory.resize(heldBytes());
+        for (int i = 0; i < pending.size(); i++) {
+            ScatterGatherRequest request = pending.get(i).request;
+            if (mayStartRound(i)) {
+                long before = request.heldBytes();
+                request.startRound(now);
+                memory.add(request.heldBytes() - before);
+            }
+        }
+    }
+
+    /** While memory is short, only the oldest request proceeds, and its completion frees memory. */
+    private boolean mayStartRound(int i) {
+        ScatterGatherRequest request = pending.get(i).request;
+        return request.isReady()
+                && (memory.fits(request.partBytes())
+                        || i == 0 && memory.budget().fitsIntoReserve(request.partBytes()));
+    }
+
+    private long heldBytes() {
+        long held = 0;
+        for (int i = 0; i < pending.size(); i++) {
+            held += pending.get(i).request.heldBytes();
+        }
+        return held;
+    }
+
+    /** Sends the replies that are confirmed. */
+    public void endTurn(long now) {
+        readBarrier.endTurn(now);
+        syncWaits.endTurn(now);
+        for (Iterator<PendingScan> all = pending.iterator(); all.hasNext(); ) {
+            PendingScan scan = all.next();
+            Reply result = scan.request.result();
+            if (result != null) {
+                all.remove();
+                scan.respond.accept(result);
+            }
+        }
+        memory.resize(heldBytes());
+    }
+
+    /** Whether a round can start immediately. */
+    public boolean hasPendingWork() {
+
+        return syncWaits.hasPendingWork()
+                || !pending.isEmpty()
+                        && IntStream.range(0, pending.size()).anyMatch(this::mayStartRound);
+    }
+
+    /** Cancels the scans and counts of a closed connection. Deletes continue. */
+    public void disconnected(long connection) {
+        pending.removeIf(scan ->
+                scan.connection == connection && scan.request.request.verb() != Verb.DELETE_ALL);
+    }
+}

@@ -1,0 +1,72 @@
+package io.ringkv.node.core.service.scan;
+
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** Adds up the key counts of the primaries, and chooses a random key if the client wants a sample. */
+final class ScatterGatherCount extends ScatterGatherRequest {
+    private final RandomGenerator random;
+    private final int slot;
+
+    ScatterGatherCount(
+            Primaries primaries, RandomGenerator random, Request request, long deadline) {
+        super(primaries, request, deadline);
+        this.random = random;
+        this.slot = KeyQuery.slotOf(request);
+    }
+
+    @Override
+    List<String> targets() {
+        if (slot >= 0) {
+            return primaries.of(slot);
+        }
+        return request.has(Option.OWN) ? primaries.ofThisNode() : primaries.all();
+    }
+
+    @Override
+    Request.Builder subRequest(Request.Builder part, int nodes) {
+        return part;
+    }
+
+    @Override
+    void recordPart(Reply part) {
+        // A count changes nothing.
+    }
+
+    @Override
+    Reply merge(List<Reply> parts) {
+        KeyCounts counts = new KeyCounts();
+        parts.forEach(counts::add);
+        if (request.has(Option.PACKED)) {
+            BitSet withKeys = new BitSet();
+            parts.forEach(part -> withKeys.or(KeyCounts.slotsOf(part)));
+            return counts.toReply().withBlock(withKeys.toByteArray());
+        }
+        long keys = 0;
+        byte[] sample = null;
+        for (Reply part : parts) {
+            long nodeKeys = part.longField("keys", 0);
+            keys += nodeKeys;
+            byte[] key = part.block();
+            // Reservoir sampling, weighted by each node's share of the keys so far.
+            if (key != null && random.nextLong(Math.max(1, keys)) < Math.max(1, nodeKeys)) {
+                sample = key;
+            }
+        }
+        Reply count = counts.toReply();
+        return sample == null ? count : count.withBlock(sample);
+    }
+
+    @Override
+    @Nullable
+    Reply resultOnTimeout() {
+        return null;
+    }
+}

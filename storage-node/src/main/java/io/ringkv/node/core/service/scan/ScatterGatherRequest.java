@@ -1,0 +1,164 @@
+package io.ringkv.node.core.service.scan;
+
+import io.ringkv.node.core.config.InvariantViolation;
+import io.ringkv.protocol.ErrorClass;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * A client's request about the keys of all slots, from its arrival to its reply. It queries the primaries in rounds. A
+ * round in which one of them fails is retried until the request's deadline.
+ */
+abstract class ScatterGatherRequest {
+    private enum State {
+        /** The next round can start. */
+        READY,
+        /** A round is in flight. */
+        IN_FLIGHT,
+        /** A round has failed; the next tick retries it. */
+        WAITING,
+        ENDED
+    }
+
+    final Primaries primaries;
+    final Request request;
+    private final long deadline;
+    private final List<Reply> replies = new ArrayList<>();
+    private State state = State.READY;
+    private int nodesQueried;
+    private int pendingReplies;
+    private @Nullable Reply error;
+    private @Nullable Reply result;
+
+    ScatterGatherRequest(Primaries primaries, Request request, long deadline) {
+        this.primaries = primaries;
+        this.request = request;
+        this.deadline = deadline;
+    }
+
+    /** Returns the nodes to query in the next round. */
+    abstract List<String> targets();
+
+    /** Completes the request that the next round sends to each node. */
+    abstract Request.Builder subRequest(Request.Builder part, int nodes);
+
+    /** Records the effects of one node's successful reply, even if the round fails because of another node. */
+    abstract void recordPart(Reply part);
+
+    /** Merges the replies of a round. Returns the reply to the client, or null if another round is needed. */
+    abstract @Nullable Reply merge(List<Reply> parts);
+
+    /**
+     * Returns the reply to send at the deadline, such as a partial page; null to send the last error or a generic
+     * timeout.
+     */
+    abstract @Nullable Reply resultOnTimeout();
+
+    /** Whether {@link #resultOnTimeout} is due before the deadline. */
+    boolean endsEarly(long now) {
+        return false;
+    }
+
+    /** Returns the memory used by the results so far. */
+    long foundBytes() {
+        return 0;
+    }
+
+    /** Returns the maximum memory that one node's reply takes. */
+    long partBytes() {
+        return 0;
+    }
+
+    /** Returns the memory used by the results so far, plus that reserved for pending replies. */
+    final long heldBytes() {
+        return foundBytes() + (state == State.IN_FLIGHT ? nodesQueried * partBytes() : 0);
+    }
+
+    /** Returns the reply to the client; null until the request has completed. */
+    final @Nullable Reply result() {
+        return result;
+    }
+
+    final boolean isReady() {
+        return state == State.READY;
+    }
+
+    /** Retries a failed round, or completes the request if its deadline has passed. */
+    final void tick(long now, Supplier<Reply> onTimeout) {
+        if ((now >= deadline || endsEarly(now)) && state != State.ENDED) {
+            Reply last = resultOnTimeout();
+            finish(last != null ? last : onTimeout.get());
+        } else if (state == State.WAITING) {
+            state = State.READY;
+        }
+    }
+
+    final Reply timeoutError() {
+        return error != null
+                ? error
+                : Reply.error(
+                        ErrorCode.UNAVAILABLE,
+                        "the primaries did not answer in time; see the nodes with: kv status");
+    }
+
+    final void startRound(long now) {
+        InvariantViolation.require(state == State.READY, "rounds never overlap");
+        List<String> nodes = targets();
+        if (nodes.isEmpty()) {
+            state = State.WAITING;
+            return;
+        }
+        state = State.IN_FLIGHT;
+        replies.clear();
+        error = null;
+        nodesQueried = nodes.size();
+        pendingReplies = nodesQueried;
+        Request.Builder part = request.toBuilder()
+                .tag(null)
+                .option(Option.FORWARDED)
+                .option(Option.EPOCH, primaries.epoch())
+                .option(Option.TIMEOUT, Math.max(1, (deadline - now) / 1_000_000) + "ms");
+        Request subRequest = subRequest(part, nodes.size()).build();
+        for (String node : nodes) {
+            primaries.send(now, node, subRequest, this::onReply);
+        }
+    }
+
+    private void onReply(Reply reply) {
+        if (reply.isError()) {
+            error = reply;
+        } else {
+            replies.add(reply);
+            recordPart(reply);
+        }
+        pendingReplies--;
+        if (pendingReplies > 0 || state == State.ENDED) {
+            return;
+        }
+        if (error == null) {
+            state = State.READY;
+            Reply merged = merge(replies);
+            if (merged != null) {
+                finish(merged);
+            }
+        } else if (error.errorClass() == ErrorClass.FATAL
+                || error.errorClass() == ErrorClass.AUTH) {
+            finish(error);
+        } else {
+            state = State.WAITING;
+        }
+    }
+
+    private void finish(Reply last) {
+        state = State.ENDED;
+        result = last;
+    }
+}

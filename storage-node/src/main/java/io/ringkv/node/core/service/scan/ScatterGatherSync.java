@@ -1,0 +1,46 @@
+package io.ringkv.node.core.service.scan;
+
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/** {@code WAIT_SYNC}. A client's writes may be in any slot, so the result is the lowest that any primary reports. */
+final class ScatterGatherSync extends ScatterGatherRequest {
+    ScatterGatherSync(Primaries primaries, Request request, long deadline) {
+        super(primaries, request, deadline);
+    }
+
+    @Override
+    List<String> targets() {
+        return primaries.all();
+    }
+
+    @Override
+    Request.Builder subRequest(Request.Builder part, int nodes) {
+        return part;
+    }
+
+    @Override
+    void recordPart(Reply part) {
+        // Only a complete round tells anything.
+    }
+
+    @Override
+    Reply merge(List<Reply> parts) {
+        return SyncWaits.reply(
+                lowest(parts, SyncWaits.LOCAL_FIELD), lowest(parts, SyncWaits.REPLICAS_FIELD));
+    }
+
+    private static long lowest(List<Reply> parts, String field) {
+        return parts.stream().mapToLong(part -> part.longField(field, 0)).min().orElseThrow();
+    }
+
+    @Override
+    @Nullable
+    Reply resultOnTimeout() {
+        return SyncWaits.reply(0, 0);
+    }
+}

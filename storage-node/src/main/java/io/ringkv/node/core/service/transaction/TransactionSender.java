@@ -1,0 +1,394 @@
+package io.ringkv.node.core.service.transaction;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.Peer;
+import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodeTiming;
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.execution.serving.DataRequests;
+import io.ringkv.node.core.execution.serving.RequestPath;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.forward.Forwarded;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.request.pending.OwnRequestIds;
+import io.ringkv.node.core.request.pending.RequestIds;
+import io.ringkv.node.core.request.pending.RetryState;
+import io.ringkv.node.core.service.transaction.manager.Transaction;
+import io.ringkv.node.core.service.transaction.manager.TransactionManager;
+import io.ringkv.protocol.ErrorClass;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.view.Assignment;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Sends this node's cross-slot transactions to the manager, in order, and relays the replies. After a failover or a
+ * broken connection it repeats all of them under their request ids (rule X9), so that clients see only a delay.
+ */
+final class TransactionSender implements Peers.Listener {
+    private static final Reply LEVEL_ALL = Reply.error(
+            ErrorCode.BAD_ARGUMENT,
+            "a cross-slot transaction is stored by a majority, and cannot wait for all replicas; nothing"
+                    + " was applied. Leave out --level=all, or give its keys a common {tag}");
+
+    private static final Reply UNREACHABLE = Reply.error(
+            ErrorCode.UNAVAILABLE,
+            "the transaction manager cannot be reached; nothing was applied. See the nodes with: kv status");
+
+    private static final class Pending {
+        final Operation operation;
+        final Request request;
+        final RetryState retry;
+
+        /** The slot whose later requests wait for this one, if it started there. */
+        final @Nullable PrimaryRole origin;
+
+        /** The number of the last attempt; the replies to earlier ones are ignored. */
+        int attempt;
+
+        boolean isInFlight;
+        boolean isAbandoned;
+
+        /** Whether a repetition gets the stored reply even if the transaction has written nothing. */
+        boolean storesId;
+
+        Pending(
+                Operation operation,
+                Request request,
+                RetryState retry,
+                @Nullable PrimaryRole origin) {
+            this.operation = operation;
+            this.request = request;
+            this.retry = retry;
+            this.origin = origin;
+            this.storesId = request.writes() && !request.has(Option.ID_OF_NODE);
+        }
+
+        void markUncertain() {
+            storesId = request.writes();
+            if (storesId) {
+                retry.markUncertain();
+            }
+        }
+
+        /** Returns the client's reply. */
+        Reply finishWith(Reply last) {
+            if (last.isError(ErrorCode.DISK_FULL) && request.has(Option.ID_OF_NODE)) {
+                // This refusal of a retry is stored under the id, so it holds for all attempts.
+                retry.finish();
+                return last;
+            }
+            return retry.finishWith(last.isError() ? last : forClient(request, last));
+        }
+    }
+
+    /** The transactions of one connection, in order. */
+    private static final class Pipeline {
+        final Set<Pending> all = new LinkedHashSet<>();
+        final Set<Pending> unsent = new LinkedHashSet<>();
+
+        /** Those that were sent, and whose repetition may run again. */
+        final Set<Pending> unstored = new LinkedHashSet<>();
+    }
+
+    private final NodeConfig config;
+    private final DurableView views;
+    private final Peers peers;
+    private final DataRequests data;
+    private final RequestIds requestIds;
+    private final OwnRequestIds ownIds;
+    private final OperationReplies replies;
+    private final TransactionManager localManager;
+    private final Map<Long, Pipeline> pipelines = new LinkedHashMap<>();
+
+    /** The pipelines that may be able to send more. */
+    private final Set<Pipeline> ready = new LinkedHashSet<>();
+
+    /** The manager that the transactions in flight were sent to, and its term. */
+    private String manager = "";
+
+    private long term;
+    private boolean hasReleasedSlots;
+
+    private long lastTickAt;
+
+    /** When the manager last completed a transaction of this node, or was last known to have some that it has since lost. */
+    private long progressAt = Long.MIN_VALUE;
+
+    TransactionSender(
+            NodeConfig config,
+            DurableView views,
+            Peers peers,
+            RequestPath requests,
+            OperationReplies replies,
+            TransactionManager localManager) {
+        this.config = config;
+        this.views = views;
+        this.peers = peers;
+        this.data = requests.data;
+        this.requestIds = requests.writes.requestIds;
+        this.ownIds = requests.ownIds;
+        this.replies = replies;
+        this.localManager = localManager;
+    }
+
+    /** @param origin the slot in which the operation has started and found that it needs others; otherwise null */
+    void add(Operation operation, @Nullable PrimaryRole origin) {
+        Request request = operation.request();
+        Reply refusal = request.writes() && operation.level() == Operation.Level.ALL
+                ? LEVEL_ALL
+                : requestIds.refusal(request, RequestIds.of(request), 0);
+        if (refusal != null) {
+            replies.complete(operation, refusal);
+            return;
+        }
+        Request.Builder sent =
+                request.toBuilder().tag(null).option(Option.CROSS_SLOT, operation.connection());
+        RetryState retry = RetryState.withoutId();
+        if (request.writes()
+                && !request.has(Option.REQUEST_ID)
+                && config.rules().isEnabled(Rule.X9)) {
+            retry = ownIds.next(operation.arrivedAt(), operation.slot());
+            retry.addIdTo(sent).option(Option.ID_OF_NODE);
+        }
+        if (origin != null) {
+            origin.awaitTransaction(true);
+        }
+        Pending transaction = new Pending(operation, sent.build(), retry, origin);
+        Pipeline pipeline =
+                pipelines.computeIfAbsent(operation.connection(), any -> new Pipeline());
+        pipeline.all.add(transaction);
+        pipeline.unsent.add(transaction);
+        ready.add(pipeline);
+    }
+
+    boolean hasPendingWork() {
+        return hasReleasedSlots || !ready.isEmpty() && canSend();
+    }
+
+    private boolean canSend() {
+        Peer peer = peers.get(manager);
+        return views.accepting() && (manager.equals(config.id()) || peer != null && peer.ready());
+    }
+
+    /** Sends the new transactions, or all of them if the manager has changed. */
+    void send(long now) {
+        if (hasReleasedSlots) {
+            hasReleasedSlots = false;
+            data.retryWaiting(now);
+        }
+        if (pipelines.isEmpty() || !views.accepting()) {
+            return;
+        }
+        Assignment log = views.view().assignment(Slots.TRANSACTION_LOG);
+        if (views.view().formed() && views.view().format() < Formats.TRANSACTIONS) {
+            pending().toList().forEach(each -> finish(each, OperationReplies.CROSS_SLOT));
+        } else if (log != null && log.term() != term) {
+            restart();
+            manager = log.primary();
+            term = log.term();
+        }
+        while (!ready.isEmpty() && canSend()) {
+            Pipeline next = ready.iterator().next();
+            ready.remove(next);
+            sendInOrder(now, next);
+        }
+    }
+
+    private Stream<Pending> pending() {
+        return pipelines.values().stream().flatMap(pipeline -> pipeline.all.stream());
+    }
+
+    /**
+     * A transaction without a stored reply runs again when it is repeated, so no later write of its connection may
+     * commit before it has its reply. The writes of a pipeline therefore store their replies, and wait for its reads.
+     */
+    private void sendInOrder(long now, Pipeline pipeline) {
+        while (!pipeline.unsent.isEmpty()) {
+            Pending next = pipeline.unsent.iterator().next();
+            boolean writes = next.request.writes();
+            if (next.isAbandoned) {
+                finish(next, UNREACHABLE);
+                continue;
+            }
+            if (writes && !pipeline.unstored.isEmpty()) {
+                return;
+            }
+            pipeline.unsent.remove(next);
+            next.storesId |= writes && pipeline.all.size() > 1;
+            if (!next.storesId) {
+                pipeline.unstored.add(next);
+            }
+            send(now, next);
+        }
+    }
+
+    /** The manager would have timed out a transaction that it had, unless that was running or waiting for its turn. */
+    private void restartTimeouts() {
+        Peer peer = manager.equals(config.id()) ? null : peers.get(manager);
+        progressAt = Math.max(progressAt, peer == null ? lastTickAt : peer.lastReceivedAt());
+    }
+
+    private void restart() {
+        for (Pipeline pipeline : pipelines.values()) {
+            for (Pending each : pipeline.all) {
+                each.attempt++;
+                if (each.isInFlight) {
+                    restartTimeouts();
+                    each.isInFlight = false;
+                    each.markUncertain();
+                }
+            }
+            pipeline.unstored.clear();
+            pipeline.unsent.clear();
+            pipeline.unsent.addAll(pipeline.all);
+            ready.add(pipeline);
+        }
+    }
+
+    private void send(long now, Pending transaction) {
+        Request.Builder request = new Forwarded(views.epoch(), deadlineOf(transaction) - now, null)
+                .addTo(transaction.request).toBuilder();
+        if (transaction.storesId) {
+            request.option(Option.STORE_ID);
+        }
+        if (mayQueue(transaction)) {
+            long leftNanos = transaction.operation.arrivedAt() + NodeTiming.REQUEST_NANOS_MAX - now;
+            request.option(Option.QUEUE_TIMEOUT, Math.max(1, leftNanos / 1_000_000) + "ms");
+        }
+        int attempt = transaction.attempt;
+        Consumer<Reply> onReply = reply -> {
+            if (transaction.attempt == attempt) {
+                received(transaction, reply);
+            }
+        };
+        transaction.isInFlight = true;
+        if (manager.equals(config.id())) {
+            localManager.add(new Transaction(
+                    OperationReplies.LOCAL,
+                    transaction.operation.with(request.build()),
+                    now,
+                    deadlineOf(transaction),
+                    onReply));
+        } else {
+            Peer peer = peers.of(manager);
+            peer.sendRequest(
+                    peer.scripts().prepare(request.build(), views.view().format()),
+                    new ReplyOrLoss(onReply, TransactionManager.TERM_ENDED));
+        }
+    }
+
+    private boolean mayQueue(Pending transaction) {
+        return !transaction.request.has(Option.TIMEOUT)
+                && !transaction.operation.isForwarded()
+                && views.view().format() >= Formats.ORDERED_TRANSACTIONS;
+    }
+
+    /** A transaction that has waited for its turn still has its whole timeout for a failover. */
+    private long deadlineOf(Pending transaction) {
+        Operation operation = transaction.operation;
+        long extended = Math.min(
+                progressAt + config.timing().requestTimeoutNanos(),
+                operation.arrivedAt() + NodeTiming.REQUEST_NANOS_MAX);
+        return mayQueue(transaction)
+                ? Math.max(operation.deadline(), extended)
+                : operation.deadline();
+    }
+
+    /** A transaction that has no result waits for the next manager or connection, as all later ones will. */
+    private void received(Pending transaction, Reply reply) {
+        progressAt = reply.isError() ? progressAt : Math.max(progressAt, lastTickAt);
+        transaction.isInFlight = false;
+        if (reply.errorClass() == ErrorClass.UNKNOWN) {
+            transaction.markUncertain();
+        }
+        if (reply.isError(ErrorCode.NOT_PRIMARY) || reply.isError(ErrorCode.TERM_ENDED)) {
+            restartTimeouts();
+        } else {
+            finish(transaction, reply);
+        }
+    }
+
+    private void finish(Pending transaction, Reply reply) {
+        long connection = transaction.operation.connection();
+        Pipeline pipeline = Objects.requireNonNull(pipelines.get(connection));
+        pipeline.all.remove(transaction);
+        pipeline.unsent.remove(transaction);
+        pipeline.unstored.remove(transaction);
+        if (pipeline.all.isEmpty()) {
+            pipelines.remove(connection);
+            ready.remove(pipeline);
+        } else if (!pipeline.unsent.isEmpty()) {
+            ready.add(pipeline);
+        }
+        transaction.attempt++;
+        if (transaction.origin != null) {
+            transaction.origin.awaitTransaction(false);
+        }
+        // A request that has returned from its primary holds up its slot on this node instead.
+        hasReleasedSlots |= transaction.origin != null || transaction.operation.retry() != null;
+        replies.complete(transaction.operation, transaction.finishWith(reply));
+    }
+
+    /** A client that has sent {@code DELETE_ALL} gets none of the fields of a transaction. */
+    private static Reply forClient(Request request, Reply reply) {
+        return request.has(Option.FLUSH)
+                ? Reply.ok().with("deleted", reply.longField("deleted", 0))
+                : reply.with(Option.CROSS_SLOT.wireName(), 1);
+    }
+
+    /** The manager times out those in flight, and the rest of their pipelines waits for that. */
+    void tick(long now) {
+        lastTickAt = now;
+        for (Pipeline pipeline : List.copyOf(pipelines.values())) {
+            boolean isRunning = pipeline.all.stream().anyMatch(each -> each.isInFlight);
+            failUnlessInFlight(pipeline.all.stream()
+                    .filter(each -> deadlineOf(each) <= now && !(isRunning && mayQueue(each))));
+        }
+    }
+
+    /** Drops the waiting transactions of a client that has given up, and may retry them elsewhere. */
+    void abandon(long connection) {
+        Pipeline pipeline = pipelines.get(connection);
+        if (pipeline != null) {
+            pipeline.all.forEach(each -> each.isAbandoned = true);
+            failUnlessInFlight(pipeline.all.stream());
+        }
+    }
+
+    private void failUnlessInFlight(Stream<Pending> transactions) {
+        transactions
+                .filter(each -> !each.isInFlight)
+                .toList()
+                .forEach(each -> finish(each, UNREACHABLE));
+    }
+
+    @Override
+    public void opened(long now, Peer peer) {
+        // The transactions that wait for this peer are sent at the end of the turn.
+    }
+
+    @Override
+    public void lost(long now, Peer peer) {
+        if (peer.id().equals(manager)) {
+            restart();
+        }
+    }
+}

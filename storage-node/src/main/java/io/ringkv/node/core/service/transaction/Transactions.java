@@ -1,0 +1,193 @@
+package io.ringkv.node.core.service.transaction;
+
+import io.ringkv.node.core.cluster.peer.ClusterClock;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.Handshakes;
+import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.execution.script.Scripts;
+import io.ringkv.node.core.execution.serving.RequestPath;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.service.scan.Scans;
+import io.ringkv.node.core.service.transaction.manager.ManagerServices;
+import io.ringkv.node.core.service.transaction.manager.OnePhaseCommit;
+import io.ringkv.node.core.service.transaction.manager.Participants;
+import io.ringkv.node.core.service.transaction.manager.RowFetcher;
+import io.ringkv.node.core.service.transaction.manager.Transaction;
+import io.ringkv.node.core.service.transaction.manager.TransactionManager;
+import io.ringkv.node.core.service.transaction.participant.DurableWrites;
+import io.ringkv.node.core.service.transaction.participant.OutcomeQueries;
+import io.ringkv.node.core.service.transaction.participant.Participant;
+import io.ringkv.node.core.service.transaction.participant.SlotLocks;
+import io.ringkv.node.core.service.transaction.participant.TransactionLog;
+import io.ringkv.node.core.service.transaction.wire.Step;
+import io.ringkv.node.core.storage.rows.AccessTimes;
+import io.ringkv.node.core.storage.rows.DurableEffects;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.actor.NodesOnly;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Builds and wires this node's three parts in cross-slot transactions: sender, participant and manager. */
+public final class Transactions implements StatsSource {
+    private final Network network;
+    private final Handshakes handshakes;
+    private final OperationReplies replies;
+    private final DurableWrites durableWrites;
+    private final SlotLocks locks;
+    private final Participant participant;
+    private final OutcomeQueries outcomes;
+    private final TransactionManager manager;
+    private final TransactionSender sender;
+    private long lastTickAt;
+
+    public Transactions(
+            NodeConfig config,
+            NodePorts ports,
+            DurableView views,
+            Peers peers,
+            Handshakes handshakes,
+            RoleTable roles,
+            Rows rows,
+            DurableEffects durableEffects,
+            AccessTimes accessTimes,
+            RequestPath requests,
+            Scans scans,
+            OperationReplies replies,
+            ClusterClock clock) {
+        this.network = ports.network();
+        this.handshakes = handshakes;
+        this.replies = replies;
+        this.durableWrites = new DurableWrites(durableEffects, peers);
+        this.locks = new SlotLocks(roles, rows, requests, config.bounds());
+        this.participant =
+                new Participant(roles, rows, requests, locks, durableWrites, accessTimes);
+        TransactionLog log = new TransactionLog(roles, rows, requests.writes, durableWrites);
+        this.outcomes = new OutcomeQueries(config, views, peers, locks, log);
+        Participants participants = new Participants(config, views, peers, participant);
+        this.manager = new TransactionManager(
+                new ManagerServices(
+                        config,
+                        log,
+                        locks,
+                        participant,
+                        participants,
+                        new RowFetcher(participants, requests.writes.requestIds),
+                        new OnePhaseCommit(
+                                views,
+                                roles,
+                                rows,
+                                requests.writes.internal,
+                                durableEffects,
+                                participant),
+                        scans,
+                        ports.background(),
+                        ports.memory(),
+                        new Scripts(config.bounds(), ports.memory()),
+                        requests.writes.messages,
+                        views,
+                        peers,
+                        clock),
+                this::isGone);
+        this.sender = new TransactionSender(config, views, peers, requests, replies, manager);
+        peers.listen(sender);
+        requests.onTransaction(this::accept, sender::add);
+    }
+
+    private void accept(Operation operation) {
+        if (operation.isForwarded() && handshakes.inboundPeer(operation.connection()) != null) {
+            manager.add(new Transaction(
+                    operation.connection(),
+                    operation,
+                    operation.arrivedAt(),
+                    operation.deadline(),
+                    reply -> replies.complete(operation, reply)));
+        } else {
+            sender.add(operation, null);
+        }
+    }
+
+    /** Handles the verb {@code TRANSACTION}. */
+    public void request(long now, long connection, long sequence, Request request) {
+        Consumer<Reply> respond = reply -> network.sendReply(connection, sequence, reply);
+        if (handshakes.inboundPeer(connection) == null) {
+            respond.accept(NodesOnly.refusal(request.verb()));
+        } else if (Step.of(request) == Step.OUTCOME) {
+            outcomes.request(request, respond);
+        } else {
+            participant.request(now, request, respond);
+        }
+    }
+
+    /** Call this method before the roles serve any request. */
+    public void startServing(long now, List<PrimaryRole> roles) {
+        locks.recover(now, roles);
+        manager.viewAdopted();
+    }
+
+    public void viewAdopted() {
+        locks.viewAdopted();
+        manager.viewAdopted();
+    }
+
+    public void abandon(long connection) {
+        sender.abandon(connection);
+    }
+
+    /** Stops the script that the manager is running. Returns false if there is none. */
+    public boolean killScript() {
+        return manager.killScript();
+    }
+
+    public void tick(long now) {
+        lastTickAt = now;
+        outcomes.tick(now);
+        locks.tick(now);
+        participant.tick();
+        durableWrites.tick();
+        manager.tick(now);
+        sender.tick(now);
+    }
+
+    public boolean hasPendingWork() {
+        return manager.hasPendingWork() || sender.hasPendingWork() || locks.hasPendingWork();
+    }
+
+    /** Takes the steps that write. Call it before the turn's records are sent. */
+    public void beginTurnEnd(long now) {
+        locks.continueResolving(now);
+        outcomes.apply(now);
+        participant.sendVotes();
+        sender.send(now);
+        manager.advance(now);
+    }
+
+    private boolean isGone(long connection) {
+        return connection != OperationReplies.LOCAL && !handshakes.isCurrentPeer(connection);
+    }
+
+    /** Call this method after the turn's records are sent, stored and confirmed as far as possible. */
+    public void endTurn(long now) {
+        manager.sendReplies(now);
+        durableWrites.requestSyncs();
+        participant.sendVotes();
+    }
+
+    @Override
+    public Reply addStats(Reply stats) {
+        long oldest = locks.all().stream().mapToLong(lock -> lock.since).min().orElse(lastTickAt);
+        return manager.addStats(stats)
+                .withItem(StatsSource.count("slots-locked", locks.all().size()))
+                .withItem(StatsSource.count(
+                        "slot-lock-oldest-ms", Math.max(0, lastTickAt - oldest) / 1_000_000));
+    }
+}

@@ -1,0 +1,149 @@
+package io.ringkv.node.core.service.transaction.manager;
+
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.service.transaction.participant.DurableWrites;
+import io.ringkv.node.core.service.transaction.participant.TransactionLog;
+import io.ringkv.node.core.service.transaction.wire.BatchOutcome;
+import io.ringkv.node.core.service.transaction.wire.Intent;
+import io.ringkv.node.core.service.transaction.wire.Step;
+import io.ringkv.node.core.service.transaction.wire.Wire;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.view.Assignment;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Ends a {@link CommitGroup}: has its intents synced, commits the batches before the first that has lost one, and unlocks
+ * the slots (rule X14). The next manager does the same for a group that it finds in the log.
+ */
+final class GroupDecision {
+    private final ManagerServices services;
+    private final PrimaryRole logRole;
+    private final TransactionLog.Group group;
+    private final Set<String> nodes;
+    private final Set<Integer> unsynced = new LinkedHashSet<>();
+
+    /** For each slot, the number of its last intent that is on the disks of a majority. */
+    private final Map<Integer, Integer> synced = new LinkedHashMap<>();
+
+    private DurableWrites.@Nullable Wait decision;
+    private int committed;
+    private int queries;
+    private boolean mayQuery = true;
+    private boolean isFinal;
+    private boolean hasEnded;
+
+    /** @param nodes the primaries that are known to have locks of the group */
+    GroupDecision(
+            ManagerServices services,
+            PrimaryRole logRole,
+            TransactionLog.Group group,
+            Set<String> nodes) {
+        this.services = services;
+        this.logRole = logRole;
+        this.group = group;
+        this.nodes = nodes;
+        group.batches().forEach(unsynced::addAll);
+    }
+
+    boolean hasEnded() {
+        return hasEnded;
+    }
+
+    /** Returns the number of committed batches, or nothing if the decision is left to the next manager. */
+    OptionalInt committed() {
+        return isFinal ? OptionalInt.of(committed) : OptionalInt.empty();
+    }
+
+    /** Has the slots that were unavailable queried again. */
+    void retry() {
+        mayQuery = true;
+    }
+
+    boolean isStalled() {
+        return queries > 1 && !unsynced.isEmpty();
+    }
+
+    boolean isReady() {
+        return services.participants().hasReplies() || decision != null && decision.isDurable();
+    }
+
+    void advance(long now) {
+        Participants participants = services.participants();
+
+        if (logRole.hasEnded()) {
+            participants.dropCalls();
+            hasEnded = true;
+        } else if (decision == null && participants.collect(now)) {
+            if (unsynced.isEmpty()) {
+                committed = countCompleteBatches();
+                decision = services.log().decideGroup(logRole, group, committed);
+            } else if (mayQuery) {
+                query(now);
+            }
+        } else if (decision != null && decision.isDurable()) {
+            decision.abandon();
+            isFinal = true;
+            hasEnded = true;
+            services.log().closeBatch();
+            participants.sendOutcome(now, group.id(), new BatchOutcome(committed, false), nodes);
+        }
+    }
+
+    private void query(long now) {
+        mayQuery = false;
+        queries++;
+        Map<String, List<Intent.Prepared>> byNode = new TreeMap<>();
+        for (int slot : unsynced) {
+            Assignment assignment = services.views().view().assignment(slot);
+            String node = services.participants().primaryOf(slot);
+            if (assignment != null && node != null) {
+                byNode.computeIfAbsent(node, any -> new ArrayList<>())
+                        .add(new Intent.Prepared(
+                                slot,
+                                new Version(assignment.term(), 0),
+                                Intent.Prepared.NO_INTENT));
+            }
+        }
+        nodes.addAll(byNode.keySet());
+        services.participants().startBatch(now);
+        byNode.forEach((node, slots) -> {
+            Request sync =
+                    Step.SYNC.request(group.id(), Intent.Prepared.encode(slots)).build();
+            services.participants().call(now, node, sync, block -> accept(slots, block));
+        });
+    }
+
+    private void accept(List<Intent.Prepared> slots, byte @Nullable [] block) {
+        List<Integer> numbers = block == null ? List.of() : Wire.decodeNumbers(block);
+        for (int i = 0; i < numbers.size(); i++) {
+            synced.put(slots.get(i).slot(), numbers.get(i));
+            unsynced.remove(slots.get(i).slot());
+        }
+    }
+
+    private int countCompleteBatches() {
+        int complete = 0;
+        for (List<Integer> slots : group.batches()) {
+            for (int slot : slots) {
+                if (synced.getOrDefault(slot, 0) <= complete
+                        && logRole.rules().isEnabled(Rule.X14)) {
+                    return complete;
+                }
+            }
+            complete++;
+        }
+        return complete;
+    }
+}

@@ -1,0 +1,32 @@
+package io.ringkv.node.core.service.transaction.manager;
+
+import io.ringkv.node.core.cluster.peer.ClusterClock;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.execution.script.Scripts;
+import io.ringkv.node.core.execution.write.UncommittedMessages;
+import io.ringkv.node.core.service.scan.Scans;
+import io.ringkv.node.core.service.transaction.participant.Participant;
+import io.ringkv.node.core.service.transaction.participant.SlotLocks;
+import io.ringkv.node.core.service.transaction.participant.TransactionLog;
+import io.ringkv.node.port.Background;
+import io.ringkv.protocol.memory.MemoryAccount;
+
+/** What all batches of a transaction manager share. Only one thread at a time uses the scripts. */
+public record ManagerServices(
+        NodeConfig config,
+        TransactionLog log,
+        SlotLocks locks,
+        Participant local,
+        Participants participants,
+        RowFetcher fetcher,
+        OnePhaseCommit onePhase,
+        Scans scans,
+        Background background,
+        MemoryAccount memory,
+        Scripts scripts,
+        UncommittedMessages messages,
+        DurableView views,
+        Peers peers,
+        ClusterClock clock) {}

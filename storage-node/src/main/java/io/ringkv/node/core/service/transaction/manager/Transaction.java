@@ -1,0 +1,187 @@
+package io.ringkv.node.core.service.transaction.manager;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.execution.buffer.ReplyVersions;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.request.pending.RequestIds;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.record.RequestId;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.ScriptCall;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+
+/** A request in the manager's queue. It stays there until it has its reply, through any number of batches. */
+public final class Transaction {
+    /** The transactions of one client connection, which take effect in order. */
+    record Stream(long connection, @Nullable String client) {}
+
+    /** Why a transaction has not committed yet. */
+    enum Wait {
+        /** Other transactions or long commands are ahead of it. */
+        TURN,
+        /** The primary of one of its slots is slow, but still replies. */
+        SLOW_PRIMARY,
+        /** One of its slots has failed. Only then does its timeout run. */
+        FAULT
+    }
+
+    private static final long RETRY_NANOS = 20_000_000L;
+
+    final Request request;
+    final int firstSlot;
+    final Key firstKey;
+    final @Nullable RequestId id;
+    final Stream stream;
+    final long arrivedAt;
+    final long seed;
+    final Consumer<Reply> respond;
+
+    /** Set while a slot that the transaction needs is unavailable. */
+    long notBefore;
+
+    /** Whether it gets a batch to itself, in the background, because it needs too much time or too many rows. */
+    boolean isLong;
+
+    /** Whether its flushes lock the empty slots too, because it uses undeclared keys after them. */
+    boolean locksAllSlots;
+
+    Wait waitsFor = Wait.TURN;
+
+    /** The slots in which it has met a long operation. */
+    final Set<Integer> busySlots = new LinkedHashSet<>(0);
+
+    long deadline;
+    private final long timeoutNanos;
+    boolean isInBatch;
+
+    /** Whether its batch has joined the commit group, and waits for the replicas. */
+    boolean isInGroup;
+
+    /** What it needed when it last ran out of memory. */
+    long wantedBytes;
+
+    /** The stored result of an earlier attempt, or the error for the request id; null if the transaction is new. */
+    @Nullable
+    Reply earlierReply;
+
+    /** The result in the current batch, which counts only if that commits. */
+    @Nullable
+    Reply reply;
+
+    /** The slots that this result depends on. */
+    List<LockedSlot> slots = List.of();
+
+    /** @param connection that of the sending node */
+    public Transaction(
+            long connection,
+            Operation operation,
+            long arrivedAt,
+            long deadline,
+            Consumer<Reply> respond) {
+        this.request = operation.request();
+        this.firstSlot = operation.slot();
+        this.firstKey = operation.key();
+        this.id = RequestIds.of(request);
+        this.stream = new Stream(connection, request.option(Option.CROSS_SLOT));
+        this.arrivedAt = arrivedAt;
+        this.deadline = deadline;
+        this.timeoutNanos = deadline - arrivedAt;
+        this.seed = operation.seed();
+        this.respond = respond;
+        this.isLong = request.isLarge()
+                || request.has(Option.FLUSH)
+                || request.verb() == Verb.EVAL
+                        && ScriptCall.of(request).keys().size() > Limits.OPERATION_KEYS_MAX;
+    }
+
+    /** Restarts the timeout of a transaction that only waits for its turn. */
+    void keepWaiting(long now) {
+        extendDeadline(now + timeoutNanos - deadline);
+    }
+
+    /** Extends it at most as far as the sender allows. */
+    void extendDeadline(long nanos) {
+        long latest = arrivedAt + request.nanosOption(Option.QUEUE_TIMEOUT, 0);
+        deadline = Math.max(deadline, Math.min(latest, deadline + nanos));
+    }
+
+    /** Records why some of these slots could not be locked. */
+    void waitFor(Collection<LockedSlot> needed, IntPredicate isLate) {
+        needed.stream().filter(slot -> slot.isBusy).forEach(slot -> busySlots.add(slot.number));
+        List<LockedSlot> missed = needed.stream()
+                .filter(slot -> slot.isUnavailable && !slot.isBusy)
+                .toList();
+        waitsFor = missed.isEmpty() ? Wait.TURN : Wait.SLOW_PRIMARY;
+        if (missed.stream().anyMatch(slot -> !isLate.test(slot.number))) {
+            stall();
+        }
+    }
+
+    /** A transaction that waits for a failover keeps no other slot reserved. */
+    void stall() {
+        waitsFor = Wait.FAULT;
+        busySlots.clear();
+    }
+
+    /** Locks alone do not end a fault, because a slot can be locked while its replicas refuse writes. */
+    void slotsPrepared(long now) {
+        waitsFor = Wait.TURN;
+        keepWaiting(now);
+    }
+
+    boolean isStalled() {
+        return waitsFor == Wait.FAULT;
+    }
+
+    void retryLater(long now) {
+        notBefore = now + RETRY_NANOS;
+    }
+
+    /** Whether it must not read the intents of a commit group, whose rows have no versions yet and cannot be scanned. */
+    boolean mustAwaitGroup() {
+        return isLong || ReplyVersions.areUsedBy(request);
+    }
+
+    boolean hasIdOfThisNode() {
+        return stream.connection() == OperationReplies.LOCAL && request.has(Option.ID_OF_NODE);
+    }
+
+    /** Returns the epoch of the sender's view. */
+    long epoch() {
+        return request.longOption(Option.EPOCH, 0);
+    }
+
+    /** Has the keys that the request names in some slots fetched. It may use others. */
+    void wantDeclaredKeys(LockedSlots slots, IntPredicate isWanted) {
+        int database = request.database();
+        for (Request part : request.parts().isEmpty() ? List.of(request) : request.parts()) {
+            database = Args.databaseAfter(part, database);
+            for (byte[] key : part.verb() == Verb.EVAL ? ScriptCall.of(part).keys() : part.keys()) {
+                int slot = Slots.of(database, key);
+                if (!PageKeys.isReserved(key) && isWanted.test(slot)) {
+                    slots.want(slots.get(slot), new Key(slot, key));
+                }
+            }
+        }
+    }
+
+    /** Whether the request id is stored even if nothing else is written. For the ids of a node, the sender decides. */
+    boolean mustStoreId() {
+        return id != null && (!request.has(Option.ID_OF_NODE) || request.has(Option.STORE_ID));
+    }
+}

@@ -1,0 +1,114 @@
+package io.ringkv.node.core.service.transaction.manager;
+
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/**
+ * The transactions that the manager evaluates and commits together. Until the decision it may give up at any time, and
+ * they return to the queue.
+ */
+final class TransactionBatch {
+    private final ManagerServices services;
+    private final PrimaryRole logRole;
+    private final CommitGroup group;
+    private final List<Transaction> transactions;
+    private final LockedSlots slots;
+    private final Evaluator evaluator;
+    private final Evaluation evaluation;
+    private @Nullable BatchCommit commit;
+    private boolean isTakenByGroup;
+
+    /** @param transactions short ones, or a single long one */
+    TransactionBatch(
+            long now,
+            ManagerServices services,
+            PrimaryRole logRole,
+            CommitGroup group,
+            List<Transaction> transactions) {
+        this.services = services;
+        this.logRole = logRole;
+        this.group = group;
+        this.transactions = transactions;
+        this.slots = new LockedSlots(
+                group.id(),
+                services.config().bounds(),
+                services.views().view().format(),
+                services.memory());
+        this.evaluator = new Evaluator(services);
+        Transaction first = transactions.get(0);
+        this.evaluation = first.isLong
+                ? new BackgroundEvaluation(services, logRole, slots, evaluator, first)
+                : new LoopEvaluation(services, slots, evaluator, transactions);
+        for (Transaction transaction : transactions) {
+            transaction.isInBatch = true;
+            slots.want(slots.get(transaction.firstSlot), transaction.firstKey);
+            if (!transaction.isLong) {
+                // The event loop reads local rows on first use, so a key that a script only
+                // declares costs nothing.
+                transaction.wantDeclaredKeys(
+                        slots, slot -> !services.participants().isLocal(slot));
+            }
+        }
+        services.participants().startBatch(now);
+        services.fetcher().fetch(now, slots, transactions);
+    }
+
+    List<Transaction> transactions() {
+        return transactions;
+    }
+
+    /** Whether the transactions that have a reply may take effect, whatever the manager does from now on. */
+    boolean isDecided() {
+        return commit != null && commit.isDecided();
+    }
+
+    /** Whether the replies are final, except those that the group has taken. The transactions without one wait for another batch. */
+    boolean canReply() {
+        return isTakenByGroup || commit != null && commit.canReply();
+    }
+
+    boolean hasEnded() {
+        return isTakenByGroup || commit != null && commit.hasEnded();
+    }
+
+    /** Whether {@link #advance} can go on at once. */
+    boolean isReady() {
+        return services.participants().hasReplies()
+                || (commit == null ? evaluation.isReady() : commit.isReady());
+    }
+
+    /** Stops the script that runs in the background. Returns false if there is none. */
+    boolean kill() {
+        return commit == null
+                && evaluation instanceof BackgroundEvaluation running
+                && running.kill();
+    }
+
+    /** Takes the steps that wait for nothing. */
+    void advance(long now) {
+        if (commit == null && !isTakenByGroup && evaluation.advance(now)) {
+            services.participants().queueForBusySlots(transactions);
+            isTakenByGroup = group.tryTake(now, slots, evaluation.evaluated());
+            commit = isTakenByGroup
+                    ? null
+                    : new BatchCommit(services, logRole, slots, evaluation.evaluated());
+        }
+        if (commit != null) {
+            commit.advance(now);
+        }
+    }
+
+    /** Call this method once the batch has ended. */
+    void close() {
+        services.fetcher().learnFrom(slots);
+        slots.release();
+        evaluator.release();
+        for (Transaction each : transactions) {
+            each.isInBatch = each.isInGroup;
+            each.slots = List.of();
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.ringkv.node.core.service.transaction.participant;
+
+import io.ringkv.node.core.execution.write.SlotChanges;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.service.transaction.wire.BatchOutcome;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.record.Version;
+
+import org.jspecify.annotations.Nullable;
+
+/** A batch's lock on one slot of this node. Without an intent it only spares the batch a retry, and may be dropped. */
+public final class SlotLock {
+    public final PrimaryRole role;
+    final Version batch;
+    public final long since;
+    int intents;
+
+    /** The {@code Intent.number} of the last intent. */
+    int lastNumber;
+
+    /** What the intents of this node's open commit group change. The group's later batches read it. */
+    @Nullable
+    SlotChanges groupChanges;
+
+    /** Set while the intent waits for its turn to be replaced. */
+    @Nullable
+    BatchOutcome outcome;
+
+    /** When the manager last showed that it works on the batch. */
+    long confirmedAt;
+
+    SlotLock(PrimaryRole role, Version batch, long now) {
+        this.role = role;
+        this.batch = batch;
+        this.since = now;
+        this.confirmedAt = now;
+    }
+
+    public boolean hasIntent() {
+        return intents > 0;
+    }
+
+    /** Whether a batch may take the lock: a later one unless there is an intent, and otherwise only the next of the same group. */
+    boolean admits(Version other) {
+        return hasIntent()
+                ? groupChanges != null && outcome == null && batch.equals(other)
+                : batch.compareTo(other) <= 0;
+    }
+
+    Key intentKey(int index) {
+        int slot = role.slotNumber();
+        return new Key(
+                slot, lastNumber == 0 ? PageKeys.intent(slot) : PageKeys.groupIntent(slot, index));
+    }
+}

@@ -1,0 +1,113 @@
+package io.ringkv.node.core.service.transaction.wire;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.execution.write.SlotChanges;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.protocol.message.Message;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
+
+import java.util.List;
+
+/**
+ * The changes that a batch will make in a slot if it commits. The slot stores them in one internal row, so replication,
+ * transfers and failovers carry them like any data.
+ *
+ * <pre>
+ *   batch 16 | rows: key, row | results: key, request id 24, reply | messages: kind 1, channel, payload | [flags 1] | [number 2]
+ * </pre>
+ *
+ * Each list starts with its size, and each field without a width with its length, in four bytes.
+ *
+ * @param isPublishedByManager if so, the slot needs the messages only to report a gap if the manager fails
+ * @param number the batch's place in its {@code CommitGroup}, counted from 1; 0 for a batch that commits alone
+ */
+public record Intent(Version batch, SlotChanges changes, boolean isPublishedByManager, int number) {
+    private static final int PUBLISHED = 1;
+    private static final int FLUSHES = 2;
+
+    /**
+     * One slot of a {@link Step#PREPARE}, {@link Step#VALIDATE} or {@link Step#SYNC}.
+     *
+     * @param position the end of the slot's log when the batch read it; for a sync, the start of the slot's term
+     * @param intent encoded; empty for a validation or a sync
+     */
+    public record Prepared(int slot, Version position, byte[] intent) {
+        public static final byte[] NO_INTENT = {};
+
+        public static byte[] encode(List<Prepared> slots) {
+            return Wire.encode(out -> Wire.writeList(out, slots, prepared -> {
+                out.writeShort(prepared.slot);
+                Wire.writeVersion(out, prepared.position);
+                Wire.writeBytes(out, prepared.intent);
+            }));
+        }
+
+        public static List<Prepared> decode(byte[] block) {
+            ByteBuf in = Unpooled.wrappedBuffer(block);
+            return Wire.readList(
+                    in,
+                    () -> new Prepared(
+                            Wire.readSlot(in), Wire.readVersion(in), Wire.readBytes(in)));
+        }
+    }
+
+    public Intent(Version batch, SlotChanges changes, boolean isPublishedByManager) {
+        this(batch, changes, isPublishedByManager, 0);
+    }
+
+    public byte[] encode() {
+        return Wire.encode(out -> {
+            Wire.writeVersion(out, batch);
+            Wire.writeList(out, changes.rows().entrySet(), entry -> {
+                Wire.writeBytes(out, entry.getKey().bytes());
+                Wire.writeBytes(out, entry.getValue().bytes());
+            });
+            Wire.writeList(out, changes.results(), result -> {
+                Wire.writeBytes(out, result.key().bytes());
+                Wire.writeId(out, result.id());
+                Wire.writeBytes(out, result.reply());
+            });
+            Wire.writeList(out, changes.messages(), message -> {
+                out.writeByte(message.kind().ordinal());
+                Wire.writeBytes(out, message.channel());
+                Wire.writeBytes(out, message.payload());
+            });
+            int flags = (isPublishedByManager ? PUBLISHED : 0) | (changes.flushes() ? FLUSHES : 0);
+            if (flags != 0 || number != 0) {
+                out.writeByte(flags);
+            }
+            if (number != 0) {
+                out.writeShort(number);
+            }
+        });
+    }
+
+    public static Intent decode(int slot, byte[] content) {
+        ByteBuf in = Unpooled.wrappedBuffer(content);
+        Version batch = Wire.readVersion(in);
+        SlotChanges changes = new SlotChanges();
+        for (int left = in.readInt(); left > 0; left--) {
+            changes.rows().put(new Key(slot, Wire.readBytes(in)), Row.of(Wire.readBytes(in)));
+        }
+        List<SlotChanges.StoredResult> results = Wire.readList(
+                in,
+                () -> new SlotChanges.StoredResult(
+                        new Key(slot, Wire.readBytes(in)), Wire.readId(in), Wire.readBytes(in)));
+        List<Message> messages = Wire.readList(
+                in,
+                () -> new Message(
+                        Message.Kind.values()[in.readByte()],
+                        Wire.readBytes(in),
+                        Wire.readBytes(in)));
+        changes.results().addAll(results);
+        changes.messages().addAll(messages);
+        int flags = in.isReadable() ? in.readByte() : 0;
+        if ((flags & FLUSHES) != 0) {
+            changes.addFlush();
+        }
+        return new Intent(
+                batch, changes, (flags & PUBLISHED) != 0, in.isReadable() ? in.readShort() : 0);
+    }
+}

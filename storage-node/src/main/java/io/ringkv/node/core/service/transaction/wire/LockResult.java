@@ -1,0 +1,27 @@
+package io.ringkv.node.core.service.transaction.wire;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+
+import java.util.List;
+
+/**
+ * The reply to {@link Step#LOCK}. The slots in neither list are unavailable.
+ *
+ * @param busy the slots in which a long operation runs; format 3 lacks this list
+ */
+public record LockResult(List<LockReply> locked, List<Integer> busy) {
+    public static final LockResult NONE = new LockResult(List.of(), List.of());
+
+    public byte[] encode() {
+        return Wire.encode(out -> {
+            Wire.writeList(out, locked, reply -> reply.write(out));
+            Wire.writeList(out, busy, out::writeShort);
+        });
+    }
+
+    public static LockResult decode(byte[] block) {
+        ByteBuf in = Unpooled.wrappedBuffer(block);
+        return new LockResult(Wire.readList(in, () -> LockReply.read(in)), Wire.readSlots(in));
+    }
+}

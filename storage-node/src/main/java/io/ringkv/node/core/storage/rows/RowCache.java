@@ -1,0 +1,359 @@
+package io.ringkv.node.core.storage.rows;
+
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.protocol.record.Bytes;
+import io.ringkv.protocol.record.Row;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+
+/**
+ * A cache of the rows that were written or read last, as bytes in a ring of blocks. New rows go into the newest block,
+ * and reusing the oldest block forgets its rows. The garbage collector sees only a few long-lived arrays. With one
+ * object for each row, the collector copied rows repeatedly, and old rows filled the heap. Under full load the node
+ * then paused for 20 ms every two seconds, and sometimes for a quarter of a second.
+ *
+ * <p>The ring grows while the memory budget has space for caches, and drops its oldest blocks when others need that.
+ *
+ * <p>Format of a row: {@code hash of the key 8 | spare bytes 2 | length of the key 2 | length of the row 4 | key | row |
+ * spare}.
+ */
+final class RowCache {
+    private static final int BLOCKS_MIN = 16;
+
+    /**
+     * Reusing a block removes all its rows from the index in one event loop turn, so a large cache has more blocks, not
+     * larger ones.
+     */
+    private static final int BLOCK_BYTES_MAX = 3 << 20;
+
+    private static final int HEADER_BYTES = 16;
+    private static final int CACHE_LINE_BYTES = 64;
+
+    /** Most changes of a collection change the lengths of its rows a little. With spare bytes they stay in place. */
+    private static final int SPARE_BYTES_MAX = 512;
+
+    /**
+     * A key may be in this many consecutive buckets of the index. If all are taken, a newer key replaces the last one.
+     */
+    private static final int PROBES = 8;
+
+    /** The index has at least one bucket for this many bytes. */
+    private static final int BYTES_PER_BUCKET = 128;
+
+    /** Resizing the index pauses the event loop. */
+    private static final int BUCKETS_MAX = 1 << 24;
+
+    /** What the index expects of the first block. */
+    private static final int SMALL_ROW_BYTES = 64;
+
+    /** A cache that followed every change of the load would fill the old generation with dropped blocks. */
+    private static final long REGROW_NANOS = 5_000_000_000L;
+
+    private static final int DROPS_PER_TURN = 16;
+    private static final byte[] NO_BLOCK = {};
+
+    private final MemoryAccount account;
+    private final Reservation memory;
+    private final int blockBytes;
+
+    /** The ring has a place for each block of the largest cache. The blocks in use end at {@link #newest}. */
+    private final byte[][] blocks;
+
+    /** The bytes used of each block of the ring. */
+    private final int[] filled;
+
+    private int newest = -1;
+    private int blockCount;
+
+    /** The rows in the blocks, including those that were replaced. */
+    private long rows;
+
+    /** A row that is read in a block of at least this age moves to the newest block. */
+    private int oldAge;
+
+    private long regrowAt = Long.MIN_VALUE;
+    private boolean mayGrow = true;
+
+    /** The upper half of a key's hash, followed by the row's position plus one; 0 for a free bucket. */
+    private long[] index = new long[PROBES];
+
+    /** @param bytesMax the largest capacity for rows; the index takes up to another 1/8 of it, or 32 bytes for each small row */
+    RowCache(long bytesMax, MemoryAccount account) {
+        // A position is an int.
+        int bytes = (int) Math.min(bytesMax, Integer.MAX_VALUE);
+        this.account = account;
+        this.memory = account.reservation(Purpose.ROW_CACHE);
+        this.blockBytes = Math.min(bytes / BLOCKS_MIN, BLOCK_BYTES_MAX);
+        this.filled = new int[Math.max(BLOCKS_MIN, bytes / BLOCK_BYTES_MAX)];
+        this.blocks = new byte[filled.length][];
+        Arrays.fill(blocks, NO_BLOCK);
+    }
+
+    @Nullable
+    Row find(Key key) {
+        int bucket = bucketOf(key);
+        if (bucket < 0) {
+            return null;
+        }
+        int position = position(index[bucket]);
+        byte[] block = blocks[position / blockBytes];
+        int at = position % blockBytes;
+        int from = at + HEADER_BYTES + key.bytes().length;
+        Row row = Row.of(Arrays.copyOfRange(block, from, from + Bytes.getInt(block, at + 12)));
+        if (isOld(position / blockBytes)) {
+            put(key, row, bucket);
+        }
+        return row;
+    }
+
+    /** For a row that is about to be replaced; see {@link Row#withoutValue}. */
+    @Nullable
+    Row findWithoutValue(Key key) {
+        int bucket = bucketOf(key);
+        if (bucket < 0) {
+            return null;
+        }
+        int position = position(index[bucket]);
+        byte[] block = blocks[position / blockBytes];
+        int at = position % blockBytes;
+        return Row.copyWithoutValue(
+                block, at + HEADER_BYTES + key.bytes().length, Bytes.getInt(block, at + 12));
+    }
+
+    long prefetchBucket(Key key) {
+        return index[bucket(key.hash(), 0)];
+    }
+
+    /** Loads the first cache lines of the key's probable row into the CPU cache. */
+    int prefetchRow(Key key) {
+        for (int i = 0; i < PROBES; i++) {
+            long entry = index[bucket(key.hash(), i)];
+            if (entry != 0 && entry >>> 32 == key.hash() >>> 32) {
+                byte[] block = blocks[position(entry) / blockBytes];
+                int at = position(entry) % blockBytes;
+                int last = blockBytes - 1;
+                return block[at]
+                        + block[Math.min(at + CACHE_LINE_BYTES, last)]
+                        + block[Math.min(at + 2 * CACHE_LINE_BYTES, last)];
+            }
+        }
+        return 0;
+    }
+
+    /** Replaces the row of this key. A row longer than a block is not kept. */
+    void put(Key key, Row row) {
+        put(key, row, bucketOf(key));
+    }
+
+    /** Replaces the row only if the cache has an older row of this key. */
+    void replace(Key key, Row row) {
+        int bucket = bucketOf(key);
+        if (bucket >= 0) {
+            put(key, row, bucket);
+        }
+    }
+
+    /** @param existingBucket the key's bucket in the index; -1 if it has none */
+    private void put(Key key, Row row, int existingBucket) {
+        byte[] keyBytes = key.bytes();
+        byte[] rowBytes = row.bytes();
+        int spare = row.isPage() || row.holdsCollection()
+                ? Math.min(rowBytes.length / 4, SPARE_BYTES_MAX)
+                : 0;
+        int length = HEADER_BYTES + keyBytes.length + rowBytes.length + spare;
+        if (length > blockBytes) {
+            remove(key);
+            return;
+        }
+        if (existingBucket >= 0
+                && overwrite(position(index[existingBucket]), keyBytes.length, rowBytes)) {
+            return;
+        }
+        if (existingBucket >= 0) {
+            index[existingBucket] = 0;
+        }
+        if ((blockCount == 0 || filled[newest] + length > blockBytes) && !beginBlock()) {
+            return;
+        }
+        byte[] block = blocks[newest];
+        int at = filled[newest];
+        Bytes.putLong(block, at, key.hash());
+        Bytes.putInt(block, at + 8, spare << Short.SIZE | keyBytes.length);
+        Bytes.putInt(block, at + 12, rowBytes.length);
+        System.arraycopy(keyBytes, 0, block, at + HEADER_BYTES, keyBytes.length);
+        System.arraycopy(rowBytes, 0, block, at + HEADER_BYTES + keyBytes.length, rowBytes.length);
+        filled[newest] += length;
+        rows++;
+        index[freeBucket(key.hash())] = entry(key.hash(), newest * blockBytes + at);
+    }
+
+    /** Overwrites a recent row of about the same length in place, so that frequently written keys do not evict others. */
+    private boolean overwrite(int position, int keyLength, byte[] row) {
+        byte[] block = blocks[position / blockBytes];
+        int at = position % blockBytes;
+        int spare = Bytes.getInt(block, at + 12) + spareBytes(block, at) - row.length;
+        boolean fits = !isOld(position / blockBytes) && spare >= 0 && spare <= SPARE_BYTES_MAX;
+        if (fits) {
+            Bytes.putInt(block, at + 8, spare << Short.SIZE | keyLength);
+            Bytes.putInt(block, at + 12, row.length);
+            System.arraycopy(row, 0, block, at + HEADER_BYTES + keyLength, row.length);
+        }
+        return fits;
+    }
+
+    private static int keyLength(byte[] block, int at) {
+        return Bytes.getInt(block, at + 8) & 0xffff;
+    }
+
+    private static int spareBytes(byte[] block, int at) {
+        return Bytes.getInt(block, at + 8) >>> Short.SIZE;
+    }
+
+    void remove(Key key) {
+        int bucket = bucketOf(key);
+        if (bucket >= 0) {
+            index[bucket] = 0;
+        }
+    }
+
+    /** Drops the oldest blocks while the memory budget needs their memory. */
+    void shrink(long now) {
+        int buckets = index.length;
+        for (int i = 0; i < DROPS_PER_TURN && memory.mustShrink(); i++) {
+            byte[] unused = removeOldest();
+            buckets = Math.min(buckets, bucketsFor(blockCount));
+            memory.resize(bytesFor(blockCount, buckets));
+            regrowAt = now + REGROW_NANOS;
+        }
+        resizeIndex(buckets);
+        mayGrow = now >= regrowAt;
+    }
+
+    /** Adds a block, or else reuses the oldest. Returns false if the cache cannot have any. */
+    private boolean beginBlock() {
+        int buckets = Math.max(index.length, bucketsFor(blockCount + 1));
+        boolean grows = mayGrow
+                && blockCount < blocks.length
+                && tryReserve(bytesFor(blockCount + 1, buckets));
+        if (!grows && blockCount == 0) {
+            return false;
+        }
+        byte[] block = grows ? new byte[blockBytes] : removeOldest();
+        newest = (newest + 1) % blocks.length;
+        blocks[newest] = block;
+        blockCount++;
+        oldAge = Math.max(1, (grows ? blocks.length : blockCount) / 2);
+        resizeIndex(grows ? buckets : index.length);
+        return true;
+    }
+
+    /** A shard may use what the others do not. If it has less than its fair share, they give memory back. */
+    private boolean tryReserve(long bytes) {
+        MemoryBudget budget = account.budget();
+        long more = bytes - memory.bytes();
+        boolean fits = budget.used(Purpose.ROW_CACHE) + more <= budget.limit(Purpose.ROW_CACHE)
+                || bytes <= account.fairShare(Purpose.ROW_CACHE) && budget.fitsIntoReserve(more);
+        memory.add(fits ? more : 0);
+        return fits;
+    }
+
+    private long bytesFor(int count, int buckets) {
+        return count == 0 ? 0 : (long) count * blockBytes + (long) Long.BYTES * buckets;
+    }
+
+    /** An index that is more than half full loses many keys. */
+    private int bucketsFor(int count) {
+        long expectedRows = blockCount == 0
+                ? (long) count * blockBytes / SMALL_ROW_BYTES
+                : rows * count / blockCount;
+        long wanted = Math.max(2 * expectedRows, count * blockBytes / BYTES_PER_BUCKET);
+        return (int) Math.max(PROBES, Math.min(BUCKETS_MAX, 2 * Long.highestOneBit(wanted)));
+    }
+
+    private void resizeIndex(int buckets) {
+        if (index.length != buckets) {
+            long[] old = index;
+            index = new long[buckets];
+            for (long entry : old) {
+                if (entry != 0) {
+                    index[freeBucket(entry)] = entry;
+                }
+            }
+        }
+    }
+
+    /** Forgets the rows of the oldest block, and returns its array. */
+    private byte[] removeOldest() {
+        blockCount--;
+        int oldest = Math.floorMod(newest - blockCount, blocks.length);
+        byte[] block = blocks[oldest];
+        int at = 0;
+        while (at < filled[oldest]) {
+            rows--;
+            long hash = Bytes.getLong(block, at);
+            long entry = entry(hash, oldest * blockBytes + at);
+            for (int i = 0; i < PROBES; i++) {
+                if (index[bucket(hash, i)] == entry) {
+                    index[bucket(hash, i)] = 0;
+                }
+            }
+            at += HEADER_BYTES
+                    + keyLength(block, at)
+                    + Bytes.getInt(block, at + 12)
+                    + spareBytes(block, at);
+        }
+        filled[oldest] = 0;
+        blocks[oldest] = NO_BLOCK;
+        return block;
+    }
+
+    private boolean isOld(int block) {
+        return Math.floorMod(newest - block, blocks.length) >= oldAge;
+    }
+
+    private int bucketOf(Key key) {
+        for (int i = 0; i < PROBES; i++) {
+            int bucket = bucket(key.hash(), i);
+            long entry = index[bucket];
+            if (entry != 0 && entry >>> 32 == key.hash() >>> 32 && hasKeyAt(key, position(entry))) {
+                return bucket;
+            }
+        }
+        return -1;
+    }
+
+    private boolean hasKeyAt(Key key, int position) {
+        byte[] block = blocks[position / blockBytes];
+        int at = position % blockBytes;
+        int length = key.bytes().length;
+        int from = at + HEADER_BYTES;
+        return keyLength(block, at) == length
+                && Arrays.equals(block, from, from + length, key.bytes(), 0, length);
+    }
+
+    private int freeBucket(long hash) {
+        int i = 0;
+        while (i < PROBES - 1 && index[bucket(hash, i)] != 0) {
+            i++;
+        }
+        return bucket(hash, i);
+    }
+
+    /** Uses the half of the hash that an entry has too, so that the index can be resized without reading rows. */
+    private int bucket(long hash, int i) {
+        return (int) (hash >>> 32) + i & index.length - 1;
+    }
+
+    private static long entry(long hash, int position) {
+        return hash >>> 32 << 32 | position + 1;
+    }
+
+    private static int position(long entry) {
+        return (int) entry - 1;
+    }
+}

@@ -1,0 +1,432 @@
+package io.ringkv.node.core.storage.rows;
+
+import io.ringkv.node.core.config.InvariantViolation;
+import io.ringkv.node.port.KeyCursor;
+import io.ringkv.node.port.KeyValueStore;
+import io.ringkv.node.port.RowCursor;
+import io.ringkv.node.port.RowSnapshot;
+import io.ringkv.node.port.RowSpace;
+import io.ringkv.node.port.StoreBatch;
+import io.ringkv.node.port.StoreException;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.record.RequestId;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.RowDelta;
+import io.ringkv.protocol.record.StoredRequestId;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.view.SlotSet;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+
+/**
+ * Access to the current rows: a cache in front of the store, and one batch with everything that an event loop turn
+ * writes. Rows of the turn stay in memory until they are stored, so that later requests of the turn see them. If only
+ * the batch has a key's newest row, the batch is flushed before the key is read.
+ */
+public final class Rows {
+    /** The key of a slot's metadata (its synced term, position and watermarks) in {@code RowSpace.SLOT}. */
+    private static final byte[] METADATA_KEY = {'l'};
+
+    private static final int BATCH_BYTES_MAX = 2 << 20;
+
+    /** After about a second without a new delta, the delta log is written back. */
+    private static final int IDLE_TICKS = 25;
+
+    /** Each writes up to about a thousand pages. */
+    private static final int SHRINKS_PER_FLUSH = 2;
+
+    private final KeyValueStore store;
+    private final StoreBatch batch;
+    private final RowCache cache;
+    private final DeltaLog deltas;
+
+    /**
+     * The slots that may have rows in the cache. A replica caches nothing of most slots, and a lookup would cost a CPU
+     * cache miss.
+     */
+    private final BitSet cachedSlots = new BitSet(SlotSet.SLOTS);
+
+    private final UnwrittenRows writtenThisTurn = new UnwrittenRows();
+    private final Map<Key, StoredRequestId> requestIdsThisTurn = new LinkedHashMap<>();
+    /** Keys whose newest row is only in the batch. */
+    private final Set<Key> onlyInBatch = new LinkedHashSet<>();
+
+    private Consumer<StoreBatch> beforeWriting = batch -> {};
+
+    private IntFunction<Version> flushMarks = slot -> Version.NONE;
+    private long batches;
+    private boolean isAtomic;
+
+    /** The size of the rows that the batch has only as deltas. */
+    private long bytesOfChangedRows;
+
+    private int ticksSinceDelta;
+
+    /** For use outside a running node, with a cache that no other memory competes with. It writes no deltas. */
+    public Rows(KeyValueStore store, long cacheBytesMax) {
+        this(store, cacheBytesMax, 0, new MemoryBudget(Long.MAX_VALUE).openAccount());
+    }
+
+    public Rows(KeyValueStore store, long cacheBytesMax, long deltaBytesMax, MemoryAccount memory) {
+        this.store = store;
+        this.batch = store.newBatch();
+        this.cache = new RowCache(cacheBytesMax, memory);
+        this.deltas = new DeltaLog(store, deltaBytesMax, memory);
+    }
+
+    /** Gives memory of the cache back if the budget needs it. */
+    public void shrinkCache(long now) {
+        cache.shrink(now);
+    }
+
+    /**
+     * Returns the space left for values, after deducting this turn's batch. In the heap, a value may take up to
+     * twice its size.
+     */
+    public long bytesLeft() {
+        return store.bytesLeft() - 2 * batch.bytes();
+    }
+
+    /** @param marks returns the flush mark of a slot */
+    public void useFlushMarks(IntFunction<Version> marks) {
+        flushMarks = marks;
+    }
+
+    /**
+     * Returns the newest row of a key, which may be a tombstone; null if the key has none. A value below the flush mark
+     * is returned {@linkplain Row#asFlushed as expired}. Cursors and snapshots return rows as they are stored.
+     */
+    public @Nullable Row find(int slot, Key key) {
+        Row row = inMemory(key);
+        if (row == null) {
+            row = stored(slot, key);
+            if (row != null) {
+                addToCache(slot, key, row);
+            }
+        }
+        return visible(slot, key, row);
+    }
+
+    private @Nullable Row visible(int slot, Key key, @Nullable Row row) {
+        return row != null && row.isBelow(flushMarks.apply(slot))
+                ? row.asFlushed(slot, key.bytes())
+                : row;
+    }
+
+    /** Like {@link #peek}, for a row that is about to be replaced. It may lack its value. */
+    public @Nullable Row findReplaced(int slot, Key key) {
+        Row cached = cache.findWithoutValue(key);
+        return cached != null ? visible(slot, key, cached) : peek(slot, key);
+    }
+
+    private void addToCache(int slot, Key key, Row row) {
+        cachedSlots.set(slot);
+        cache.put(key, row);
+    }
+
+    /** Like {@link #find}, but does not add the row to the cache; for scans. */
+    public @Nullable Row peek(int slot, Key key) {
+        Row recent = inMemory(key);
+        return visible(slot, key, recent != null ? recent : stored(slot, key));
+    }
+
+    /** Loads the key's bucket of the row cache into the CPU cache. The result is meaningless. */
+    public long prefetchBucket(Key key) {
+        return cache.prefetchBucket(key);
+    }
+
+    /** Loads the key's cached row into the CPU cache. The result is meaningless. */
+    public long prefetchRow(Key key) {
+        return cache.prefetchRow(key);
+    }
+
+    private @Nullable Row stored(int slot, Key key) {
+        byte[] stored = inStore(slot, key);
+        return stored == null ? null : verified(slot, key.bytes(), stored);
+    }
+
+    private @Nullable Row inMemory(Key key) {
+        Row cached = cache.find(key);
+        return cached != null ? cached : writtenThisTurn.find(key);
+    }
+
+    private byte @Nullable [] inStore(int slot, Key key) {
+        if (onlyInBatch.contains(key)) {
+            flush();
+        }
+        return deltas.read(slot, key);
+    }
+
+    /** Returns the bytes of a row that this turn has not written, without verifying its checksum. */
+    byte @Nullable [] rawStored(int slot, byte[] key) {
+        return deltas.read(slot, new Key(slot, key));
+    }
+
+    /** Verifies the checksum of a stored row. Throws a StoreException if it is corrupt. */
+    public static Row verified(int slot, byte[] key, byte[] stored) {
+        Row row = Row.of(stored);
+        if (!row.intactFor(slot, key)) {
+            throw new StoreException(
+                    StoreException.Kind.CORRUPT,
+                    "a row of slot " + slot + " fails its checksum",
+                    null);
+        }
+        return row;
+    }
+
+    /** Throws a StoreException if the row is damaged. */
+    public static void requireIntact(int slot, StoredKey key) {
+        if (key.row() != null) {
+            Row unused = verified(slot, key.key(), key.row());
+        }
+    }
+
+    /** Writes a row as primary. It goes into the cache, because reads are likely to follow. */
+    public void put(int slot, Key key, Row row) {
+        write(slot, key, row);
+        addToCache(slot, key, row);
+    }
+
+    /** Returns the delta from the key's current row; null unless that is a hot page or head, and changes little. */
+    public byte @Nullable [] deltaTo(Key key, Row row) {
+        Row current = isPageOrHead(row) && deltas.recordWrite(key, row) ? inMemory(key) : null;
+        return current != null && isPageOrHead(current)
+                ? RowDelta.between(current.bytes(), row.bytes())
+                : null;
+    }
+
+    private static boolean isPageOrHead(Row row) {
+        return row.isPage() || row.holdsCollection();
+    }
+
+    /** Returns the row that a replicated delta applies to; null if the key has none that is intact. */
+    public @Nullable Row findBase(int slot, Key key) {
+        Row recent = inMemory(key);
+        byte[] stored = recent == null ? inStore(slot, key) : null;
+        return stored != null && Row.of(stored).intactFor(slot, key.bytes())
+                ? Row.of(stored)
+                : recent;
+    }
+
+    /** Writes a row that has a delta. Replicas cache it too, as the base of the next one. */
+    public void change(int slot, Key key, Row row, byte[] delta) {
+        if (deltas.tryAppend(batch, slot, key, row, delta)) {
+            writtenThisTurn.add(key, row);
+            bytesOfChangedRows += row.length();
+            ticksSinceDelta = 0;
+        } else {
+            write(slot, key, row);
+        }
+        addToCache(slot, key, row);
+    }
+
+    /** Returns how many rows this process has stored as deltas. */
+    public long deltasWritten() {
+        return deltas.deltasWritten();
+    }
+
+    /** Writes a row of another primary. It goes into the cache only if the older row is there. */
+    public void apply(int slot, Key key, Row row) {
+        write(slot, key, row);
+        if (cachedSlots.get(slot)) {
+            cache.replace(key, row);
+        }
+    }
+
+    private void write(int slot, Key key, Row row) {
+        deltas.endChain(batch, slot, key);
+        batch.put(RowSpace.DATA, slot, key.bytes(), row.bytes());
+        writtenThisTurn.add(key, row);
+    }
+
+    /** Adds the key to the store's ordered key list, or removes it. */
+    public void setListed(int slot, Key key, boolean hasValue) {
+        if (hasValue) {
+            batch.addToKeyList(slot, key.bytes());
+        } else {
+            batch.removeFromKeyList(slot, key.bytes());
+        }
+    }
+
+    /** Adds a tombstone to the index of tombstones by version, or removes it. */
+    public void indexTombstone(int slot, Key key, Version tombstone, boolean exists) {
+        if (exists) {
+            batch.put(RowSpace.TOMBSTONE, slot, TombstoneIndex.indexKey(tombstone), key.bytes());
+        } else {
+            batch.delete(RowSpace.TOMBSTONE, slot, TombstoneIndex.indexKey(tombstone));
+        }
+    }
+
+    /** Keeps the request id of an overwritten record (rule I1). */
+    public void putRequestId(int slot, Key key, StoredRequestId storedId) {
+        byte[] rowKey = StoredRequestId.rowKey(key.bytes(), storedId.id());
+        batch.put(RowSpace.REQUEST, slot, rowKey, storedId.encode());
+        requestIdsThisTurn.put(new Key(slot, rowKey), storedId);
+    }
+
+    /** Drops the row of a request id. */
+    public void dropRequestId(int slot, Key key, RequestId id) {
+        byte[] rowKey = StoredRequestId.rowKey(key.bytes(), id);
+        batch.delete(RowSpace.REQUEST, slot, rowKey);
+        requestIdsThisTurn.remove(new Key(slot, rowKey));
+    }
+
+    public @Nullable StoredRequestId findRequestId(int slot, Key key, RequestId id) {
+        byte[] rowKey = StoredRequestId.rowKey(key.bytes(), id);
+        StoredRequestId recent = requestIdsThisTurn.get(new Key(slot, rowKey));
+        if (recent != null) {
+            return recent;
+        }
+        byte[] stored = store.get(RowSpace.REQUEST, slot, rowKey);
+        return stored == null ? null : StoredRequestId.decode(stored);
+    }
+
+    /** Whether a key of {@code RowSpace.SLOT} is the key of a slot's metadata. */
+    public static boolean isSlotMetadata(byte[] key) {
+        return Arrays.equals(key, METADATA_KEY);
+    }
+
+    public static byte[] metadataKey() {
+        return METADATA_KEY.clone();
+    }
+
+    /** @param addition runs before each batch is written, and may add rows that must be stored atomically with it */
+    public void beforeWriting(Consumer<StoreBatch> addition) {
+        beforeWriting = addition;
+    }
+
+    /** Adds a slot's metadata to this turn's batch. */
+    public void putSlotMetadata(int slot, byte[] metadata) {
+        batch.put(RowSpace.SLOT, slot, METADATA_KEY, metadata);
+    }
+
+    /**
+     * Returns the batch for direct changes, as in slot transfers. After a change, the caller must call {@link #invalidate}.
+     */
+    public StoreBatch batch() {
+        return batch;
+    }
+
+    /** Drops the cached row and the deltas of a key whose new state is only in the batch. */
+    public void invalidate(int slot, Key key) {
+        deltas.endChain(batch, slot, key);
+        writtenThisTurn.remove(key);
+        cache.remove(key);
+        onlyInBatch.add(key);
+    }
+
+    public void dropSlotMetadata(int slot) {
+        batch.delete(RowSpace.SLOT, slot, METADATA_KEY);
+    }
+
+    /** Returns the stored rows, this turn's included. */
+    public RowCursor scan(RowSpace space, int slot, byte @Nullable [] afterKey) {
+        flush();
+        RowCursor stored = store.scan(space, slot, afterKey);
+        return space == RowSpace.DATA && deltas.hasChains(slot)
+                ? new DeltaCursor(stored, deltas.view(each -> each == slot))
+                : stored;
+    }
+
+    /** Returns the stored rows of all slots, this turn's included. */
+    public RowCursor scanAll(RowSpace space) {
+        flush();
+        RowCursor stored = store.scanAll(space);
+        return space == RowSpace.DATA && !deltas.isEmpty()
+                ? new DeltaCursor(stored, deltas.view(any -> true))
+                : stored;
+    }
+
+    /** Takes a snapshot of these slots' rows, this turn's included; see {@link KeyValueStore#snapshot}. */
+    public RowSnapshot snapshot(SlotSet slots) {
+        flush();
+        return new DeltaCursor.Snapshot(store.snapshot(slots), deltas.view(slots::contains));
+    }
+
+    /** Returns the keys that have a value, this turn's included; see {@link KeyValueStore#scanKeyList}. */
+    public KeyCursor listed(int database, byte @Nullable [] from, boolean backwards) {
+        flush();
+        return store.scanKeyList(database, from, backwards);
+    }
+
+    boolean hasUnwritten() {
+        return !batch.isEmpty() || deltas.hasUnsaved();
+    }
+
+    /** Writes this turn's changes to the store as one batch. Returns the number of the newest batch. */
+    public long flush() {
+        if (hasUnwritten()) {
+            writeBatch();
+            for (int i = 0; i < SHRINKS_PER_FLUSH && deltas.mustShrink(); i++) {
+                shrinkDeltaLog();
+            }
+        }
+        return batches;
+    }
+
+    private void writeBatch() {
+        InvariantViolation.require(!isAtomic, "atomic writes are stored in one batch");
+        deltas.save(batch);
+        beforeWriting.accept(batch);
+        store.write(batch);
+        batch.clear();
+        batches++;
+        bytesOfChangedRows = 0;
+        writtenThisTurn.clear();
+        requestIdsThisTurn.clear();
+        onlyInBatch.clear();
+    }
+
+    private void shrinkDeltaLog() {
+        deltas.shrink(batch, cache::find);
+        writeBatch();
+    }
+
+    /** Runs writes that a crash must not separate. They may read rows, but not scan them. */
+    public void atomically(Runnable writes) {
+        if (!onlyInBatch.isEmpty()) {
+            flush();
+        }
+        isAtomic = true;
+        writes.run();
+        isAtomic = false;
+    }
+
+    /** Bounds the batch, since many short commands can each write a long row. Call it only between operations. */
+    public void flushIfLarge() {
+        if (batch.bytes() + bytesOfChangedRows > BATCH_BYTES_MAX) {
+            flush();
+        }
+    }
+
+    /** Does a small step of maintenance. Call it in every tick. */
+    public void runMaintenance(boolean diskIsFull) {
+        ticksSinceDelta = Math.min(IDLE_TICKS, ticksSinceDelta + 1);
+        boolean isIdle = ticksSinceDelta == IDLE_TICKS && !diskIsFull && !deltas.isEmpty();
+        if (isIdle || deltas.mustShrink()) {
+            if (hasUnwritten()) {
+                writeBatch();
+            }
+            shrinkDeltaLog();
+        }
+        store.runMaintenance(diskIsFull);
+    }
+
+    public long bytesOnDisk() {
+        return store.bytesOnDisk();
+    }
+
+    public long indexBytes() {
+        return store.indexBytes();
+    }
+}

@@ -1,0 +1,99 @@
+package io.ringkv.node.core.storage.slot;
+
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.record.ReplicatedRecord;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
+
+/** Applies one record to the rows and the digest of a slot, with the same steps on the primary and on a replica. */
+public final class AppliedRecord {
+    private AppliedRecord() {}
+
+    /** @param isPrimary whether this node is the primary that wrote the record, and so will probably read it soon */
+    public static void apply(
+            Rows rows, Slot slot, Key key, ReplicatedRecord record, boolean isPrimary) {
+        Row row = record.row();
+        boolean isWatermark = row.isWatermark();
+        slot.addToTail(isWatermark ? null : key.bytes());
+        if (isWatermark && !row.isFlushMark()) {
+            // The cleanup flushes the batch. Flush first, so that the slot state stored
+            // with the earlier changes does not include this record.
+            rows.flush();
+        }
+        if (!slot.transferring()) {
+            slot.applied(row.sequence());
+        }
+        slot.changed(key);
+        if (row.isFloor()) {
+            WatermarkCleanup.raise(rows, slot, slot.watermarks().withFloor(row.floorMs()));
+        } else if (row.isPurge()) {
+            // In a transfer this may be a long way. The last chunk has the mark too, and takes it
+            // in steps.
+            if (!slot.awaitsLastChunk()) {
+                WatermarkCleanup.raise(rows, slot, slot.watermarks().withPurged(row.purgeMark()));
+            }
+        } else if (row.isFlushMark()) {
+            slot.setFlushMark(
+                    row.version(), slot.counts().keys() + slot.counts().flushedKeys());
+            rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
+        } else if (!row.isNote()) {
+            applyRow(rows, slot, key, record, isPrimary);
+        }
+        for (int i = 0; i < record.droppedIds().size(); i++) {
+            StoredRequestId droppedId = record.droppedIds().get(i);
+            rows.dropRequestId(slot.number(), key, droppedId.id());
+            slot.sessions().removedId();
+            slot.changeDigest(SlotDigest.of(key, droppedId), 0);
+        }
+        StoredRequestId storedId = record.storedId();
+        if (storedId != null) {
+            rows.putRequestId(slot.number(), key, storedId);
+            slot.sessions().add(storedId.id());
+            slot.changeDigest(0, SlotDigest.of(key, storedId));
+        }
+    }
+
+    private static void applyRow(
+            Rows rows, Slot slot, Key key, ReplicatedRecord record, boolean isPrimary) {
+        Row row = record.row();
+        byte[] delta = record.delta();
+        if (delta != null) {
+            rows.change(slot.number(), key, row, delta);
+        } else if (isPrimary) {
+            rows.put(slot.number(), key, row);
+        } else {
+            rows.apply(slot.number(), key, row);
+        }
+        if (row.isPut() != record.replacesLive() && !PageKeys.isReserved(key.bytes())) {
+            rows.setListed(slot.number(), key, row.isPut());
+        }
+        if (!record.previous().isNone() && !record.replacesLive()) {
+            rows.indexTombstone(slot.number(), key, record.previous(), false);
+        }
+        if (row.isTombstone()) {
+            rows.indexTombstone(slot.number(), key, row.version(), true);
+        }
+        slot.changeDigest(SlotDigest.of(key, record.previous()), SlotDigest.of(key, row.version()));
+        long added = (long) key.bytes().length + row.bytes().length;
+        slot.changeBytes(added - replacedBytes(slot, record));
+        slot.counts()
+                .replaced(key.bytes(), record.previous(), record.replacesLive(), slot.watermarks());
+        slot.added(key, row);
+    }
+
+    /**
+     * If the record does not carry the replaced row's length, the slot's mean row size is used until the next scan
+     * corrects the sum.
+     */
+    private static long replacedBytes(Slot slot, ReplicatedRecord record) {
+        if (record.previous().isNone()) {
+            return 0;
+        }
+        long rows = slot.counts().liveRows() + slot.counts().tombstones();
+        return record.replacedBytes() == ReplicatedRecord.UNKNOWN_LENGTH
+                ? slot.bytes() / Math.max(1, rows)
+                : record.key().length + record.replacedBytes();
+    }
+}

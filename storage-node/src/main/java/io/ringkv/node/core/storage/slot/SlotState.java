@@ -1,0 +1,97 @@
+package io.ringkv.node.core.storage.slot;
+
+import io.ringkv.protocol.record.Bytes;
+
+import java.util.Arrays;
+
+/**
+ * The row that persists a slot's state other than its metadata (synced term, position and watermarks). Most numbers are
+ * small, so all but the digest are encoded as varints.
+ *
+ * @param term the last term in which the slot was in sync; the position belongs to it
+ * @param digest the slot's digest without the contribution of its watermarks, which are in the metadata
+ * @param firstExpiryMs 0 if no value expires
+ * @param oldestSessionMs when the oldest session with a stored request id started
+ * @param sessionsEndMs 1 ms after the newest of these sessions started; 0 if no request id is stored
+ */
+record SlotState(
+        long term,
+        long position,
+        long digest,
+        long bytes,
+        long keys,
+        long tombstones,
+        long unpurged,
+        long firstExpiryMs,
+        long ids,
+        long oldestSessionMs,
+        long sessionsEndMs,
+        long pages,
+        long garbageLists,
+        long flushedKeys) {
+    private static final int NUMBERS = 13;
+    private static final int NUMBER_BYTES_MAX = 10;
+    static final int BYTES_MAX = Long.BYTES + NUMBERS * NUMBER_BYTES_MAX;
+
+    /** @param buffer a scratch buffer of {@link #BYTES_MAX} bytes */
+    byte[] encode(byte[] buffer) {
+        Bytes.putLong(buffer, 0, digest);
+        int end = Long.BYTES;
+        end = put(buffer, end, term);
+        end = put(buffer, end, position);
+        end = put(buffer, end, bytes);
+        end = put(buffer, end, keys);
+        end = put(buffer, end, tombstones);
+        end = put(buffer, end, unpurged);
+        end = put(buffer, end, firstExpiryMs);
+        end = put(buffer, end, ids);
+        end = put(buffer, end, oldestSessionMs);
+        end = put(buffer, end, sessionsEndMs);
+        if (pages > 0 || flushedKeys > 0) {
+            end = put(buffer, put(buffer, end, pages), garbageLists);
+        }
+        if (flushedKeys > 0) {
+            end = put(buffer, end, flushedKeys);
+        }
+        return Arrays.copyOf(buffer, end);
+    }
+
+    private static int put(byte[] to, int at, long number) {
+        int next = at;
+        long rest = number;
+        while ((rest & ~0x7fL) != 0) {
+            to[next++] = (byte) (rest | 0x80);
+            rest >>>= 7;
+        }
+        to[next++] = (byte) rest;
+        return next;
+    }
+
+    static SlotState decode(byte[] row) {
+        long[] numbers = new long[NUMBERS];
+        int at = Long.BYTES;
+        for (int i = 0; i < NUMBERS && at < row.length; i++) {
+            int shift = 0;
+            while (row[at] < 0) {
+                numbers[i] |= (row[at++] & 0x7fL) << shift;
+                shift += 7;
+            }
+            numbers[i] |= (long) row[at++] << shift;
+        }
+        return new SlotState(
+                numbers[0],
+                numbers[1],
+                Bytes.getLong(row, 0),
+                numbers[2],
+                numbers[3],
+                numbers[4],
+                numbers[5],
+                numbers[6],
+                numbers[7],
+                numbers[8],
+                numbers[9],
+                numbers[10],
+                numbers[11],
+                numbers[12]);
+    }
+}

@@ -1,0 +1,85 @@
+package io.ringkv.node.core.storage.slot;
+
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.port.KeyValueStore;
+import io.ringkv.node.port.RowSpace;
+import io.ringkv.node.port.StoreBatch;
+
+/**
+ * Persists the states of slots, in stores where a small row is cheap. Each batch includes the states of all slots that
+ * it changes, so startup reads only these and no data rows.
+ */
+final class SlotStates {
+    private static final byte[] STATE_KEY = {'s'};
+
+    /** A marker row in slot 0. While it exists, the stored state of every non-empty slot is current. */
+    private static final byte[] COMPLETE_KEY = {'c'};
+
+    private static final byte[] NO_ROW = {};
+
+    private final Slot[] slots;
+    private final DirtySlots changes;
+    private final byte[] buffer = new byte[SlotState.BYTES_MAX];
+    private boolean isComplete;
+
+    /** Keeps the JIT compiler from eliminating the prefetch reads. */
+    @SuppressWarnings("UnusedVariable")
+    private long prefetchSink;
+
+    SlotStates(Slot[] slots, DirtySlots changes) {
+        this.slots = slots;
+        this.changes = changes;
+    }
+
+    /** Restores metadata and states. Returns false if the store does not have all of them. */
+    boolean restore(KeyValueStore store) {
+        isComplete = store.get(RowSpace.SLOT, 0, COMPLETE_KEY) != null;
+        if (isComplete && !store.writesSlotStatePerBatch()) {
+            // The data was migrated from another kind of store. This one does not maintain the
+            // states, so they go stale.
+            try (StoreBatch batch = store.newBatch()) {
+                batch.delete(RowSpace.SLOT, 0, COMPLETE_KEY);
+                store.write(batch);
+            }
+            isComplete = false;
+        }
+        for (int i = 0; isComplete && i < slots.length; i++) {
+            byte[] metadata = store.get(RowSpace.SLOT, i, Rows.metadataKey());
+            if (metadata != null) {
+                slots[i].restoreMetadata(metadata);
+            }
+            byte[] state = store.get(RowSpace.SLOT, i, STATE_KEY);
+            if (state != null) {
+                slots[i].restore(SlotState.decode(state));
+            }
+        }
+        return isComplete;
+    }
+
+    /** Makes the next batch store the states of all slots, because the stored ones may be wrong. */
+    void markAllUnsaved(KeyValueStore store) {
+        isComplete = false;
+        for (int i = 0; store.writesSlotStatePerBatch() && i < slots.length; i++) {
+            changes.changed(i);
+        }
+    }
+
+    /** Adds the states of all slots that have changed since the last batch. */
+    void addTo(StoreBatch batch) {
+        int[] unsaved = changes.takeUnsaved();
+        for (int i : unsaved) {
+            prefetchSink += slots[i].prefetch();
+        }
+        for (int i : unsaved) {
+            if (slots[i].isEmpty()) {
+                batch.delete(RowSpace.SLOT, i, STATE_KEY);
+            } else {
+                batch.put(RowSpace.SLOT, i, STATE_KEY, slots[i].state().encode(buffer));
+            }
+        }
+        if (!isComplete) {
+            isComplete = true;
+            batch.put(RowSpace.SLOT, 0, COMPLETE_KEY, NO_ROW);
+        }
+    }
+}

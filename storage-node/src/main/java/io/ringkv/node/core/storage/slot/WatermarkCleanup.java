@@ -1,0 +1,110 @@
+package io.ringkv.node.core.storage.slot;
+
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.rows.TombstoneIndex;
+import io.ringkv.node.port.RowCursor;
+import io.ringkv.node.port.RowSpace;
+import io.ringkv.protocol.record.RequestId;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredRequestId;
+import io.ringkv.protocol.record.Version;
+
+/**
+ * Removes what is below a slot's raised watermarks: request ids below the session floor (rule I2), and tombstones at or
+ * below the purge watermark (rule D2). A tombstone stays while it carries a request id that is still recognised. The
+ * primary and the replicas do this at the same log position, so their digests stay equal.
+ */
+public final class WatermarkCleanup {
+    private WatermarkCleanup() {}
+
+    public static void raise(Rows rows, Slot slot, SlotWatermarks marks) {
+        SlotWatermarks before = slot.watermarks();
+        slot.changeDigest(SlotDigest.of(before), SlotDigest.of(marks));
+        slot.watermarks(marks);
+        if (marks.floorMs() == before.floorMs()) {
+            purge(rows, slot, before.purged());
+        } else {
+            dropBelow(rows, slot, before.purged());
+        }
+    }
+
+    /** Drops the tombstones between the previous purge watermark and the current one. */
+    private static void purge(Rows rows, Slot slot, Version before) {
+        try (RowCursor tombstones = TombstoneIndex.after(rows, slot.number(), before)) {
+            rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
+            dropTombstones(rows, slot, tombstones, before);
+        }
+    }
+
+    /**
+     * Drops everything below the slot's watermarks.
+     *
+     * @param before the previous purge watermark. Below it are only tombstones that were kept for their request ids
+     */
+    public static void dropBelow(Rows rows, Slot slot, Version before) {
+        boolean anyPurged = slot.counts().tombstones() > slot.counts().unpurged()
+                || !slot.watermarks().purged().equals(before);
+        // Opening the cursors flushes the earlier changes of this event loop turn. The metadata
+        // (which
+        // has the watermarks) and the deletes are then stored atomically. A crash between them
+        // would keep rows that no other replica has, or make an old request look new.
+        try (RowCursor ids = rows.scan(RowSpace.REQUEST, slot.number(), null);
+                RowCursor tombstones =
+                        anyPurged ? rows.scan(RowSpace.TOMBSTONE, slot.number(), null) : null) {
+            rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
+            slot.sessions()
+                    .forgetBelow(slot.watermarks().floorMs(), slot.counts().tombstones());
+            dropIds(rows, slot, ids);
+            if (tombstones != null) {
+                dropTombstones(rows, slot, tombstones, before);
+            }
+        }
+    }
+
+    private static void dropIds(Rows rows, Slot slot, RowCursor ids) {
+        while (ids.next()) {
+            StoredRequestId storedId = StoredRequestId.decode(ids.row());
+            if (storedId.id().sessionCreatedMs() < slot.watermarks().floorMs()) {
+                Key key = new Key(slot.number(), StoredRequestId.userKey(ids.key()));
+                slot.changed(key);
+                slot.changeDigest(SlotDigest.of(key, storedId), 0);
+                rows.batch().delete(RowSpace.REQUEST, slot.number(), ids.key());
+            } else {
+                slot.sessions().add(storedId.id());
+            }
+        }
+    }
+
+    private static void dropTombstones(Rows rows, Slot slot, RowCursor tombstones, Version before) {
+        while (tombstones.next()) {
+            Version version = TombstoneIndex.version(tombstones);
+            if (version.compareTo(slot.watermarks().purged()) > 0) {
+                return;
+            }
+            Key key = new Key(slot.number(), tombstones.row());
+            Row row = rows.peek(slot.number(), key);
+            // A disk may have lost the row.
+            if (row == null || !row.isTombstone() || !row.version().equals(version)) {
+                rows.indexTombstone(slot.number(), key, version, false);
+                continue;
+            }
+            RequestId id = row.requestId();
+            boolean idIsNeeded =
+                    id != null && id.sessionCreatedMs() >= slot.watermarks().floorMs();
+            slot.counts().purged(version.compareTo(before) > 0, !idIsNeeded);
+            if (!idIsNeeded) {
+                drop(rows, slot, key, row);
+            }
+        }
+    }
+
+    private static void drop(Rows rows, Slot slot, Key key, Row tombstone) {
+        slot.changed(key);
+        slot.changeDigest(SlotDigest.of(key, tombstone.version()), 0);
+        slot.changeBytes(-(key.bytes().length + tombstone.bytes().length));
+        rows.batch().delete(RowSpace.DATA, slot.number(), key.bytes());
+        rows.invalidate(slot.number(), key);
+        rows.indexTombstone(slot.number(), key, tombstone.version(), false);
+    }
+}

@@ -1,5 +1,0 @@
-/** The transaction manager: queues transactions, evaluates them in batches on fetched rows, and commits each batch. */
-@NullMarked
-package io.ringkv.node.core.transaction.manager;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Writes and multi-key operations on the primary, from admission to the slot's log. */
-@NullMarked
-package io.ringkv.node.core.write;
-
-import org.jspecify.annotations.NullMarked;

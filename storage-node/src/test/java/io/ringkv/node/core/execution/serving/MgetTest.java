@@ -1,0 +1,49 @@
+package io.ringkv.node.core.execution.serving;
+
+import static io.ringkv.node.core.ScriptedNode.KEY;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.ringkv.node.core.ScriptedPrimary;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Status;
+
+import org.junit.jupiter.api.Test;
+
+/** An {@code MGET} that reaches the node as one request. */
+class MgetTest {
+    private static final String MGET = " MGET " + KEY + " {" + KEY + "}other";
+
+    @Test
+    void it_waits_for_the_commit_of_the_rows_that_it_has_read() {
+        ScriptedPrimary primary = ScriptedPrimary.create();
+        primary.send("PUT --epoch=5 " + KEY + " new");
+        primary.send("CALL --per-primary" + MGET);
+
+        primary.node.confirms("n2");
+        assertThat(primary.node.clientReplies()).isEmpty();
+
+        primary.acknowledgeAll();
+        primary.node.seconds(0.01);
+        assertThat(primary.node.lastClientReply().block()).asString(UTF_8).contains("new");
+    }
+
+    @Test
+    void a_cluster_without_redis_commands_makes_its_connection_split_it() {
+        ScriptedPrimary primary = ScriptedPrimary.ofFormat(Formats.FIRST);
+
+        assertThat(primary.execute("CALL --per-primary" + MGET).status())
+                .isEqualTo(Status.CONFLICT);
+    }
+
+    @Test
+    void only_another_node_gets_the_last_commits_after_the_values() {
+        ScriptedPrimary primary = ScriptedPrimary.create();
+
+        assertThat(primary.execute("CALL --per-primary --last-commit" + MGET).errorCode())
+                .isEqualTo(ErrorCode.BAD_ARGUMENT.name());
+    }
+}

@@ -1,0 +1,65 @@
+package io.ringkv.node.core.service.scan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.ScriptedNode;
+import io.ringkv.node.core.TestViews;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.keys.ListedKey;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+/** The reply of a node that fans a client's request out to the primaries. */
+class ScansTest {
+    private final ScriptedNode node =
+            ScriptedNode.in(TestViews.viewOfTwoPrimaries(5).withFormat(Formats.NEWEST));
+
+    private void replyFrom(String id, Reply reply) {
+        node.replies(id, node.newestTo(id, Verb.DELETE_ALL), reply);
+    }
+
+    private static Reply deleted(int keys) {
+        return new PartialScan(List.of(), null, keys).toReply();
+    }
+
+    /** The next round does not find the keys that the first one has deleted. */
+    @Test
+    void deletes_of_a_round_that_had_to_be_repeated_are_counted() {
+        node.client(Request.builder(Verb.DELETE_ALL).argument("user:"));
+        replyFrom("n2", deleted(3));
+        replyFrom("n3", Reply.error(ErrorCode.UNAVAILABLE, "not yet"));
+        node.seconds(0.01);
+        replyFrom("n2", deleted(0));
+        replyFrom("n3", deleted(2));
+        assertThat(node.lastClientReply().longField("deleted", -1)).isEqualTo(5);
+    }
+
+    @Test
+    void a_cursor_stays_long_while_a_member_may_be_older() {
+        ScriptedNode upgraded = ScriptedNode.in(
+                TestViews.viewOfTwoPrimaries(5).withFormat(Formats.SHORT_CURSORS - 1));
+        byte[] key = {'k'};
+
+        upgraded.client(
+                Request.builder(Verb.SCAN).option(Option.CURSOR, "#0").option(Option.LIMIT, 1));
+        for (String id : List.of("n2", "n3")) {
+            upgraded.replies(
+                    id,
+                    upgraded.newestTo(id, Verb.SCAN),
+                    new PartialScan(List.of(ListedKey.of(key)), key, 0).toReply());
+        }
+
+        int slot = Slots.of(key);
+        assertThat(upgraded.lastClientReply().field("cursor"))
+                .isEqualTo("#" + ((long) slot << 48 | new Key(slot, key).hash() >>> 16 | 1));
+    }
+}
