@@ -27,9 +27,9 @@
     <module>protocol</module>
     <module>redis/resp</module>
     <module>redis/commands</module>
-    <module>transport</module>
-    <module>server/runtime</module>
-    <module>server/http</module>
+    <module>network/transport</module>
+    <module>network/runtime</module>
+    <module>network/http</module>
     <module>coordinator</module>
     <module>redis/scripting</module>
     <module>storage-node</module>
@@ -38,7 +38,7 @@
     <module>tools/options</module>
     <module>tools/cli</module>
     <module>server/grpc</module>
-    <module>testing/simulation</module>
+    <module>simulation</module>
     <module>distribution</module>
   </modules>
 

@@ -5,7 +5,6 @@
     <groupId>io.ringkv</groupId>
     <artifactId>ringkv</artifactId>
     <version>0.5.0</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ringkv-simulation</artifactId>
   <name>RingKV simulation</name>

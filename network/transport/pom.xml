@@ -5,6 +5,7 @@
     <groupId>io.ringkv</groupId>
     <artifactId>ringkv</artifactId>
     <version>0.5.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ringkv-transport</artifactId>
   <name>RingKV transport</name>
