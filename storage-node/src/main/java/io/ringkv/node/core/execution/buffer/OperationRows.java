@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * The read set and write buffer of one multi-key operation, on top of the newest rows of its slot (rule G2). Nothing
+ * The read set and write buffer of one operation, on top of the newest rows of its slot (rule G2). Nothing
  * reaches the store until the whole operation is decided. Each written key gets one row, and the rows get the next
  * positions in the slot's log.
  */

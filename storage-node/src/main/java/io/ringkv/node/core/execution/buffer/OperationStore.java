@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Collection;
 
-/** The keys that one multi-key operation runs on: those of one slot, or those of any slots. */
+/** The keys that one operation runs on: those of one slot, or those of any slots. */
 public interface OperationStore extends KeyStore {
     OperationLimits limits();
 

@@ -14,7 +14,7 @@ import io.ringkv.redis.wire.RespException;
 
 import java.util.Objects;
 
-/** Executes a verb of the text protocol as a part of a multi-key operation, or on a paged string. */
+/** Executes a verb of the text protocol as a part of a buffered operation, or on a paged string. */
 public final class VerbExecutor {
     private VerbExecutor() {}
 

@@ -1,4 +1,4 @@
-/** Evaluates a multi-key operation against the rows of its keys, before any of its changes is written. */
+/** The rows that a command, script or batch has read and written, before any of its changes is committed. */
 @NullMarked
 package io.ringkv.node.core.execution.buffer;
 

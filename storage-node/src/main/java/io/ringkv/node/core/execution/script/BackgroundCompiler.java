@@ -45,7 +45,7 @@ final class BackgroundCompiler {
         this.bounds = bounds;
     }
 
-    <T> void compile(BiFunction<Scripts, ScriptBudget, T> task, CompileCallback<T> callback) {
+    <T> void compile(BiFunction<Scripts, ExecutionBudget, T> task, CompileCallback<T> callback) {
         if (waiting.size() == WAITING_MAX) {
             callback.failed(TOO_MANY);
             return;
@@ -62,7 +62,7 @@ final class BackgroundCompiler {
     }
 
     private record Budget(Background.CoreAccess core, WorkingMemory memory)
-            implements ScriptBudget {
+            implements ExecutionBudget {
         @Override
         public boolean isExhausted() {
             return core.isCancelled();
@@ -75,19 +75,19 @@ final class BackgroundCompiler {
     }
 
     private final class Compilation<T> implements Background.Work {
-        private final BiFunction<Scripts, ScriptBudget, T> task;
+        private final BiFunction<Scripts, ExecutionBudget, T> task;
         private final CompileCallback<T> callback;
         private @Nullable T compiled;
         private Reply failure = TOO_LONG;
 
-        Compilation(BiFunction<Scripts, ScriptBudget, T> task, CompileCallback<T> callback) {
+        Compilation(BiFunction<Scripts, ExecutionBudget, T> task, CompileCallback<T> callback) {
             this.task = task;
             this.callback = callback;
         }
 
         @Override
         public void run(Background.CoreAccess core) {
-            Scripts scripts = new Scripts(bounds, account);
+            Scripts scripts = new CommandEngine(bounds, account).scripts();
             WorkingMemory memory = WorkingMemory.reservedFrom(account);
             try {
                 compiled = task.apply(scripts, new Budget(core, memory));

@@ -13,13 +13,10 @@ import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.redis.RedisCommands;
-import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandExecutor;
-import io.ringkv.redis.command.KeyStore;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.command.ScriptExecutor;
 import io.ringkv.redis.command.ScriptSource;
-import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.script.Commands;
 import io.ringkv.script.Script;
@@ -36,10 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * Runs Lua scripts, each as part of one multi-key operation on the rows of its slot (rule G2). A compiled script is
- * bound to its engine, which runs one script at a time, so each thread has its own instance of this class.
- */
+/** Compiles, caches and runs the Lua scripts of one {@link CommandEngine}, each as part of one operation (rule G2). */
 public final class Scripts {
     /** A compiled script uses about ten times the memory of its source. */
     private static final int BYTES_PER_SOURCE_BYTE = 10;
@@ -59,9 +53,9 @@ public final class Scripts {
     private @Nullable Script newest;
     private @Nullable ScriptEngine engine;
 
-    public Scripts(NodeBounds bounds, MemoryAccount memory) {
+    Scripts(CommandExecutor executor, NodeBounds bounds, MemoryAccount memory) {
         cacheMemory = memory.reservation(Purpose.SCRIPTS);
-        executor = new CommandExecutor(bounds.limits());
+        this.executor = executor;
         bytesMax = bounds.scriptBytes();
     }
 
@@ -69,12 +63,12 @@ public final class Scripts {
      * Throws {@link ScriptException} if the source does not compile, and {@link StoppedException} if compiling exhausts
      * the budget.
      */
-    Script compile(byte[] source, ScriptBudget budget) {
+    Script compile(byte[] source, ExecutionBudget budget) {
         return compile(new ScriptSource(source), false, budget);
     }
 
     /** Compiles a library and runs its body. Throws like {@link #compile}. */
-    Library library(byte[] source, ScriptBudget budget) {
+    Library library(byte[] source, ExecutionBudget budget) {
         Script script = compile(new ScriptSource(source), true, budget);
         return new Library(
                 Objects.requireNonNull(script.library()),
@@ -85,7 +79,7 @@ public final class Scripts {
                         .toList());
     }
 
-    private Script compile(ScriptSource shared, boolean isLibrary, ScriptBudget budget) {
+    private Script compile(ScriptSource shared, boolean isLibrary, ExecutionBudget budget) {
         byte[] source = shared.bytes();
         Script known = compiled.get(shared);
         // No source is valid as both kinds, so the other kind fails to compile.
@@ -149,22 +143,7 @@ public final class Scripts {
         cacheMemory.releaseAll();
     }
 
-    /** Executes the command of a {@code CALL} request with the executor that this thread's scripts use. */
-    public Reply call(Request request, KeyStore store) {
-        return Reply.ok().withBlock(executor.execute(Args.of(request), store, isResp3(request)));
-    }
-
-    /** See {@link CommandExecutor#executeInGroup}. */
-    public byte @Nullable [] callInGroup(Request request, KeyStore store, PageBuffer pages) {
-        return executor.executeInGroup(Args.of(request), store, pages, isResp3(request));
-    }
-
-    /** Like {@link #call}, for a reply of any length. */
-    public List<byte[]> callInChunks(Request request, KeyStore store) {
-        return executor.executeInChunks(Args.of(request), store, isResp3(request));
-    }
-
-    private static boolean isResp3(Request request) {
+    static boolean isResp3(Request request) {
         return request.longOption(Option.RESP, 2) == 3;
     }
 
@@ -186,12 +165,12 @@ public final class Scripts {
      * Returns the script's reply. It is an error reply only if nothing may be written. Throws {@link StoppedException}
      * if the budget ran out before the script finished; {@code store} may then hold some of the script's writes.
      */
-    public Reply run(Request request, OperationStore store, ScriptBudget budget) {
+    public Reply run(Request request, OperationStore store, ExecutionBudget budget) {
         ScriptNode node = ScriptNode.of(request, store);
         return node.addTo(run(request, node, budget));
     }
 
-    private Reply run(Request request, ScriptNode node, ScriptBudget budget) {
+    private Reply run(Request request, ScriptNode node, ExecutionBudget budget) {
         ScriptCall call = ScriptCall.of(request);
         if (call.digest()) {
             return NO_SCRIPT;
@@ -257,7 +236,8 @@ public final class Scripts {
         return ("-" + line + "\r\n").getBytes(StandardCharsets.UTF_8);
     }
 
-    private record CommandBridge(ScriptExecutor commands, ScriptBudget budget) implements Commands {
+    private record CommandBridge(ScriptExecutor commands, ExecutionBudget budget)
+            implements Commands {
         @Override
         public byte[] call(List<byte[]> command, boolean resp3) {
             byte[] reply = commands.call(command, resp3);

@@ -5,7 +5,7 @@ package io.ringkv.node.core.execution.script;
  * node wait meanwhile. The deterministic core has no clock, so this class estimates the time from the work that the
  * scripts do.
  */
-public final class TimeSliceBudget implements ScriptBudget {
+public final class TimeSliceBudget implements ExecutionBudget {
     private static final int CHECKS_MAX = 12;
 
     /** This many commands take as long as the interpreter runs between two budget checks. */

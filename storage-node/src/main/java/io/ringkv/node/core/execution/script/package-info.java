@@ -1,4 +1,4 @@
-/** Lua scripts: cached on all nodes, and executed atomically on a slot's rows. */
+/** Executes Redis commands and Lua scripts, and caches scripts on all nodes. */
 @NullMarked
 package io.ringkv.node.core.execution.script;
 

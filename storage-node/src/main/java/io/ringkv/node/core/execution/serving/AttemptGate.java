@@ -3,7 +3,7 @@ package io.ringkv.node.core.execution.serving;
 import io.ringkv.node.core.cluster.peer.Handshakes;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.node.core.execution.write.MultiKeyEvaluator;
+import io.ringkv.node.core.execution.write.CommandEvaluator;
 import io.ringkv.node.core.replication.primary.PendingWrite;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.Operation;
@@ -85,7 +85,7 @@ final class AttemptGate {
     /** Returns a request that needs other slots. Only its client's node could retry it as a transaction if this node failed. */
     void returnAsTransaction(Operation operation, Attempt attempt) {
         returned.put(new Pipeline(attempt, operation.slot()), operation);
-        replies.complete(operation, MultiKeyEvaluator.LEFT_SLOT);
+        replies.complete(operation, CommandEvaluator.LEFT_SLOT);
     }
 
     /** Until then, the next term could still recover an earlier attempt that this one lacks. */

@@ -173,7 +173,7 @@ final class Forwarder {
             return false;
         }
         SlotForwards forwards = inFlightOf(operation.slot());
-        boolean hasExactReplay = Operation.isMultiKey(request)
+        boolean hasExactReplay = Operation.isBuffered(request)
                 || request.verb() == Verb.PUT && request.optionCount() == 1;
         return request.changes()
                 && hasExactReplay
@@ -185,7 +185,7 @@ final class Forwarder {
         Request.Builder request = state.addIdTo(operation.request().toBuilder());
         return operation
                 .with(state)
-                .with((Operation.isMultiKey(operation.request())
+                .with((Operation.isBuffered(operation.request())
                                 ? request.option(Option.ID_OF_NODE)
                                 : request)
                         .build());

@@ -73,7 +73,7 @@ final class LocalReads {
         Row row =
                 operation.verb() == Verb.CALL ? null : rows.find(operation.slot(), operation.key());
         Reply reply = needsEvaluator(operation, row)
-                ? writes.multiKey.readReplica(now, operation, config.rules())
+                ? writes.commands.readReplica(now, operation, config.rules())
                 : readReply(now, operation, row);
         if (reply != null) {
             replies.complete(operation, reply);
@@ -95,7 +95,7 @@ final class LocalReads {
         if (operation.verb() == Verb.WATCH) {
             watch(operation, role, row);
         } else if (needsEvaluator(operation, row)) {
-            writes.multiKey.execute(now, operation, role, row);
+            writes.commands.execute(now, operation, role, row);
         } else {
             Reply reply = readReply(now, operation, row);
             if (!replies.refuseIfCannotHold(operation, reply.blockBytes())) {

@@ -72,7 +72,7 @@ final class RequestAdmission {
             @Nullable Consumer<Reply> whole) {
         Request request;
         try {
-            request = Operation.isMultiKey(received)
+            request = Operation.isBuffered(received)
                     ? scriptTable.withSources(
                             connection,
                             CallRequests.resolve(received, config.bounds().limits()),
@@ -124,7 +124,7 @@ final class RequestAdmission {
             redirects.refuseWhileStopping(operation);
             return null;
         }
-        if (Operation.isMultiKey(request)
+        if (Operation.isBuffered(request)
                 && request.keyCount() > 1
                 && !request.has(Option.CROSS_SLOT)
                 && !request.has(Option.PER_PRIMARY)
@@ -187,7 +187,7 @@ final class RequestAdmission {
         // The executor checks the keys of Redis commands.
         return PageKeys.isReserved(request.key())
                 || request.verb() != Verb.CALL
-                        && Operation.isMultiKey(request)
+                        && Operation.isBuffered(request)
                         && hasReservedArgument(request);
     }
 

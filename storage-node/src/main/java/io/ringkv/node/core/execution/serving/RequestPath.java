@@ -77,7 +77,7 @@ public final class RequestPath implements StatsSource {
                 reads,
                 replies);
         intents = new PendingIntents(writes.deferred);
-        scripts = new ScriptTable(peers, writes.scripts, ports, config.bounds());
+        scripts = new ScriptTable(peers, writes.engine.scripts(), ports, config.bounds());
         redirects = new Redirects(config, views, replies);
         admission = new RequestAdmission(config, views, replies, scripts, redirects);
         localReads = new LocalReads(
@@ -124,7 +124,7 @@ public final class RequestPath implements StatsSource {
             }
             crossSlot.accept(operation);
         });
-        writes.multiKey.onLeftSlot((operation, role) -> {
+        writes.commands.onLeftSlot((operation, role) -> {
             // It counts as a transaction instead.
             load.countRequests(operation.slot(), -1);
             Attempt attempt = operation.attempt();

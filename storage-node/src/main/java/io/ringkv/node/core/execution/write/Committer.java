@@ -205,7 +205,7 @@ public final class Committer {
             Operation write,
             PrimaryRole role,
             @Nullable Row previous,
-            MultiKeyEvaluator.Decision decision) {
+            CommandEvaluator.Decision decision) {
         RequestId id = RequestIds.of(write.request());
         OperationRows rows = decision.rows();
         if (decision.isRefused() || rows.count() == 0) {
@@ -324,7 +324,7 @@ public final class Committer {
     // Redis commands, scripts and batches
 
     /** Writes the rows of an operation and the row of its request id atomically (rules G1 and G2). */
-    void commitDecision(Operation write, PrimaryRole role, MultiKeyEvaluator.Decision decision) {
+    void commitDecision(Operation write, PrimaryRole role, CommandEvaluator.Decision decision) {
         RequestId id = role.rules().isEnabled(Rule.G5) ? RequestIds.of(write.request()) : null;
         OperationRows rows = decision.rows();
         boolean isDiscarded = decision.isRefused() && role.rules().isEnabled(Rule.G2);
@@ -383,7 +383,7 @@ public final class Committer {
             Staging staging,
             Operation write,
             PrimaryRole role,
-            MultiKeyEvaluator.Decision decision) {
+            CommandEvaluator.Decision decision) {
         long read = decision.rows().position().lastSequence();
         return ReplyVersions.correct(write.request(), decision.reply(), (slot, version) -> {
             if (version.term() != role.term() || version.sequence() <= read) {

@@ -10,7 +10,7 @@ import io.ringkv.node.core.execution.buffer.SlotLogPosition;
 import io.ringkv.node.core.execution.buffer.Staging;
 import io.ringkv.node.core.execution.buffer.WorkingMemory;
 import io.ringkv.node.core.execution.script.BackgroundBudget;
-import io.ringkv.node.core.execution.script.Scripts;
+import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -86,15 +86,15 @@ public final class LongOperations {
     /** The locks whose operations are evaluated, and are written in steps. There are no more of them than threads. */
     private final Set<SlotLock> writing = new LinkedHashSet<>();
 
-    /** Script engines that no thread is using. */
-    private final Deque<Scripts> idleEngines = new ArrayDeque<>();
+    /** The engines that no thread is using. */
+    private final Deque<CommandEngine> idleEngines = new ArrayDeque<>();
 
     /** The number of attempts that have not finished, including cancelled ones. */
     private int running;
 
     private IntConsumer onUnlock = slot -> {};
     private boolean stopping;
-    private @Nullable MultiKeyWrites writes;
+    private @Nullable CommandRunner commands;
     private @Nullable Listener listener;
 
     LongOperations(
@@ -131,7 +131,7 @@ public final class LongOperations {
         long waitedUntil;
 
         /** Set once the operation is evaluated, if it is too large to be written at once. */
-        MultiKeyEvaluator.@Nullable Decision staged;
+        CommandEvaluator.@Nullable Decision staged;
 
         @Nullable
         Attempt attempt;
@@ -170,29 +170,29 @@ public final class LongOperations {
     private final class Attempt implements Background.Work {
         private final SlotLock slotLock;
         private final long nowMs;
-        private final Scripts scripts;
+        private final CommandEngine engine;
         private final boolean mayLeaveSlot;
         private final boolean findsStoreFull;
         private final int format = views.view().format();
         private final KeyEvents keyEvents =
-                Objects.requireNonNull(writes).audience().keyEvents();
+                Objects.requireNonNull(commands).audience().keyEvents();
 
         /** The expired values that must be deleted although the operation writes nothing (rule G6). */
         private final Deque<Map.Entry<Key, Row>> expired = new ArrayDeque<>(0);
 
         private WorkingMemory memory = WorkingMemory.reservedFrom(account);
         private Background.@Nullable WorkHandle handle;
-        private MultiKeyEvaluator.@Nullable Decision decision;
+        private CommandEvaluator.@Nullable Decision decision;
         private boolean isFinished;
 
         /** @param nowMs the single timestamp at which the whole operation happens (rule G6) */
         Attempt(SlotLock slotLock, long nowMs) {
             this.nowMs = nowMs;
-            Scripts idleEngine = idleEngines.poll();
+            CommandEngine idleEngine = idleEngines.poll();
             this.slotLock = slotLock;
-            this.mayLeaveSlot = Objects.requireNonNull(writes).mayLeaveSlot(slotLock.operation);
+            this.mayLeaveSlot = Objects.requireNonNull(commands).mayLeaveSlot(slotLock.operation);
             this.findsStoreFull = committer.findsStoreFull(slotLock.operation, slotLock.role);
-            this.scripts = idleEngine == null ? new Scripts(bounds, account) : idleEngine;
+            this.engine = idleEngine == null ? new CommandEngine(bounds, account) : idleEngine;
         }
 
         void begin() {
@@ -236,7 +236,7 @@ public final class LongOperations {
             }
         }
 
-        private MultiKeyEvaluator.Decision evaluate(
+        private CommandEvaluator.Decision evaluate(
                 Background.CoreAccess core, boolean overwritesPages) {
             OperationLimits limits = OperationLimits.inBackground(bounds, format, memory);
             OperationRows operationRows = new OperationRows(
@@ -245,18 +245,18 @@ public final class LongOperations {
                     nowMs,
                     limits,
                     new BackgroundAudience(
-                            keyEvents, Objects.requireNonNull(writes).audience(), core));
+                            keyEvents, Objects.requireNonNull(commands).audience(), core));
             operationRows
                     .pages()
                     .allowOverwriting(overwritesPages ? limits.overwritableBytes() : 0);
             if (findsStoreFull) {
                 operationRows.markFull();
             }
-            return MultiKeyEvaluator.evaluate(
+            return CommandEvaluator.evaluate(
                             slotLock.operation,
                             mayLeaveSlot,
                             operationRows,
-                            scripts,
+                            engine,
                             new BackgroundBudget(core))
                     .staged(slotLock.operation.request());
         }
@@ -269,8 +269,8 @@ public final class LongOperations {
         @Override
         public void onFinished(long now) {
             running--;
-            Objects.requireNonNull(writes).scripts().takeNewestFrom(scripts);
-            idleEngines.push(scripts);
+            Objects.requireNonNull(commands).engine().scripts().takeNewestFrom(engine.scripts());
+            idleEngines.push(engine);
             isFinished = true;
             if (slotLock.attempt != this) {
                 memory.release();
@@ -306,8 +306,8 @@ public final class LongOperations {
     }
 
     /** Must be called once, before the first operation. */
-    void writeWith(MultiKeyWrites multiKeyWrites) {
-        writes = multiKeyWrites;
+    void writeWith(CommandRunner runner) {
+        commands = runner;
     }
 
     void onUnlock(IntConsumer action) {
@@ -360,14 +360,14 @@ public final class LongOperations {
         onUnlock.accept(lock.operation.slot());
     }
 
-    private void finish(long now, SlotLock lock, MultiKeyEvaluator.@Nullable Decision decision) {
+    private void finish(long now, SlotLock lock, CommandEvaluator.@Nullable Decision decision) {
         release(lock);
         if (!isStillValid(lock)) {
             Objects.requireNonNull(listener).restart(now, lock.operation);
         } else if (decision == null) {
             replies.complete(lock.operation, timeoutError(lock));
         } else {
-            Objects.requireNonNull(writes)
+            Objects.requireNonNull(commands)
                     .writeIfPossible(now, lock.operation, lock.role, decision);
         }
         Objects.requireNonNull(listener).slotUnlocked(now);
@@ -404,7 +404,7 @@ public final class LongOperations {
         if (lock == null) {
             return;
         }
-        MultiKeyEvaluator.Decision decision = Objects.requireNonNull(lock.staged);
+        CommandEvaluator.Decision decision = Objects.requireNonNull(lock.staged);
         Attempt attempt = Objects.requireNonNull(lock.attempt);
         Staging staging = decision.staging();
         if (attempt.hasManyExpired() && isStillValid(lock)) {
@@ -429,7 +429,7 @@ public final class LongOperations {
 
     /** Fails the operations that have timed out, and restarts those whose slot has changed. */
     public void checkPending(long now) {
-        idleEngines.forEach(Scripts::shrinkCache);
+        idleEngines.forEach(idle -> idle.scripts().shrinkCache());
         locks.values().forEach(each -> each.advanceTo(now));
         for (SlotLock lock : releaseIf(each -> each.hasTimedOut(now) || !isStillValid(each))) {
             if (lock.hasTimedOut(now)) {

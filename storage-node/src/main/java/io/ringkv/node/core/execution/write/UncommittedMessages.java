@@ -139,7 +139,7 @@ public final class UncommittedMessages implements Audience {
         add(role, events.all(), null);
     }
 
-    /** Adds the messages of the multi-key operation that was appended last, after those about expired and new keys. */
+    /** Adds the messages of the operation that was appended last, after those about expired and new keys. */
     void addAll(
             Operation operation,
             PrimaryRole role,

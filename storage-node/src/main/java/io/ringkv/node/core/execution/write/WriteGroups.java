@@ -28,12 +28,12 @@ public final class WriteGroups {
     /** The workers of a reliable queue move its elements to a second list. */
     public static final int KEYS_MAX = 2;
 
-    private final MultiKeyWrites multiKey;
+    private final CommandRunner commands;
     private final Committer committer;
     private final AccessTimes accessTimes;
 
-    WriteGroups(MultiKeyWrites multiKey, Committer committer, AccessTimes accessTimes) {
-        this.multiKey = multiKey;
+    WriteGroups(CommandRunner commands, Committer committer, AccessTimes accessTimes) {
+        this.commands = commands;
         this.committer = committer;
         this.accessTimes = accessTimes;
     }
@@ -60,10 +60,10 @@ public final class WriteGroups {
 
     /** Executes the first of these operations, and returns how many; 0 if the first one has to run alone. */
     public int execute(long now, List<Operation> operations, PrimaryRole role) {
-        if (!committer.admitsGroup(now, role) || multiKey.isKnownToBeLong(now, operations.get(0))) {
+        if (!committer.admitsGroup(now, role) || commands.isKnownToBeLong(now, operations.get(0))) {
             return 0;
         }
-        OperationRows rows = multiKey.peek(now, role);
+        OperationRows rows = commands.peek(now, role);
         List<Reply> replies = new ArrayList<>(operations.size());
         if (!evaluate(operations, rows, replies)) {
             return replies.size() < 2
@@ -86,7 +86,7 @@ public final class WriteGroups {
         try {
             for (boolean isLast = false; !isLast; ) {
                 Request request = operations.get(replies.size()).request();
-                byte[] reply = multiKey.scripts().callInGroup(request, store, pages);
+                byte[] reply = commands.engine().callInGroup(request, store, pages);
                 if (reply == null) {
                     return false;
                 }
@@ -98,7 +98,7 @@ public final class WriteGroups {
                     pages.flush();
                     rows.loadReplacedRows();
                 }
-                if (MultiKeyEvaluator.isTooLarge(store)) {
+                if (CommandEvaluator.isTooLarge(store)) {
                     return false;
                 }
                 replies.add(Reply.ok().withBlock(reply));

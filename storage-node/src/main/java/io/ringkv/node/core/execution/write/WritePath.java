@@ -6,7 +6,7 @@ import io.ringkv.node.core.cluster.pubsub.Broker;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
-import io.ringkv.node.core.execution.script.Scripts;
+import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.RequestIds;
@@ -25,11 +25,11 @@ public final class WritePath {
     public final InternalWrites internal;
     public final DeferredWrites deferred;
     public final Committer committer;
-    public final Scripts scripts;
+    public final CommandEngine engine;
     public final LargeReplies largeReplies;
     public final MaintenanceLocks maintenanceLocks = new MaintenanceLocks();
     public final LongOperations longOperations;
-    public final MultiKeyWrites multiKey;
+    public final CommandRunner commands;
     public final WriteGroups groups;
     public final Writes single;
 
@@ -54,10 +54,10 @@ public final class WritePath {
         deferred = new DeferredWrites(rows, log, internal, bounds);
         committer = new Committer(
                 log, admission, requestIds, replyCache, messages, internal, reads, replies);
-        scripts = new Scripts(bounds, ports.memory());
+        engine = new CommandEngine(bounds, ports.memory());
         largeReplies = new LargeReplies(ports.memory(), ports.journal());
         longOperations = new LongOperations(ports, bounds, rows, views, clock, replies, committer);
-        multiKey = new MultiKeyWrites(
+        commands = new CommandRunner(
                 rows,
                 committer,
                 messages,
@@ -66,12 +66,12 @@ public final class WritePath {
                 clock,
                 bounds,
                 largeReplies,
-                scripts,
+                engine,
                 longOperations,
                 accessTimes);
-        longOperations.writeWith(multiKey);
-        groups = new WriteGroups(multiKey, committer, accessTimes);
-        single = new Writes(rows, committer, internal, multiKey, replies, clock);
+        longOperations.writeWith(commands);
+        groups = new WriteGroups(commands, committer, accessTimes);
+        single = new Writes(rows, committer, internal, commands, replies, clock);
     }
 
     /**
@@ -90,7 +90,7 @@ public final class WritePath {
     }
 
     public void tick(long now) {
-        scripts.shrinkCache();
+        engine.scripts().shrinkCache();
         largeReplies.tick(now);
         longOperations.checkPending(now);
     }

@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates a write on its primary, and passes the result to the {@link Committer}. A verb with one key, such as the PUT
- * that a plain SET becomes, needs only that key's row, unless its string is paged. Everything else goes to {@link MultiKeyWrites}.
+ * that a plain SET becomes, needs only that key's row, unless its string is paged. Everything else goes to {@link CommandRunner}.
  */
 public final class Writes {
 
     private final Rows rows;
     private final Committer committer;
     private final InternalWrites internal;
-    private final MultiKeyWrites multiKey;
+    private final CommandRunner commands;
     private final OperationReplies replies;
     private final ClusterClock clock;
     private @Nullable StringLimits strings;
@@ -37,13 +37,13 @@ public final class Writes {
             Rows rows,
             Committer committer,
             InternalWrites internal,
-            MultiKeyWrites multiKey,
+            CommandRunner commands,
             OperationReplies replies,
             ClusterClock clock) {
         this.rows = rows;
         this.committer = committer;
         this.internal = internal;
-        this.multiKey = multiKey;
+        this.commands = commands;
         this.replies = replies;
         this.clock = clock;
     }
@@ -62,8 +62,8 @@ public final class Writes {
         if (!committer.admitRequestId(now, write, role, previous, id)) {
             return;
         }
-        if (Operation.isMultiKey(request) || needsPages(request, previous, id)) {
-            multiKey.execute(
+        if (Operation.isBuffered(request) || needsPages(request, previous, id)) {
+            commands.execute(
                     now,
                     write,
                     role,
@@ -82,7 +82,7 @@ public final class Writes {
     /** The limits change only once, when the cluster's format gets paged strings. */
     private StringLimits strings() {
         if (strings == null || !strings.mayPage()) {
-            strings = multiKey.stringLimits();
+            strings = commands.stringLimits();
         }
         return strings;
     }

@@ -1,4 +1,4 @@
-/** Writes and multi-key operations on the primary, from admission to the slot's log. */
+/** Evaluates commands and writes on the primary, and appends their changes to the slot's log. */
 @NullMarked
 package io.ringkv.node.core.execution.write;
 

@@ -166,8 +166,8 @@ public record Operation(
         return request.writes();
     }
 
-    /** Whether the request is evaluated against several rows of its slot, and written as one log entry. */
-    public static boolean isMultiKey(Request request) {
+    /** Whether the request is evaluated on a buffer of rows, unlike a verb that reads or writes a single row. */
+    public static boolean isBuffered(Request request) {
         return switch (request.verb()) {
             case BATCH, CALL, EVAL, COPY, RENAME -> true;
             default -> false;

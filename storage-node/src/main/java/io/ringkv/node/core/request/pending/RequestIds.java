@@ -154,7 +154,7 @@ public final class RequestIds {
 
     /** Builds the reply to a retry from the original result. */
     public Reply replayReply(Operation operation, StoredRequestId original, @Nullable Row newest) {
-        if (Operation.isMultiKey(operation.request())
+        if (Operation.isBuffered(operation.request())
                 != (original.result() == RequestResult.REPLIED)) {
             return refused(REUSED_ID);
         }
@@ -165,12 +165,12 @@ public final class RequestIds {
             case DELETED -> ok.with("v", version).with("existed", "1");
             case NOTHING_TO_DELETE -> ok.with("existed", "0");
             case CONFLICT -> refused(operation, conflictingVersion(operation, original, newest));
-            case REPLIED -> replayMultiKey(operation.request(), original);
+            case REPLIED -> replayStoredReply(operation.request(), original);
         };
     }
 
-    /** Builds the reply to a retry of a multi-key operation. */
-    public static Reply replayMultiKey(Request retry, StoredRequestId original) {
+    /** Builds the reply to a retry of a buffered operation. */
+    public static Reply replayStoredReply(Request retry, StoredRequestId original) {
         Reply stored = original.result() == RequestResult.REPLIED
                 ? StoredReply.forRetry(retry, original)
                 : null;

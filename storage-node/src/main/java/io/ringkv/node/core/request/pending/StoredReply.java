@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The reply of a multi-key operation, stored under its request id, since the rows cannot reproduce it (rule G5). */
+/** The reply of a buffered operation, stored under its request id, since the rows cannot reproduce it (rule G5). */
 public final class StoredReply {
     /** Limited, because a slot keeps such replies until their sessions expire. */
     public static final int BYTES_MAX = 64 << 10;

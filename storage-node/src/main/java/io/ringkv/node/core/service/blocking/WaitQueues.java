@@ -151,7 +151,7 @@ public final class WaitQueues implements WaiterGate {
             return runUnlessTorn(attempt, role);
         }
         Args args = Args.of(attempt.request());
-        OperationRows rows = requests.writes.multiKey.peek(now, role);
+        OperationRows rows = requests.writes.commands.peek(now, role);
         Keyspace keys = keyspace(rows);
         List<Queue> wanted = new ArrayList<>(1);
         Args resolved;
@@ -324,7 +324,7 @@ public final class WaitQueues implements WaiterGate {
     private long available(long now, Queue queue) {
         try {
             return queue.need.available(
-                    keyspace(requests.writes.multiKey.peek(now, queue.role)), queue.key.bytes());
+                    keyspace(requests.writes.commands.peek(now, queue.role)), queue.key.bytes());
         } catch (RespException e) {
             return queue.need.failsWaiters() ? Long.MAX_VALUE : 0;
         } catch (DamagedCollectionException e) {

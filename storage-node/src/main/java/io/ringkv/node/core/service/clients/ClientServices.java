@@ -98,7 +98,7 @@ public final class ClientServices implements StatsSource {
         this.trackedKeys = new TrackedKeys(
                 network,
                 roles,
-                requests.writes.multiKey::newestRow,
+                requests.writes.commands::newestRow,
                 ports.memory(),
                 this::invalidateLocal,
                 expiries::expirePromptly);
@@ -108,7 +108,7 @@ public final class ClientServices implements StatsSource {
         replies.sendLocalRepliesTo(blocked::onReply);
         replies.filterScriptReplies(caches::trackScripts);
         replies.onBatchExecuted(this::executed);
-        requests.writes.multiKey.admitWaitersWith(waitQueues);
+        requests.writes.commands.admitWaitersWith(waitQueues);
         requests.writes.log.onKeyChanged(this::keyChanged, this::isWatched);
         requests.writes.internal.onFlush(flushed -> allKeysChanged());
         broker.subscribers().invalidateWith(caches::send);

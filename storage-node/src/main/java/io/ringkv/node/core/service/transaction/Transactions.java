@@ -7,7 +7,7 @@ import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.StatsSource;
-import io.ringkv.node.core.execution.script.Scripts;
+import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
@@ -92,7 +92,7 @@ public final class Transactions implements StatsSource {
                         scans,
                         ports.background(),
                         ports.memory(),
-                        new Scripts(config.bounds(), ports.memory()),
+                        new CommandEngine(config.bounds(), ports.memory()),
                         requests.writes.messages,
                         views,
                         peers,

@@ -4,7 +4,7 @@ import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.buffer.WorkingMemory;
 import io.ringkv.node.core.execution.write.BackgroundAudience;
-import io.ringkv.node.core.execution.write.MultiKeyEvaluator;
+import io.ringkv.node.core.execution.write.CommandEvaluator;
 import io.ringkv.node.core.execution.write.ScriptKill;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.storage.rows.Key;
@@ -267,7 +267,7 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
                 return slots.tooLarge();
             }
             return stores.values().stream().anyMatch(RowKeyStore::isOutOfMemory)
-                    ? MultiKeyEvaluator.outOfMemory(limits)
+                    ? CommandEvaluator.outOfMemory(limits)
                     : null;
         }
 

@@ -3,7 +3,7 @@ package io.ringkv.node.core.service.transaction.manager;
 import io.ringkv.node.core.cluster.peer.MessageLimit;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.buffer.OperationRows;
-import io.ringkv.node.core.execution.write.MultiKeyEvaluator;
+import io.ringkv.node.core.execution.write.CommandEvaluator;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.RequestIds;
 import io.ringkv.node.port.Background;
@@ -110,7 +110,7 @@ final class Evaluator {
                         .findResult(transaction.firstKey, transaction.id);
         return stored == null
                 ? transaction.earlierReply
-                : RequestIds.replayMultiKey(transaction.request, stored);
+                : RequestIds.replayStoredReply(transaction.request, stored);
     }
 
     /** Returns null if the transaction was stopped. */
@@ -129,10 +129,10 @@ final class Evaluator {
             }
             if (transaction.request.hasScript()) {
                 // A script with random keys would otherwise miss new ones in every pass.
-                services.scripts().seedRandom(transaction.seed);
+                services.engine().scripts().seedRandom(transaction.seed);
             }
             Reply reply =
-                    MultiKeyEvaluator.evaluate(transaction.request, store, services.scripts(), run);
+                    CommandEvaluator.evaluate(transaction.request, store, services.engine(), run);
             // The intents are a second copy of the changes.
             long changedBytes = 0;
             for (OperationRows rows : store.allRows()) {

@@ -4,7 +4,7 @@ import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
-import io.ringkv.node.core.execution.script.Scripts;
+import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.execution.write.UncommittedMessages;
 import io.ringkv.node.core.service.scan.Scans;
 import io.ringkv.node.core.service.transaction.participant.Participant;
@@ -13,7 +13,7 @@ import io.ringkv.node.core.service.transaction.participant.TransactionLog;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.memory.MemoryAccount;
 
-/** What all batches of a transaction manager share. Only one thread at a time uses the scripts. */
+/** What all batches of a transaction manager share. Only one thread at a time uses the engine. */
 public record ManagerServices(
         NodeConfig config,
         TransactionLog log,
@@ -25,7 +25,7 @@ public record ManagerServices(
         Scans scans,
         Background background,
         MemoryAccount memory,
-        Scripts scripts,
+        CommandEngine engine,
         UncommittedMessages messages,
         DurableView views,
         Peers peers,

@@ -156,7 +156,7 @@ public final class RowFetcher {
             each.earlierReply = refusal != null
                     ? refusal
                     : stored.length > 0
-                            ? RequestIds.replayMultiKey(
+                            ? RequestIds.replayStoredReply(
                                     each.request, StoredRequestId.decode(stored))
                             : requestIds.validateNew(now, id);
         }

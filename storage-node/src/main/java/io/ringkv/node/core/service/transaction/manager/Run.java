@@ -8,7 +8,7 @@ import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.buffer.WriteSize;
-import io.ringkv.node.core.execution.script.ScriptBudget;
+import io.ringkv.node.core.execution.script.ExecutionBudget;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** One run of a transaction: what it has read and written in each slot. Its subclasses get the missing rows. */
-abstract class Run implements ScriptBudget {
+abstract class Run implements ExecutionBudget {
     final Transaction transaction;
     final LockedSlots slots;
     final OperationLimits limits;

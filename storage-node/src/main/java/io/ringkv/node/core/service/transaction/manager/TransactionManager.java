@@ -128,7 +128,7 @@ public final class TransactionManager implements StatsSource {
         hasChanged = true;
         closeGroup();
         if (batch == null) {
-            services.scripts().shrinkCache();
+            services.engine().scripts().shrinkCache();
         }
         PrimaryRole role = services.log().role();
         boolean canCommit = role != null

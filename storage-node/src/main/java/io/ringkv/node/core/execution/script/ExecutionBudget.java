@@ -1,8 +1,8 @@
 package io.ringkv.node.core.execution.script;
 
-/** Limits how long a script may run, and how much memory it gets. */
-public interface ScriptBudget {
-    /** Whether the script has to stop. The interpreter checks this every few thousand instructions. */
+/** Limits how long a command or script may run, and how much memory it gets. */
+public interface ExecutionBudget {
+    /** Whether the operation has to stop. The Lua interpreter checks this every few thousand instructions. */
     boolean isExhausted();
 
     /** Accounts for a command that the script called, with the size of its arguments and its reply. */

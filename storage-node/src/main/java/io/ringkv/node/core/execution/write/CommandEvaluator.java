@@ -10,8 +10,8 @@ import io.ringkv.node.core.execution.buffer.Staging;
 import io.ringkv.node.core.execution.buffer.VerbExecutor;
 import io.ringkv.node.core.execution.buffer.WatchPosition;
 import io.ringkv.node.core.execution.buffer.WriteSize;
-import io.ringkv.node.core.execution.script.ScriptBudget;
-import io.ringkv.node.core.execution.script.Scripts;
+import io.ringkv.node.core.execution.script.CommandEngine;
+import io.ringkv.node.core.execution.script.ExecutionBudget;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.protocol.ErrorCode;
@@ -39,11 +39,10 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Evaluates multi-key operations (batches, scripts, Redis commands, COPY and RENAME), each atomically and
- * at one timestamp. An evaluation needs only the operation's own rows and script engine, so it can also run outside the
- * event loop.
+ * Evaluates Redis commands, scripts, batches, COPY and RENAME, each atomically and at one timestamp. An evaluation needs
+ * only the operation's own rows and engine, so it can also run outside the event loop.
  */
-public final class MultiKeyEvaluator {
+public final class CommandEvaluator {
     /** A node that decodes the reply to a batch needs this much for each part. */
     private static final int PART_REPLY_BYTES = 128;
 
@@ -98,15 +97,15 @@ public final class MultiKeyEvaluator {
         }
     }
 
-    private final Scripts scripts;
-    private final ScriptBudget budget;
+    private final CommandEngine engine;
+    private final ExecutionBudget budget;
 
     /** The database that the batch has selected. */
     private OperationStore store;
 
-    private MultiKeyEvaluator(OperationStore store, Scripts scripts, ScriptBudget budget) {
+    private CommandEvaluator(OperationStore store, CommandEngine engine, ExecutionBudget budget) {
         this.store = store;
-        this.scripts = scripts;
+        this.engine = engine;
         this.budget = budget;
     }
 
@@ -119,8 +118,8 @@ public final class MultiKeyEvaluator {
             Operation operation,
             boolean mayLeaveSlot,
             OperationRows operationRows,
-            Scripts scripts,
-            ScriptBudget budget) {
+            CommandEngine engine,
+            ExecutionBudget budget) {
         Request request = operation.request();
         if (request.has(Option.WAITER) && !request.isIn(operation.slot())) {
             return new Decision(operationRows, LEFT_SLOT);
@@ -131,9 +130,9 @@ public final class MultiKeyEvaluator {
         }
         try {
             if (operationRows.limits().inBackground() && mayReplyInChunks(request)) {
-                return joinedIfShort(store, scripts.callInChunks(request, store));
+                return joinedIfShort(store, engine.callInChunks(request, store));
             }
-            return new Decision(operationRows, evaluate(request, store, scripts, budget));
+            return new Decision(operationRows, evaluate(request, store, engine, budget));
         } catch (StoppedException e) {
             if (store.hasLeftSlot()) {
                 return new Decision(operationRows, LEFT_SLOT);
@@ -150,12 +149,12 @@ public final class MultiKeyEvaluator {
      * {@link StoppedException} if the budget or the store has stopped the operation.
      */
     public static Reply evaluate(
-            Request request, OperationStore store, Scripts scripts, ScriptBudget budget) {
+            Request request, OperationStore store, CommandEngine engine, ExecutionBudget budget) {
         if (request.isLarge() && !store.limits().inBackground()) {
             throw new StoppedException();
         }
-        MultiKeyEvaluator evaluator =
-                new MultiKeyEvaluator(store, scripts, new SizeLimitedBudget(store, budget));
+        CommandEvaluator evaluator =
+                new CommandEvaluator(store, engine, new SizeLimitedBudget(store, budget));
         try {
             Reply reply = request.verb() == Verb.BATCH
                     ? evaluator.batch(request)
@@ -207,8 +206,8 @@ public final class MultiKeyEvaluator {
     }
 
     /** Stops a script as soon as it has written too much, so that it cannot exhaust the memory. */
-    private record SizeLimitedBudget(OperationStore store, ScriptBudget budget)
-            implements ScriptBudget {
+    private record SizeLimitedBudget(OperationStore store, ExecutionBudget budget)
+            implements ExecutionBudget {
         @Override
         public boolean isExhausted() {
             return budget.isExhausted();
@@ -231,14 +230,14 @@ public final class MultiKeyEvaluator {
     private Reply run(Request request) {
         return switch (request.verb()) {
             case CALL -> call(request);
-            case EVAL -> scripts.run(request, store, budget);
+            case EVAL -> engine.scripts().run(request, store, budget);
             default -> VerbExecutor.execute(request, store);
         };
     }
 
     /** A blocking read of several slots that finds nothing learns where to wait from, as from a wait queue. */
     private Reply call(Request request) {
-        Reply reply = scripts.call(request, store);
+        Reply reply = engine.call(request, store);
         if (request.writes()
                 || !request.has(Option.WAITER)
                 || !request.has(Option.CROSS_SLOT)

@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Multi-key operations on keys of one slot, such as {@code {user:alice}a}. */
-class MultiKeyEvaluatorTest {
+class CommandEvaluatorTest {
     private static final String ID = "--request-id=1700000000000-a-";
 
     private final ScriptedPrimary primary = ScriptedPrimary.create();

@@ -9,7 +9,7 @@ import io.ringkv.node.core.execution.buffer.NewestRows;
 import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.SlotLogPosition;
-import io.ringkv.node.core.execution.script.Scripts;
+import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.execution.script.TimeSliceBudget;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.Operation;
@@ -31,10 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.BiConsumer;
 
-/**
- * Evaluates multi-key operations, on the event loop or in the background, and passes their results to the {@link Committer}.
- */
-public final class MultiKeyWrites {
+/** Runs the {@link CommandEvaluator} on the event loop or in the background, and passes its results to the {@link Committer}. */
+public final class CommandRunner {
     /** The reply to a blocked client's pop is also stored and replicated. */
     private static final int COPIES_PER_POP = 8;
 
@@ -47,14 +45,14 @@ public final class MultiKeyWrites {
     private final NodeBounds bounds;
 
     private final LargeReplies largeReplies;
-    private final Scripts scripts;
+    private final CommandEngine engine;
     private final LongOperations longOperations;
     private final AccessTimes accessTimes;
     private final BulkWrites bulkWrites = new BulkWrites();
     private WaiterGate waiterGate = (now, attempt, role) -> WaiterGate.Admission.RUN;
     private BiConsumer<Operation, PrimaryRole> onLeftSlot = (operation, role) -> {};
 
-    MultiKeyWrites(
+    CommandRunner(
             Rows rows,
             Committer committer,
             Audience audience,
@@ -63,7 +61,7 @@ public final class MultiKeyWrites {
             ClusterClock clock,
             NodeBounds bounds,
             LargeReplies largeReplies,
-            Scripts scripts,
+            CommandEngine engine,
             LongOperations longOperations,
             AccessTimes accessTimes) {
         this.rows = rows;
@@ -74,7 +72,7 @@ public final class MultiKeyWrites {
         this.clock = clock;
         this.bounds = bounds;
         this.largeReplies = largeReplies;
-        this.scripts = scripts;
+        this.engine = engine;
         this.longOperations = longOperations;
         this.accessTimes = accessTimes;
     }
@@ -92,7 +90,7 @@ public final class MultiKeyWrites {
                         now,
                         operation,
                         role,
-                        new MultiKeyEvaluator.Decision(peek(now, role), Reply.conflict()));
+                        new CommandEvaluator.Decision(peek(now, role), Reply.conflict()));
             }
             if (admission != WaiterGate.Admission.RUN) {
                 return;
@@ -115,7 +113,7 @@ public final class MultiKeyWrites {
             if (committer.findsStoreFull(operation, role)) {
                 operationRows.markFull();
             }
-            MultiKeyEvaluator.Decision decision = evaluateNow(operation, operationRows);
+            CommandEvaluator.Decision decision = evaluateNow(operation, operationRows);
             if (decision != null) {
                 finish(now, operation, role, decision);
                 return;
@@ -146,8 +144,8 @@ public final class MultiKeyWrites {
         return bounds.strings(views.view().format());
     }
 
-    Scripts scripts() {
-        return scripts;
+    CommandEngine engine() {
+        return engine;
     }
 
     Audience audience() {
@@ -178,14 +176,14 @@ public final class MultiKeyWrites {
     }
 
     /** Returns null if the operation exceeds its time slice. */
-    private MultiKeyEvaluator.@Nullable Decision evaluateNow(
+    private CommandEvaluator.@Nullable Decision evaluateNow(
             Operation operation, OperationRows operationRows) {
         try {
-            return MultiKeyEvaluator.evaluate(
+            return CommandEvaluator.evaluate(
                     operation,
                     mayLeaveSlot(operation),
                     operationRows,
-                    scripts,
+                    engine,
                     new TimeSliceBudget());
         } catch (StoppedException e) {
             return null;
@@ -197,7 +195,7 @@ public final class MultiKeyWrites {
      * its time slice, because only the primary can keep the slot unchanged for longer.
      */
     public @Nullable Reply readReplica(long now, Operation operation, Rules rules) {
-        MultiKeyEvaluator.Decision decision = evaluateNow(
+        CommandEvaluator.Decision decision = evaluateNow(
                 operation,
                 newRows(
                         new SlotLogPosition(operation.slot(), 0, 0, Version.NONE, rules),
@@ -206,7 +204,7 @@ public final class MultiKeyWrites {
     }
 
     private void finish(
-            long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision) {
+            long now, Operation operation, PrimaryRole role, CommandEvaluator.Decision decision) {
         if (decision.hasLeftSlot()) {
             onLeftSlot.accept(operation, role);
             return;
@@ -227,7 +225,7 @@ public final class MultiKeyWrites {
                 accessTimes.recordAccess(now, key);
             }
         }
-        if (operation.isWrite() && !Operation.isMultiKey(operation.request())) {
+        if (operation.isWrite() && !Operation.isBuffered(operation.request())) {
             Row previous = rows.findReplaced(operation.slot(), operation.key());
             committer.commitPagedChange(operation, role, previous, decision);
         } else if (operation.isWrite()) {
@@ -245,7 +243,7 @@ public final class MultiKeyWrites {
      * write.
      */
     public void writeIfPossible(
-            long now, Operation operation, PrimaryRole role, MultiKeyEvaluator.Decision decision) {
+            long now, Operation operation, PrimaryRole role, CommandEvaluator.Decision decision) {
         if (!operation.isWrite() || committer.admit(now, operation, role)) {
             finish(now, operation, role, decision);
         }

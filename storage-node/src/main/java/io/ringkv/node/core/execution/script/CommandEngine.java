@@ -1,0 +1,48 @@
+package io.ringkv.node.core.execution.script;
+
+import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.CommandExecutor;
+import io.ringkv.redis.command.KeyStore;
+import io.ringkv.redis.tree.PageBuffer;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/**
+ * Executes Redis commands and Lua scripts against the keys of an operation. An engine runs one at a time, and compiled
+ * scripts are bound to it, so each thread has its own.
+ */
+public final class CommandEngine {
+    private final CommandExecutor executor;
+    private final Scripts scripts;
+
+    public CommandEngine(NodeBounds bounds, MemoryAccount memory) {
+        executor = new CommandExecutor(bounds.limits());
+        scripts = new Scripts(executor, bounds, memory);
+    }
+
+    public Scripts scripts() {
+        return scripts;
+    }
+
+    /** Executes the command of a {@code CALL} request. */
+    public Reply call(Request request, KeyStore store) {
+        return Reply.ok()
+                .withBlock(executor.execute(Args.of(request), store, Scripts.isResp3(request)));
+    }
+
+    /** See {@link CommandExecutor#executeInGroup}. */
+    public byte @Nullable [] callInGroup(Request request, KeyStore store, PageBuffer pages) {
+        return executor.executeInGroup(Args.of(request), store, pages, Scripts.isResp3(request));
+    }
+
+    /** Like {@link #call}, for a reply of any length. */
+    public List<byte[]> callInChunks(Request request, KeyStore store) {
+        return executor.executeInChunks(Args.of(request), store, Scripts.isResp3(request));
+    }
+}
