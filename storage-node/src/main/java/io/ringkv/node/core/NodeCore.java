@@ -305,17 +305,32 @@ public final class NodeCore implements Actor, DiskEvents {
     }
 
     /**
-     * Flushes the work of this event loop turn: to the disk, then to the peers, and only then the replies that depend
-     * on both.
+     * Ends an event loop turn. The first three phases append records, so that the fourth sends them in one message per
+     * peer and stores them in one batch. Replies depend on both, and so come after that.
      */
     @Override
     public void endTurn(long now) {
+        runReadyRequests(now);
+        recoverSlots(now);
+        continueLongWork(now);
+        replicateAndStore(now);
+        completeRequests(now);
+        advanceTermChanges(now);
+        flushFrames();
+    }
+
+    /** Client requests run first, because their writes wake blocked clients. */
+    private void runReadyRequests(long now) {
         parts.rows.shrinkCache(now);
         parts.requests.beginTurnEnd(now);
         parts.clients.beginTurnEnd(now);
         parts.scans.beginTurnEnd(now);
         parts.backups.beginTurnEnd(now);
         parts.subscriptions.beginTurnEnd(now);
+    }
+
+    /** A slot that starts serving restores its deferred rows and its locks before its waiting requests run. */
+    private void recoverSlots(long now) {
         parts.stagedTransfers.endTurn();
         parts.transferInstaller.endTurn();
         parts.termRecovery.endTurn(now);
@@ -327,25 +342,45 @@ public final class NodeCore implements Actor, DiskEvents {
             parts.transactions.startServing(now, serving);
             parts.data.startServing(now, serving);
         }
+    }
+
+    /** Maintenance runs last, because its rate follows the rows that have been written. */
+    private void continueLongWork(long now) {
         parts.transactions.beginTurnEnd(now);
         parts.requests.continueLargeWrites(now);
         if (parts.maintenance.endTurn(now)) {
             parts.data.retryWaiting(now);
         }
+    }
+
+    /** Cached replies follow the records, because a follower accepts them only at the same log position. */
+    private void replicateAndStore(long now) {
         parts.requests.writes.log.endTurn(parts.durableEffects);
         parts.peers.endTurn(now);
         parts.replyCacheSync.endTurn();
         parts.durableEffects.endTurn(now);
+    }
+
+    /** Requests read confirmations, and sends the replies and messages that no longer wait for a quorum. */
+    private void completeRequests(long now) {
         parts.requests.endTurn(now);
         parts.clients.endTurn(now);
         parts.transactions.endTurn(now);
         parts.scans.endTurn(now);
         parts.backups.endTurn(now);
         parts.subscriptions.endTurn(now);
+    }
+
+    /** A handoff or a shutdown waits for requests in flight, which may just have completed. */
+    private void advanceTermChanges(long now) {
         parts.coordinator.reportActive();
         parts.handoff.termSwitch().endTurn(now);
         parts.promotion.termSwitch().endTurn(now);
         shutdown.endTurn(now);
+    }
+
+    /** Any earlier phase may have forwarded a request, or replied to a forwarded one. */
+    private void flushFrames() {
         parts.frameSender.endTurn();
         parts.frameReceiver.endTurn();
     }
