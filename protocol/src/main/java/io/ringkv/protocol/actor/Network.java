@@ -23,14 +23,10 @@ public interface Network extends ClientNetwork {
     }
 
     /** Opens a connection to one shard of the node at this address, which must support format 3. */
-    default long connectToShard(String host, int port, int shard) {
-        throw new UnsupportedOperationException("this process connects to no shards");
-    }
+    long connectToShard(String host, int port, int shard);
 
     /** Opens a connection to another shard of this process. */
-    default long connectInProcess(int shard) {
-        throw new UnsupportedOperationException("this process has no shards");
-    }
+    long connectInProcess(int shard);
 
     /** Sends the reply to the request of this connection and sequence, exactly once, with the request's tag. */
     void sendReply(long connection, long sequence, Reply reply);
@@ -45,9 +41,7 @@ public interface Network extends ClientNetwork {
     void push(long connection, Push push);
 
     /** Queues a message for a client. It is sent after the replies to the client's earlier requests, except for a wait. */
-    default void deliver(long connection, Message message) {
-        throw new UnsupportedOperationException("this process has no subscribers");
-    }
+    void deliver(long connection, Message message);
 
     /** Returns the connections of clients. */
     default List<ClientInfo> clients() {
@@ -78,9 +72,7 @@ public interface Network extends ClientNetwork {
      *
      * @param reason for the log; null to send the pending replies first, and log nothing
      */
-    default void disconnect(long connection, @Nullable String reason) {
-        throw new UnsupportedOperationException("this process has no clients");
-    }
+    void disconnect(long connection, @Nullable String reason);
 
     /** Returns the open connections that speak RESP, with or without those that have sent {@code READONLY}. */
     default List<Long> redisClients(boolean includeReadOnly) {

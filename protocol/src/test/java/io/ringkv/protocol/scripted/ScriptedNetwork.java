@@ -4,6 +4,9 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.message.Message;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -112,6 +115,26 @@ public final class ScriptedNetwork implements Network {
     @Override
     public long unsentBytes(long connection) {
         return unsent;
+    }
+
+    @Override
+    public long connectToShard(String host, int port, int shard) {
+        return connect(host, port);
+    }
+
+    @Override
+    public long connectInProcess(int shard) {
+        return connect("shard", shard);
+    }
+
+    @Override
+    public void deliver(long connection, Message message) {
+        throw new AssertionError("unexpected message on connection " + connection);
+    }
+
+    @Override
+    public void disconnect(long connection, @Nullable String reason) {
+        close(connection);
     }
 
     @Override

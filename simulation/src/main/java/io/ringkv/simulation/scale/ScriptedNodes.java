@@ -13,9 +13,12 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.PushEncoder;
 import io.ringkv.protocol.codec.RequestEncoder;
+import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.View;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -227,6 +230,26 @@ final class ScriptedNodes implements Network {
         ByteBuf bytes = Unpooled.buffer();
         PushEncoder.encode(push, bytes);
         pushes.add(bytes.readableBytes());
+    }
+
+    @Override
+    public long connectToShard(String host, int port, int shard) {
+        return connect(host, port);
+    }
+
+    @Override
+    public long connectInProcess(int shard) {
+        throw new IllegalStateException("a coordinator has no shards");
+    }
+
+    @Override
+    public void deliver(long connection, Message message) {
+        throw new IllegalStateException("a coordinator has no pub/sub clients");
+    }
+
+    @Override
+    public void disconnect(long connection, @Nullable String reason) {
+        close(connection);
     }
 
     @Override

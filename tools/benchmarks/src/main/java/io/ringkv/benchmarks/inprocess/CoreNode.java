@@ -22,8 +22,11 @@ import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewReplies;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -171,6 +174,26 @@ final class CoreNode implements Network, NodeDisk {
     @Override
     public void push(long connection, Push push) {
         throw new IllegalStateException("no benchmark has subscribers");
+    }
+
+    @Override
+    public long connectToShard(String host, int port, int shard) {
+        throw new IllegalStateException("no benchmark has shards");
+    }
+
+    @Override
+    public long connectInProcess(int shard) {
+        throw new IllegalStateException("no benchmark has shards");
+    }
+
+    @Override
+    public void deliver(long connection, Message message) {
+        throw new IllegalStateException("no benchmark has subscribers");
+    }
+
+    @Override
+    public void disconnect(long connection, @Nullable String reason) {
+        close(connection);
     }
 
     @Override
