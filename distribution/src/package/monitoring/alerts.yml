@@ -149,7 +149,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} refuses requests for lack of memory. kv stats shows what uses it; raise the heap."
+          summary: "{{ $labels.instance }} refuses requests for lack of memory. kv stats --output=table shows what uses it; raise the heap."
       # Put your own target in the place of 0.25 s.
       - alert: RingkvSlowRequests
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(ringkv_request_duration_seconds_bucket[5m]))) > 0.25

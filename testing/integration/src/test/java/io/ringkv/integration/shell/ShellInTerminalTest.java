@@ -273,7 +273,11 @@ class ShellInTerminalTest implements ShellScreenCases {
                             terminal.type("\r");
                             return terminal.screen().contains("kv (degraded)");
                         });
-                terminal.type("put without c\r").expect("OK v=").type("nodes\r").expect("epoch=");
+                terminal.type("put without c\r")
+                        .expect("OK v=")
+                        .type("nodes\r")
+                        .expect("epoch=")
+                        .expect("incoming");
                 String screen = terminal.screen();
                 assertThat(screen.substring(screen.indexOf("health=DEGRADED")))
                         .doesNotContain("unreachable");

@@ -25,7 +25,7 @@ final class BacklogCheck {
                         subject,
                         text + ", and has been growing for " + seconds
                                 + " s; deleted and expired keys still take space",
-                        "check with kv status that every slot has a majority, and with kv stats that"
-                                + " unacknowledged-bytes and slot-lock-oldest-ms stay low");
+                        "check with kv status that every slot has a majority, and with kv stats"
+                                + " --output=table that unacknowledged-bytes and slot-lock-oldest-ms stay low");
     }
 }

@@ -4,6 +4,7 @@ import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.client.command.output.ReportWriter;
+import io.ringkv.client.command.output.TerminalWords;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,8 @@ public abstract class InspectCommand implements Callable<Integer> {
     }
 
     public final void write(Report report) {
-        new ReportWriter(options().streams().out()).write(report, format());
+        Report shown = options().isForPerson() ? TerminalWords.applyTo(report) : report;
+        new ReportWriter(options().streams().out()).write(shown, format());
     }
 
     public final OutputFormat format() {

@@ -7,6 +7,7 @@ import io.ringkv.client.command.cluster.Servers;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.output.OutputFormat;
 import io.ringkv.client.command.output.Report;
+import io.ringkv.client.command.output.Sizes;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
@@ -23,12 +24,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code kv stats}: shows the counters of every node. */
+/** {@code kv stats}: shows a summary, or all counters of every node. */
 @Command(
         name = "stats",
-        description = "Shows the counters of the cluster and of each node: "
-                + "keys, bytes, reads, writes and others.")
+        description = {
+            "Shows the keys, memory and disk space of the cluster and of each node.",
+            "With --output, or in a pipe, shows all counters: reads, writes and many others."
+        })
 public final class StatsCommand extends InspectCommand {
+    private static final Request PROCESS_INFO =
+            Request.builder(Verb.INFO).argument("process").build();
+    private static final String MEMORY = "memory-resident";
+
     /** The totals of the whole cluster. A key counts once, at its primary. */
     private static final Map<String, String> TOTALS = totals();
 
@@ -50,7 +57,11 @@ public final class StatsCommand extends InspectCommand {
             try {
                 HostAndPort address = new HostAndPort(member.host(), member.port());
                 Reply reply = Cluster.throwIfError(cluster.send(Request.of(Verb.STATS), address));
-                byNode.put(member.id(), counters(reply, columns));
+                Map<String, Object> counters = counters(reply, columns);
+                if (options().isForPerson()) {
+                    counters.putAll(counters(cluster.send(PROCESS_INFO, address), columns));
+                }
+                byNode.put(member.id(), counters);
             } catch (KvException e) {
                 warn(FailureMessage.text(e, "the other nodes are shown"));
             }
@@ -59,14 +70,45 @@ public final class StatsCommand extends InspectCommand {
             throw new CommandException(
                     ExitCode.CANNOT_CONNECT, "no node answered; list the nodes with: kv nodes");
         }
+        write(
+                options().isForPerson()
+                        ? summary(byNode, members.size())
+                        : allCounters(byNode, columns));
+        return byNode.size() == members.size() ? ExitCode.OK : ExitCode.CANNOT_CONNECT;
+    }
+
+    private static Report summary(Map<String, Map<String, Object>> byNode, int members) {
+        Report report =
+                new Report("nodes", List.of("node", "keys", "as-primary", "memory", "disk"));
+        report.field("nodes", byNode.size() + (byNode.size() < members ? "/" + members : ""))
+                .field("keys", total(byNode, "keys-primary"))
+                .field("keys-per-node", total(byNode, "keys") / byNode.size());
+        // Only Linux reports the resident memory.
+        if (total(byNode, MEMORY) > 0) {
+            report.field("memory", Sizes.text(total(byNode, MEMORY)));
+        }
+        report.field("disk", Sizes.text(total(byNode, "bytes-on-disk")));
+        byNode.forEach((node, counters) -> report.row(
+                node,
+                counters.getOrDefault("keys", "-"),
+                counters.getOrDefault("keys-primary", "-"),
+                size(counters, MEMORY),
+                size(counters, "bytes-on-disk")));
+        return report.footer("see all counters with: kv stats --output=table");
+    }
+
+    private static String size(Map<String, Object> counters, String name) {
+        return counters.get(name) instanceof Long bytes ? Sizes.text(bytes) : "-";
+    }
+
+    private Report allCounters(Map<String, Map<String, Object>> byNode, List<String> columns) {
         Report report = report(byNode, columns);
         TOTALS.forEach((name, counter) -> {
             if (columns.contains(counter)) {
                 report.field(name, total(byNode, counter));
             }
         });
-        write(format() == OutputFormat.table ? report.transposed("counter") : report);
-        return byNode.size() == members.size() ? ExitCode.OK : ExitCode.CANNOT_CONNECT;
+        return format() == OutputFormat.table ? report.transposed("counter") : report;
     }
 
     private static long total(Map<String, Map<String, Object>> byNode, String counter) {

@@ -74,6 +74,11 @@ public abstract class CommonOptions {
         return given == null ? orElse : given;
     }
 
+    /** Whether the output is for a person, and so may change between releases. A pipe or {@code --output} keeps it stable. */
+    public final boolean isForPerson() {
+        return output == null && context.stdoutIsTerminal();
+    }
+
     /** Returns these options as arguments for another command line. */
     public final List<String> toArguments() {
         List<String> all = new ArrayList<>();
