@@ -13,6 +13,7 @@ public final class BatchResults {
         this.replies = List.copyOf(replies);
     }
 
+    /** Returns the number of requests in the batch. */
     public int size() {
         return replies.size();
     }

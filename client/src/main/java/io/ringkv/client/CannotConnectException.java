@@ -8,6 +8,7 @@ import io.ringkv.protocol.ErrorClass;
 public final class CannotConnectException extends KvException {
     private static final long serialVersionUID = 1;
 
+    /** Creates an exception with the code {@code UNREACHABLE}. */
     public CannotConnectException(String text) {
         super(ErrorClass.RETRY, "UNREACHABLE", text);
     }

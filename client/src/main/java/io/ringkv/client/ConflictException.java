@@ -8,6 +8,7 @@ public final class ConflictException extends RuntimeException {
 
     private final transient Version found;
 
+    /** Creates an exception for a key at this version; {@link Version#NONE} stands for an absent key. */
     public ConflictException(Version found) {
         super(found.isNone() ? "the key is absent" : "the key is at version " + found);
         this.found = found;

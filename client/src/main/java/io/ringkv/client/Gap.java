@@ -13,6 +13,7 @@ public final class Gap {
         this.database = database;
     }
 
+    /** Whether a delete of this key may have been missed. */
     public boolean covers(byte[] key) {
         return slots.contains(Slots.of(database, key));
     }

@@ -34,6 +34,7 @@ public enum Health {
         return about + item.line().text();
     }
 
+    /** Returns the exit code of {@code kv status}: 0 if healthy, 1 if degraded, and 2 if unavailable. */
     public int exitCode() {
         return switch (this) {
             case HEALTHY -> 0;

@@ -12,6 +12,7 @@ public class KvException extends RuntimeException {
     private final ErrorClass errorClass;
     private final String code;
 
+    /** Creates an exception from the three parts of an error reply. */
     public KvException(ErrorClass errorClass, String code, String text) {
         super(text);
         this.errorClass = errorClass;

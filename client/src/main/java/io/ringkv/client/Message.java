@@ -15,6 +15,7 @@ public final class Message {
         this.push = push;
     }
 
+    /** Returns the name of the channel, decoded as UTF-8. */
     public String channel() {
         return new String(ChangeSubscriber.key(push), StandardCharsets.UTF_8);
     }
@@ -24,6 +25,7 @@ public final class Message {
         return Optional.ofNullable(push.field("pattern"));
     }
 
+    /** Returns a copy of the payload. */
     public byte[] bytes() {
         return Objects.requireNonNull(push.block()).clone();
     }

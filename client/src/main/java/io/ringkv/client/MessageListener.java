@@ -6,6 +6,7 @@ package io.ringkv.client;
  */
 @FunctionalInterface
 public interface MessageListener {
+    /** Called for each message, one at a time. An exception ends the subscription. */
     void received(Message message);
 
     /** Called when the connection is lost, and for each failed attempt to subscribe again. The client keeps retrying. */

@@ -28,11 +28,20 @@ import java.util.concurrent.CompletableFuture;
  * A thread-safe client of one cluster. It has its own I/O thread, which also completes the futures, so actions chained
  * to them must not block.
  *
+ * <pre>{@code
+ * try (RingKvClient client = RingKvClient.connect("127.0.0.1:5000")) {
+ *     client.put("city", "Zurich").join();
+ *     String city = client.get("city").join().orElseThrow().text();
+ *     long fields = client.call("HSET", "user:1", "name", "Ada").join().integer();
+ * }
+ * }</pre>
+ *
  * <p>Failures are {@link KvException}s. A write with an unknown outcome fails with its subclass {@link
  * UnknownOutcomeException}. An unmet condition is not a failure of the cluster: it causes a {@link ConflictException},
  * which is not a {@code KvException}.
  */
 public final class RingKvClient implements AutoCloseable {
+    /** How long a request is tried, including all retries, unless it has a timeout of its own. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
     private final ClientLoop loop;
@@ -53,13 +62,21 @@ public final class RingKvClient implements AutoCloseable {
         return connect("java", servers);
     }
 
-    /** @param servers such as {@code 10.0.0.1:5001,10.0.0.2:5001}, as in {@code KV_SERVER} */
+    /**
+     * Like {@link #connect(List)}, for comma-separated addresses.
+     *
+     * @param servers such as {@code 10.0.0.1:5001,10.0.0.2:5001}, as in {@code KV_SERVER}
+     */
     public static RingKvClient connect(String servers) {
         return connect(
                 Arrays.stream(servers.split(",", -1)).map(HostAndPort::parse).toList());
     }
 
-    /** @param name shown to the servers: letters, digits and {@code -} */
+    /**
+     * Like {@link #connect(List)}, with a name for the client.
+     *
+     * @param name shown to the servers: letters, digits and {@code -}
+     */
     public static RingKvClient connect(String name, List<HostAndPort> servers) {
         return connect(name, servers, null);
     }
@@ -83,8 +100,7 @@ public final class RingKvClient implements AutoCloseable {
     }
 
     /**
-     * Returns a client for one of databases 0–15. It shares this client's connections, and is closed with it. In
-     * databases 1–15, a batch may use any keys.
+     * Returns a client for one of databases 0–15. It shares this client's connections, and is closed with it.
      */
     public RingKvClient database(int number) {
         if (number < 0 || number >= Slots.DATABASES) {
@@ -104,11 +120,12 @@ public final class RingKvClient implements AutoCloseable {
         return put(utf8(key), utf8(value), options);
     }
 
+    /** Writes a value, and removes the key's expiry. Completes once a majority of the replicas has the write. */
     public CompletableFuture<Written> put(byte[] key, byte[] value) {
         return put(key, value, WriteOptions.DEFAULT);
     }
 
-    /** Fails with {@link ConflictException} if the options have a condition that does not hold. */
+    /** Writes a value. Fails with {@link ConflictException} if the options have a condition that does not hold. */
     public CompletableFuture<Written> put(byte[] key, byte[] value, WriteOptions options) {
         return write(Requests.write(Verb.PUT, key, options).value(value).build(), options)
                 .thenApply(Replies::written);
@@ -126,10 +143,15 @@ public final class RingKvClient implements AutoCloseable {
         return get(utf8(key));
     }
 
+    /** Reads a key with the default options, and so sees every write that was acknowledged before. */
     public CompletableFuture<Optional<Value>> get(byte[] key) {
         return get(key, ReadOptions.DEFAULT);
     }
 
+    /**
+     * Reads a key, and completes with an empty result if it is absent. If the key holds a collection, the future fails
+     * with a {@link KvException} whose code is {@code WRONG_TYPE}.
+     */
     public CompletableFuture<Optional<Value>> get(byte[] key, ReadOptions options) {
         return read(Verb.GET, key, options).thenApply(Replies::value);
     }
@@ -139,6 +161,7 @@ public final class RingKvClient implements AutoCloseable {
         return exists(utf8(key));
     }
 
+    /** Tests whether a key exists, without transferring its value. */
     public CompletableFuture<Boolean> exists(byte[] key) {
         return read(Verb.EXISTS, key, ReadOptions.DEFAULT).thenApply(Replies::exists);
     }
@@ -148,11 +171,12 @@ public final class RingKvClient implements AutoCloseable {
         return delete(utf8(key));
     }
 
+    /** Deletes a key, and completes with true if it existed. */
     public CompletableFuture<Boolean> delete(byte[] key) {
         return delete(key, WriteOptions.DEFAULT);
     }
 
-    /** Completes with true if there was a value to delete. */
+    /** Deletes a key if the condition of the options holds, and completes with true if it existed. */
     public CompletableFuture<Boolean> delete(byte[] key, WriteOptions options) {
         return write(Requests.write(Verb.DELETE, key, options).build(), options)
                 .thenApply(Replies::deleted);
@@ -168,10 +192,12 @@ public final class RingKvClient implements AutoCloseable {
         return increment(utf8(key), by);
     }
 
+    /** Increments a counter by 1; see {@link #increment(byte[], long, WriteOptions)}. */
     public CompletableFuture<Long> increment(byte[] key) {
         return increment(key, 1);
     }
 
+    /** Like {@link #increment(byte[], long, WriteOptions)}, with the default options. */
     public CompletableFuture<Long> increment(byte[] key, long by) {
         return increment(key, by, WriteOptions.DEFAULT);
     }
@@ -191,6 +217,7 @@ public final class RingKvClient implements AutoCloseable {
         return append(utf8(key), utf8(text));
     }
 
+    /** Like {@link #append(byte[], byte[], WriteOptions)}, with the default options. */
     public CompletableFuture<Long> append(byte[] key, byte[] text) {
         return append(key, text, WriteOptions.DEFAULT);
     }
@@ -209,6 +236,7 @@ public final class RingKvClient implements AutoCloseable {
         return expire(utf8(key), timeToLive);
     }
 
+    /** Like {@link #expire(byte[], Duration, WriteOptions)}, with the default options. */
     public CompletableFuture<Boolean> expire(byte[] key, Duration timeToLive) {
         return expire(key, timeToLive, WriteOptions.DEFAULT);
     }
@@ -226,6 +254,7 @@ public final class RingKvClient implements AutoCloseable {
         return persist(utf8(key));
     }
 
+    /** Like {@link #persist(byte[], WriteOptions)}, with the default options. */
     public CompletableFuture<Boolean> persist(byte[] key) {
         return persist(key, WriteOptions.DEFAULT);
     }
@@ -241,7 +270,11 @@ public final class RingKvClient implements AutoCloseable {
         return apply(batch, WriteOptions.DEFAULT);
     }
 
-    /** @param options the level, timeout and request id of the whole batch; conditions are set on its requests */
+    /**
+     * Executes the requests of a batch atomically. If a condition fails, so does the future, and nothing is written.
+     *
+     * @param options the level, timeout and request id of the whole batch; conditions are set on its requests
+     */
     public CompletableFuture<BatchResults> apply(Batch batch, WriteOptions options) {
         return write(batch.request(options), options).thenApply(Replies::batch);
     }
@@ -279,6 +312,8 @@ public final class RingKvClient implements AutoCloseable {
     }
 
     /**
+     * Subscribes a listener to the changes since a cursor.
+     *
      * @param cursor where to resume: a cursor that an earlier listener for the same prefix {@linkplain
      *     ChangeListener#reached received}
      */

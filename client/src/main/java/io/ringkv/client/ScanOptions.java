@@ -34,9 +34,11 @@ public record ScanOptions(
         @Nullable String type) {
     private static final int LIMIT = 1_000;
 
+    /** All keys in ascending order, without values, in pages of up to 1,000. */
     public static final ScanOptions ALL =
             new ScanOptions("", null, false, false, LIMIT, "", RingKvClient.DEFAULT_TIMEOUT);
 
+    /** Creates options that select no type. */
     public ScanOptions(
             String prefix,
             @Nullable String pattern,
@@ -48,14 +50,17 @@ public record ScanOptions(
         this(prefix, pattern, backwards, values, limit, cursor, timeout, null);
     }
 
+    /** Like {@link #ALL}, for the keys with a prefix. */
     public static ScanOptions ofPrefix(String prefix) {
         return new ScanOptions(prefix, null, false, false, LIMIT, "", RingKvClient.DEFAULT_TIMEOUT);
     }
 
+    /** Selects only the keys that match a glob pattern, which covers the whole key including the prefix. */
     public ScanOptions matching(String newPattern) {
         return new ScanOptions(prefix, newPattern, backwards, values, limit, cursor, timeout, type);
     }
 
+    /** Returns a copy that scans in descending key order. */
     public ScanOptions reversed() {
         return new ScanOptions(prefix, pattern, true, values, limit, cursor, timeout, type);
     }
@@ -77,10 +82,12 @@ public record ScanOptions(
         return new ScanOptions(prefix, pattern, backwards, true, limit, cursor, timeout, type);
     }
 
+    /** Returns a copy with at most this many keys per page. */
     public ScanOptions withLimit(int newLimit) {
         return new ScanOptions(prefix, pattern, backwards, values, newLimit, cursor, timeout, type);
     }
 
+    /** Returns a copy with this timeout for each page. */
     public ScanOptions withTimeout(Duration newTimeout) {
         return new ScanOptions(prefix, pattern, backwards, values, limit, cursor, newTimeout, type);
     }

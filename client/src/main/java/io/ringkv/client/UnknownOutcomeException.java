@@ -9,6 +9,7 @@ import io.ringkv.protocol.ErrorClass;
 public final class UnknownOutcomeException extends KvException {
     private static final long serialVersionUID = 1;
 
+    /** Creates an exception with the code {@code UNKNOWN}. */
     public UnknownOutcomeException(String text) {
         super(ErrorClass.UNKNOWN, "UNKNOWN", text);
     }

@@ -17,6 +17,7 @@ public record WriteOptions(
         Level level, Duration timeout, String condition, boolean identified, String expiry) {
     static final String KEEP = "keep";
 
+    /** An unconditional write to a majority, with a request id, the default timeout and no expiry. */
     public static final WriteOptions DEFAULT =
             new WriteOptions(Level.QUORUM, RingKvClient.DEFAULT_TIMEOUT, "", true);
 
@@ -25,22 +26,27 @@ public record WriteOptions(
         this(level, timeout, condition, identified, "");
     }
 
+    /** Returns a copy with this consistency level. */
     public WriteOptions withLevel(Level newLevel) {
         return new WriteOptions(newLevel, timeout, condition, identified, expiry);
     }
 
+    /** Returns a copy with this timeout, which includes all retries. */
     public WriteOptions withTimeout(Duration newTimeout) {
         return new WriteOptions(level, newTimeout, condition, identified, expiry);
     }
 
+    /** Returns a copy whose only condition is that the key is at this version. */
     public WriteOptions ifVersion(Version version) {
         return withCondition(version.toString());
     }
 
+    /** Returns a copy whose only condition is that the key does not exist. */
     public WriteOptions ifAbsent() {
         return withCondition("absent");
     }
 
+    /** Returns a copy whose only condition is that the key exists. */
     public WriteOptions ifPresent() {
         return withCondition("present");
     }

@@ -76,6 +76,7 @@ public enum ErrorCode {
         this.errorClass = errorClass;
     }
 
+    /** Returns the class of the error, which says what the caller may do about it. */
     public ErrorClass errorClass() {
         return errorClass;
     }

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * searching an array costs less than a map. A version is converted to text lazily, because nearly every reply has one.
  */
 public final class Fields {
+    /** No fields. */
     public static final Fields NONE = new Fields(new Object[0]);
 
     /** Reserved for the length of a block on the wire, so no field can have this name. */
@@ -21,7 +22,11 @@ public final class Fields {
         this.pairs = pairs;
     }
 
-    /** @param pairs alternating names and values, the names valid and distinct; the array is not copied */
+    /**
+     * Returns the fields in an array.
+     *
+     * @param pairs alternating names and values, the names valid and distinct; the array is not copied
+     */
     public static Fields taking(String[] pairs) {
         return pairs.length == 0 ? NONE : new Fields(pairs);
     }
@@ -34,14 +39,17 @@ public final class Fields {
         return new Fields(new Object[] {"v", version, "acks", acks});
     }
 
+    /** Returns the number of fields. */
     public int size() {
         return pairs.length / 2;
     }
 
+    /** Returns the name of the field at this index, from 0. */
     public String name(int i) {
         return (String) pairs[2 * i];
     }
 
+    /** Returns the value of the field at this index, from 0. */
     public String value(int i) {
         return pairs[2 * i + 1].toString();
     }
@@ -59,6 +67,7 @@ public final class Fields {
                 : pairs[2 * i + 1] instanceof Version version ? version : Version.parse(value(i));
     }
 
+    /** Returns the value of the field with this name; null if there is none. */
     public @Nullable String get(String name) {
         int i = indexOf(name);
         return i < 0 ? null : value(i);

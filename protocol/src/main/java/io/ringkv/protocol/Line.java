@@ -24,6 +24,7 @@ public record Line(
     /** Longer texts are truncated, because the length of a line is limited and no useful explanation is this long. */
     private static final int TEXT_CHARS_MAX = 1000;
 
+    /** Copies the list of words. */
     public Line {
         words = List.copyOf(words);
         text = text.isEmpty() ? text : oneLine(text);
@@ -100,10 +101,12 @@ public record Line(
     public static final class Block {
         private final byte[] bytes;
 
+        /** Wraps the array without copying it. */
         public Block(byte[] bytes) {
             this.bytes = bytes;
         }
 
+        /** Returns the array itself, which the caller must not modify. */
         public byte[] bytes() {
             return bytes;
         }

@@ -186,6 +186,7 @@ public enum Option {
         wireName = name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    /** Returns which values the option accepts. */
     public OptionKind kind() {
         return kind;
     }

@@ -42,7 +42,11 @@ public enum OptionKind {
         return expectation;
     }
 
-    /** @param value the text after the '=', or null if there was no '=' */
+    /**
+     * Whether an option of this kind may have the value.
+     *
+     * @param value the text after the '=', or null if there was no '='
+     */
     public boolean accepts(@Nullable String value) {
         if (value == null) {
             return this == FLAG || this == MARK;

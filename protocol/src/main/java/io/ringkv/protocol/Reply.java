@@ -24,6 +24,7 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
     private static final Reply PONG = new Reply(null, List.of(), Line.of("PONG"));
     private static final Reply EMPTY_OK = new Reply(null, List.of(), OK);
 
+    /** Copies the items. Throws IllegalArgumentException if the line is not a valid status line. */
     public Reply {
         items = List.copyOf(items);
         if (!line.sharesWordsWith(OK) && !(line.sharesWordsWith(VALUE) && line.block() != null)) {
@@ -43,10 +44,12 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
         }
     }
 
+    /** Returns {@code OK}, without fields. */
     public static Reply ok() {
         return EMPTY_OK;
     }
 
+    /** Returns a {@code VALUE} reply with this block. */
     public static Reply value(byte[] value) {
         return new Reply(null, List.of(), VALUE.withBlock(value));
     }
@@ -65,19 +68,26 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
                 null, List.of(), new Line(OK.words(), Fields.ofWrite(version, acks), "", null));
     }
 
+    /** Returns the reply for an absent key. */
     public static Reply notFound() {
         return NOT_FOUND;
     }
 
+    /** Returns the reply for a failed condition. */
     public static Reply conflict() {
         return CONFLICT;
     }
 
+    /** Returns the reply to {@code PING}. */
     public static Reply pong() {
         return PONG;
     }
 
-    /** @param text what happened, why, and what to do next */
+    /**
+     * Returns an error reply.
+     *
+     * @param text what happened, why, and what to do next
+     */
     public static Reply error(ErrorCode code, String text) {
         Line line = new Line(
                 List.of("ERR", code.errorClass().name(), code.name()), Fields.NONE, text, null);
@@ -89,22 +99,27 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
         return new Reply(tag, items, line.with(name, value));
     }
 
+    /** Returns a copy whose field of this name holds a version. */
     public Reply with(String name, Version value) {
         return new Reply(tag, items, line.with(name, value));
     }
 
+    /** Returns a copy whose field of this name holds a number. */
     public Reply with(String name, long value) {
         return with(name, Long.toString(value));
     }
 
+    /** Returns a copy with this message for people. */
     public Reply withText(String text) {
         return new Reply(tag, items, line.withText(text));
     }
 
+    /** Returns a copy with this block. */
     public Reply withBlock(byte[] bytes) {
         return new Reply(tag, items, line.withBlock(bytes));
     }
 
+    /** Returns a copy with this item after the others. */
     public Reply withItem(Item item) {
         List<Item> more = new ArrayList<>(items);
         more.add(item);
@@ -118,6 +133,7 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
         return new Reply(tag, newItems, line);
     }
 
+    /** Returns a reply with this tag; null removes it. */
     public Reply withTag(@Nullable String newTag) {
         return Objects.equals(tag, newTag)
                 ? this
@@ -135,6 +151,7 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
         return bytes;
     }
 
+    /** Returns the first word of the status line. */
     public Status status() {
         if (line.sharesWordsWith(VALUE)) {
             return Status.VALUE;
@@ -142,10 +159,12 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
         return line.sharesWordsWith(OK) ? Status.OK : Status.named(line.word(0));
     }
 
+    /** Whether the status is {@code OK}. It is not for a successful {@code GET}, which has {@code VALUE}. */
     public boolean isOk() {
         return status() == Status.OK;
     }
 
+    /** Whether the status is {@code ERR}. An absent key and a conflict are not errors. */
     public boolean isError() {
         return status() == Status.ERR;
     }
@@ -168,6 +187,7 @@ public record Reply(@Nullable String tag, List<Item> items, Line line) implement
         return isError() ? line.word(2) : null;
     }
 
+    /** Whether this is an error with the given code. */
     public boolean isError(ErrorCode code) {
         return isError() && line.word(2).equals(code.name());
     }

@@ -94,14 +94,17 @@ public final class Request implements Inbound {
         }
     }
 
+    /** Returns a builder without options or arguments. */
     public static Builder builder(Verb verb) {
         return new Builder(verb);
     }
 
+    /** Returns the tag that the reply repeats, without its {@code @}; null if there is none. */
     public @Nullable String tag() {
         return tag;
     }
 
+    /** Returns the verb, which is {@link Verb#CALL} for a Redis command. */
     public Verb verb() {
         return verb;
     }
@@ -242,6 +245,7 @@ public final class Request implements Inbound {
         return Collections.unmodifiableList(Arrays.asList(arguments));
     }
 
+    /** Returns the number of {@link #arguments}. */
     public int argumentCount() {
         return arguments.length;
     }
@@ -256,6 +260,7 @@ public final class Request implements Inbound {
         return new String(arguments[i], StandardCharsets.UTF_8);
     }
 
+    /** Whether the option is present, with or without a value. */
     public boolean has(Option option) {
         return options.indexOf(option) >= 0;
     }
@@ -279,6 +284,7 @@ public final class Request implements Inbound {
         return nanos < 0 ? orElse : nanos;
     }
 
+    /** Returns the number of options, for {@link #optionAt}. */
     public int optionCount() {
         return options.size();
     }
@@ -288,6 +294,7 @@ public final class Request implements Inbound {
         return options.option(i);
     }
 
+    /** Returns a copy with this tag; null removes it. */
     public Request withTag(@Nullable String newTag) {
         return new Request(
                 newTag == null ? null : Tags.check(newTag),
@@ -374,6 +381,7 @@ public final class Request implements Inbound {
             this.verb = verb;
         }
 
+        /** Sets the tag that the reply repeats; null removes it. */
         public Builder tag(@Nullable String newTag) {
             tag = newTag == null ? null : Tags.check(newTag);
             return this;
@@ -384,19 +392,23 @@ public final class Request implements Inbound {
             return put(option, null);
         }
 
+        /** Adds an option. Throws IllegalArgumentException if the verb does not accept it, or the value is invalid. */
         public Builder option(Option option, String text) {
             return put(option, text);
         }
 
+        /** Like {@link #option(Option, String)}, for a number. */
         public Builder option(Option option, long number) {
             return put(option, Long.toString(number));
         }
 
+        /** Removes an option, if it is present. */
         public Builder without(Option option) {
             options = options.without(option);
             return this;
         }
 
+        /** Appends an argument, without copying it. */
         public Builder argument(byte[] argument) {
             if (count == arguments.length) {
                 // Nearly every request has one argument, so the initial capacity is one.
@@ -414,16 +426,19 @@ public final class Request implements Inbound {
             return this;
         }
 
+        /** Appends an argument, encoded as UTF-8. */
         public Builder argument(String argument) {
             return argument(argument.getBytes(StandardCharsets.UTF_8));
         }
 
+        /** Sets the value, without copying it; null removes it. */
         public Builder value(byte @Nullable [] newValue) {
             value = newValue;
             parsed = null;
             return this;
         }
 
+        /** Sets a value that is encoded only when its bytes are needed. */
         public Builder parsedValue(ParsedValue newValue) {
             value = null;
             parsed = newValue;
@@ -436,7 +451,11 @@ public final class Request implements Inbound {
             return option(Option.COUNT, parts.size());
         }
 
-        /** @throws IllegalArgumentException when the arguments or the value do not fit the verb */
+        /**
+         * Returns the request.
+         *
+         * @throws IllegalArgumentException when the arguments or the value do not fit the verb
+         */
         public Request build() {
             requireShape(verb, count, value != null || parsed != null);
             byte[][] exact =

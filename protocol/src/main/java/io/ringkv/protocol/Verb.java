@@ -177,10 +177,12 @@ public enum Verb {
         this.support = support;
     }
 
+    /** Returns who may send this verb. */
     public Role role() {
         return role;
     }
 
+    /** Returns which kind of server handles this verb. */
     public Side side() {
         return side;
     }
@@ -200,6 +202,7 @@ public enum Verb {
         return effect == CHANGES;
     }
 
+    /** Returns which arguments and value this verb takes. */
     public Shape shape() {
         return shape;
     }
@@ -219,6 +222,7 @@ public enum Verb {
         return this == AUTH || this == SET_USER;
     }
 
+    /** Returns the text that {@code HELP} shows. */
     public VerbHelp help() {
         return VerbHelp.of(this);
     }

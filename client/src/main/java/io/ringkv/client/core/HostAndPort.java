@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A server's address. Text form {@code host:port}, with an IPv6 host in brackets. */
 public record HostAndPort(String host, int port) implements Comparable<HostAndPort> {
+    /** Throws IllegalArgumentException if the host is empty, or the port is not from 1 to 65535. */
     public HostAndPort {
         if (host.isEmpty() || port < 1 || port > 65535) {
             throw new IllegalArgumentException("not an address: '" + host + ":" + port

@@ -26,6 +26,7 @@ public record ListedKey(
         this(key, version, expiryMs, value, value == null ? null : ValueType.STRING);
     }
 
+    /** Returns a key without a version, expiry or value. */
     public static ListedKey of(byte[] key) {
         return new ListedKey(key, Version.NONE, Row.NEVER, null);
     }
@@ -35,6 +36,7 @@ public record ListedKey(
         return of(key, row, row.type() == ValueType.STRING ? row.value() : null);
     }
 
+    /** Returns a key with the version, expiry and type of its row. */
     public static ListedKey of(byte[] key, Row row, byte @Nullable [] value) {
         return new ListedKey(key, row.version(), row.expiryMs(), value, row.type());
     }

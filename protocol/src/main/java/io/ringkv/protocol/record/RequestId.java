@@ -10,6 +10,7 @@ import java.util.Locale;
  * creation time below which ids are no longer kept. Text form: {@code <created>-<random hex>-<number>}.
  */
 public record RequestId(long sessionCreatedMs, long sessionRandom, long number) {
+    /** The length of the binary form. */
     public static final int BYTES = 24;
 
     /** Parses the text form; returns null for any other text. */

@@ -61,7 +61,11 @@ public final class Row {
         return put(slot, key, version, id, NEVER, value);
     }
 
-    /** @param expiryMs when the key expires, in milliseconds since 1970, or {@link #NEVER} */
+    /**
+     * Returns the row of a string that has been written.
+     *
+     * @param expiryMs when the key expires, in milliseconds since 1970, or {@link #NEVER}
+     */
     public static Row put(
             int slot,
             byte[] key,
@@ -244,14 +248,17 @@ public final class Row {
                 && Bytes.getInt(bytes, bytes.length - CHECKSUM_BYTES) == checksum(slot, key, bytes);
     }
 
+    /** Returns the row's position in its slot's log. */
     public Version version() {
         return new Version(term(), sequence());
     }
 
+    /** Returns the term of {@link #version}. */
     public long term() {
         return Bytes.getLong(bytes, 0);
     }
 
+    /** Returns the sequence number of {@link #version}. */
     public long sequence() {
         return Bytes.getLong(bytes, 8);
     }
@@ -266,6 +273,7 @@ public final class Row {
         return isPut() && !isPage();
     }
 
+    /** Whether this is an internal row, such as a page of a collection. */
     public boolean isPage() {
         return bytes[16] == PAGE;
     }
@@ -300,10 +308,12 @@ public final class Row {
         return (bytes[17] & HAS_PAGES) != 0;
     }
 
+    /** Whether the row records a delete. */
     public boolean isTombstone() {
         return bytes[16] == TOMBSTONE;
     }
 
+    /** Whether the record changes no key. */
     public boolean isNote() {
         return bytes[16] == NO_OP;
     }
@@ -313,6 +323,7 @@ public final class Row {
         return isFloor() || isPurge() || isFlushMark();
     }
 
+    /** Whether the record flushes its slot. */
     public boolean isFlushMark() {
         return bytes[16] == FLUSH;
     }
@@ -342,6 +353,7 @@ public final class Row {
         return (bytes[17] & IS_FLUSHED) != 0;
     }
 
+    /** Whether the record raises its slot's session floor, below which request ids are dropped. */
     public boolean isFloor() {
         return bytes[16] == FLOOR;
     }
@@ -351,6 +363,7 @@ public final class Row {
         return Bytes.getLong(bytes, valueOffset());
     }
 
+    /** Whether the record purges tombstones. */
     public boolean isPurge() {
         return bytes[16] == PURGE;
     }
@@ -361,6 +374,7 @@ public final class Row {
         return new Version(Bytes.getLong(bytes, at), Bytes.getLong(bytes, at + Long.BYTES));
     }
 
+    /** Returns the id of the request that wrote the row; null if it had none. */
     public @Nullable RequestId requestId() {
         if ((bytes[17] & HAS_REQUEST_ID) == 0) {
             return null;
@@ -434,6 +448,7 @@ public final class Row {
         return bytes.length - CHECKSUM_BYTES - valueOffset();
     }
 
+    /** Returns a copy of the value. */
     public byte[] value() {
         return Arrays.copyOfRange(bytes, valueOffset(), bytes.length - CHECKSUM_BYTES);
     }

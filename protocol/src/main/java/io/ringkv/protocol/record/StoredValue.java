@@ -16,10 +16,12 @@ public record StoredValue(
         byte[] bytes,
         boolean hasPages,
         @Nullable FieldExpiry fieldExpiry) {
+    /** Creates a value without expiring fields. */
     public StoredValue(ValueType type, byte[] bytes, boolean hasPages) {
         this(type, bytes, hasPages, null);
     }
 
+    /** Returns a string that is stored in one row. */
     public static StoredValue ofString(byte[] bytes) {
         return new StoredValue(ValueType.STRING, bytes, false);
     }

@@ -7,8 +7,10 @@ import org.jspecify.annotations.Nullable;
  * Printed as {@code 17.812}. {@link #NONE} stands for "no record", and is below every issued version.
  */
 public record Version(long term, long sequence) implements Comparable<Version> {
+    /** Stands for an absent key, and is lower than every other version. */
     public static final Version NONE = new Version(0, 0);
 
+    /** Whether this equals {@link #NONE}. */
     public boolean isNone() {
         return term == 0 && sequence == 0;
     }

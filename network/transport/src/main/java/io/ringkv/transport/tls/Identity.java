@@ -32,6 +32,7 @@ public record Identity(List<X509Certificate> chain, PrivateKey key)
     private static final Pattern PRIVATE_KEY = Pattern.compile(
             "-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END PRIVATE KEY-----");
 
+    /** Copies the chain. */
     public Identity {
         chain = List.copyOf(chain);
     }
