@@ -1,4 +1,4 @@
-/** Load generators over raw sockets that drive RingKV and Redis alike, to compare the two in one run. */
+/** The load that the benchmark scripts generate with the Java library. */
 @NullMarked
 package io.ringkv.benchmarks;
 
