@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Builds and wires the components that a data request passes, and gives them their events. ARCHITECTURE.md has a picture. */
+/**
+ * Builds and wires the components that a data request passes, and gives them their events. {@code
+ * docs/internals/requests.md} has a picture.
+ */
 public final class RequestPath implements StatsSource {
 
     public final DataRequests data;
