@@ -137,7 +137,7 @@ public final class BenchCommand extends InspectCommand {
                 Placements.byPrimary(view, options().database(), keys.keys()),
                 bench.connections(),
                 setup,
-                (serverKeys, number) -> new RingKvWorkload(mix, serverKeys, number));
+                (serverKeys, number) -> new Workload(mix, serverKeys, number));
         View view = Window.await(Placements.view(client, 0));
         int nodes =
                 Placements.byPrimary(view, options().database(), keys.keys()).size();

@@ -10,7 +10,4 @@ import org.jspecify.annotations.Nullable;
  * @param loginRequest the login request, whose reply is one line; empty for no login
  * @param tls null for plaintext
  */
-public record ConnectionSetup(byte[] loginRequest, @Nullable ClientTls tls) {
-    /** No TLS and no login. */
-    public static final ConnectionSetup PLAIN = new ConnectionSetup(new byte[0], null);
-}
+public record ConnectionSetup(byte[] loginRequest, @Nullable ClientTls tls) {}

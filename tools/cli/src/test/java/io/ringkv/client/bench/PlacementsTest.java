@@ -15,8 +15,8 @@ class PlacementsTest {
         return Placements.targets(
                         keys,
                         connections,
-                        ConnectionSetup.PLAIN,
-                        (serverKeys, number) -> new RingKvWorkload(MIX, serverKeys, number))
+                        new ConnectionSetup(new byte[0], null),
+                        (serverKeys, number) -> new Workload(MIX, serverKeys, number))
                 .stream()
                 .map(target -> target.server().getPort())
                 .toList();

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 class ReplyLineReaderTest {
-    private static final Workload WORKLOAD = new RingKvWorkload(
-            new RequestMix(50, new Values(1, 1), ""), NumberedKeys.of("k", 1), 1);
+    private static final Workload WORKLOAD =
+            new Workload(new RequestMix(50, new Values(1, 1), ""), NumberedKeys.of("k", 1), 1);
     private static final String REPLIES =
             "OK v=8.1 acks=2/3\r\nVALUE 4 v=8.1\r\na\r\nb\r\nVALUE 0 v=8.2\r\n\r\nNOT_FOUND\r\n";
 

@@ -19,16 +19,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.ByteBuffer;
 
-class RingKvWorkloadTest {
+class WorkloadTest {
     private static final NumberedKeys KEYS = NumberedKeys.of("mine:", 1);
 
-    private static RingKvWorkload workload(int readPercent, int valueBytes, String options) {
+    private static Workload workload(int readPercent, int valueBytes, String options) {
         RequestMix mix = new RequestMix(readPercent, new Values(valueBytes, valueBytes), options);
-        return new RingKvWorkload(mix, KEYS, 1);
+        return new Workload(mix, KEYS, 1);
     }
 
     /** Returns the workload's next request, as a server decodes it. */
-    private static Request sent(RingKvWorkload workload, Operation expected) {
+    private static Request sent(Workload workload, Operation expected) {
         ByteBuffer out = ByteBuffer.allocate(workload.operationBytesMax());
         assertThat(workload.append(out)).isEqualTo(expected);
         Inbound found = new RequestDecoder(Limits.DEFAULT).next(Unpooled.wrappedBuffer(out.flip()));
