@@ -305,8 +305,7 @@ final class NodeParts {
                 scans,
                 replies,
                 clock);
-        scriptKill = new ScriptKill(
-                network, peers, requests.writes.longOperations, transactions::killScript);
+        scriptKill = new ScriptKill(network, peers, requests.writes.background);
         busyScripts = new BusyScripts(network, peers, requests.writes.longOperations);
         info = new NodeInfo(
                 config,

@@ -8,7 +8,7 @@ import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
 
 /** The audience of an operation that is evaluated on a background thread. Only the event loop may read subscriptions. */
-public record BackgroundAudience(KeyEvents keyEvents, Audience onLoop, Background.CoreAccess core)
+record BackgroundAudience(KeyEvents keyEvents, Audience onLoop, Background.CoreAccess core)
         implements Audience {
     @Override
     public long receivers(Message message) {

@@ -148,10 +148,6 @@ public final class CommandRunner {
         return engine;
     }
 
-    Audience audience() {
-        return audience;
-    }
-
     /** Returns the rows of a slot for a short read outside of an operation. */
     public OperationRows peek(long now, PrimaryRole role) {
         return newRows(SlotLogPosition.of(role), clock.millis(now));
@@ -172,7 +168,7 @@ public final class CommandRunner {
                 position,
                 nowMs,
                 OperationLimits.onEventLoop(bounds, views.view().format()),
-                audience());
+                audience);
     }
 
     /** Returns null if the operation exceeds its time slice. */

@@ -8,7 +8,6 @@ import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.SlotLogPosition;
 import io.ringkv.node.core.execution.buffer.Staging;
-import io.ringkv.node.core.execution.buffer.WorkingMemory;
 import io.ringkv.node.core.execution.script.BackgroundBudget;
 import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -22,7 +21,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.script.StoppedException;
 
@@ -71,7 +69,8 @@ public final class LongOperations {
                     "other long scripts or commands have delayed this one; nothing was applied. Try again")
             .with("retry-after", "1s");
 
-    private final Background background;
+    private final BackgroundRunner runner;
+    private final int threads;
     private final MemoryAccount account;
     private final NodeBounds bounds;
     private final Rows rows;
@@ -99,13 +98,15 @@ public final class LongOperations {
 
     LongOperations(
             NodePorts ports,
+            BackgroundRunner runner,
             NodeBounds bounds,
             Rows rows,
             DurableView views,
             ClusterClock clock,
             OperationReplies replies,
             Committer committer) {
-        this.background = ports.background();
+        this.runner = runner;
+        this.threads = ports.background().concurrency();
         this.account = ports.memory();
         this.bounds = bounds;
         this.rows = rows;
@@ -167,26 +168,21 @@ public final class LongOperations {
         }
     }
 
-    private final class Attempt implements Background.Work {
+    private final class Attempt extends BackgroundRunner.Job {
         private final SlotLock slotLock;
         private final long nowMs;
         private final CommandEngine engine;
         private final boolean mayLeaveSlot;
         private final boolean findsStoreFull;
-        private final int format = views.view().format();
-        private final KeyEvents keyEvents =
-                Objects.requireNonNull(commands).audience().keyEvents();
 
         /** The expired values that must be deleted although the operation writes nothing (rule G6). */
         private final Deque<Map.Entry<Key, Row>> expired = new ArrayDeque<>(0);
 
-        private WorkingMemory memory = WorkingMemory.reservedFrom(account);
-        private Background.@Nullable WorkHandle handle;
         private CommandEvaluator.@Nullable Decision decision;
-        private boolean isFinished;
 
         /** @param nowMs the single timestamp at which the whole operation happens (rule G6) */
         Attempt(SlotLock slotLock, long nowMs) {
+            super(runner, slotLock.operation.request());
             this.nowMs = nowMs;
             CommandEngine idleEngine = idleEngines.poll();
             this.slotLock = slotLock;
@@ -195,17 +191,15 @@ public final class LongOperations {
             this.engine = idleEngine == null ? new CommandEngine(bounds, account) : idleEngine;
         }
 
-        void begin() {
-            running++;
-            handle = background.submit(this);
-        }
-
-        void cancel() {
-            if (isFinished) {
-                memory.release();
-            } else if (handle != null) {
-                handle.cancel();
+        @Override
+        protected boolean kill(long now) {
+            if (slotLock.attempt != this) {
+                return false;
             }
+            release(slotLock);
+            replies.complete(slotLock.operation, ScriptKill.replyTo(slotLock.operation.request()));
+            Objects.requireNonNull(listener).slotUnlocked(now);
+            return true;
         }
 
         @Override
@@ -221,8 +215,6 @@ public final class LongOperations {
                 Staging staging = decision.staging();
                 if (staging != null && staging.mustCopyPages()) {
                     decision = null;
-                    memory.release();
-                    memory = WorkingMemory.reservedFrom(account);
                     decision = evaluate(core, false);
                 }
                 if (!decision.hasLeftSlot()
@@ -238,14 +230,13 @@ public final class LongOperations {
 
         private CommandEvaluator.Decision evaluate(
                 Background.CoreAccess core, boolean overwritesPages) {
-            OperationLimits limits = OperationLimits.inBackground(bounds, format, memory);
+            OperationLimits limits = beginPass();
             OperationRows operationRows = new OperationRows(
                     new BackgroundRowReader(rows, slotLock.role.slot(), core),
                     slotLock.position,
                     nowMs,
                     limits,
-                    new BackgroundAudience(
-                            keyEvents, Objects.requireNonNull(commands).audience(), core));
+                    audience(core));
             operationRows
                     .pages()
                     .allowOverwriting(overwritesPages ? limits.overwritableBytes() : 0);
@@ -262,19 +253,14 @@ public final class LongOperations {
         }
 
         @Override
-        public boolean mayNotEnd() {
-            return slotLock.operation.request().hasScript();
-        }
-
-        @Override
         public void onFinished(long now) {
+            super.onFinished(now);
             running--;
             Objects.requireNonNull(commands).engine().scripts().takeNewestFrom(engine.scripts());
             idleEngines.push(engine);
-            isFinished = true;
             if (slotLock.attempt != this) {
-                memory.release();
-            } else if (decision == null && memory.wantedBytes() > 0) {
+                cancel();
+            } else if (decision == null && wantedBytes() > 0) {
                 waitForMemory(now);
             } else if (decision != null && (decision.staging() != null || hasManyExpired())) {
                 slotLock.staged = decision;
@@ -293,7 +279,7 @@ public final class LongOperations {
         /** An operation that waits holds nothing, so two cannot wait for each other. */
         private void waitForMemory(long now) {
             account.budget().countWait();
-            slotLock.wantedBytes = memory.wantedBytes();
+            slotLock.wantedBytes = wantedBytes();
             slotLock.memoryDeadline =
                     Math.min(slotLock.memoryDeadline, now + MEMORY_WAIT_NANOS_MAX);
             slotLock.cancelAttempt();
@@ -306,8 +292,8 @@ public final class LongOperations {
     }
 
     /** Must be called once, before the first operation. */
-    void writeWith(CommandRunner runner) {
-        commands = runner;
+    void writeWith(CommandRunner newCommands) {
+        commands = newCommands;
     }
 
     void onUnlock(IntConsumer action) {
@@ -337,7 +323,7 @@ public final class LongOperations {
     private void startNext(long now) {
         for (SlotLock each : locks.values()) {
             // An operation holds its memory until its pages are appended.
-            if (stopping || running + writing.size() >= background.concurrency()) {
+            if (stopping || running + writing.size() >= threads) {
                 return;
             }
             if (each.attempt == null
@@ -348,7 +334,8 @@ public final class LongOperations {
                 // Counts as a pending read, which delays a handoff of the slot unless that is
                 // urgent.
                 each.role.readStarted();
-                attempt.begin();
+                running++;
+                attempt.start();
             }
         }
     }
@@ -439,17 +426,6 @@ public final class LongOperations {
             }
         }
         startNext(now);
-    }
-
-    /** Kills all scripts that run in the background. Returns their number. */
-    int kill(long now) {
-        List<SlotLock> killed = releaseIf(each -> each.attempt != null
-                && each.staged == null
-                && each.operation.request().hasScript());
-        killed.forEach(lock ->
-                replies.complete(lock.operation, ScriptKill.replyTo(lock.operation.request())));
-        Objects.requireNonNull(listener).slotUnlocked(now);
-        return killed.size();
     }
 
     /**

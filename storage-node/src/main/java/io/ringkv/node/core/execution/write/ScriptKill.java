@@ -10,7 +10,6 @@ import io.ringkv.protocol.actor.Network;
 import io.ringkv.redis.command.ScriptCall;
 
 import java.util.List;
-import java.util.function.BooleanSupplier;
 
 /** SCRIPT KILL: kills the scripts that run in the background, on all nodes. */
 public final class ScriptKill {
@@ -26,19 +25,12 @@ public final class ScriptKill {
 
     private final Network network;
     private final Peers peers;
-    private final LongOperations longOperations;
-    private final BooleanSupplier killCrossSlotScript;
+    private final BackgroundRunner background;
 
-    /** @param killCrossSlotScript returns whether the transaction manager was running a script */
-    public ScriptKill(
-            Network network,
-            Peers peers,
-            LongOperations longOperations,
-            BooleanSupplier killCrossSlotScript) {
-        this.killCrossSlotScript = killCrossSlotScript;
+    public ScriptKill(Network network, Peers peers, BackgroundRunner background) {
         this.network = network;
         this.peers = peers;
-        this.longOperations = longOperations;
+        this.background = background;
     }
 
     /** Returns the error for a request whose script was killed. */
@@ -68,7 +60,7 @@ public final class ScriptKill {
                 ? List.of()
                 : peers.all().stream().filter(Peer::ready).toList();
         PendingKill pending = new PendingKill(connection, sequence, others.size());
-        pending.add(0, longOperations.kill(now) + (killCrossSlotScript.getAsBoolean() ? 1L : 0L));
+        pending.add(0, background.killScripts(now));
         others.forEach(peer -> peer.sendRequest(LOCAL_KILL_REQUEST, pending));
     }
 

@@ -28,6 +28,7 @@ public final class WritePath {
     public final CommandEngine engine;
     public final LargeReplies largeReplies;
     public final MaintenanceLocks maintenanceLocks = new MaintenanceLocks();
+    public final BackgroundRunner background;
     public final LongOperations longOperations;
     public final CommandRunner commands;
     public final WriteGroups groups;
@@ -56,7 +57,9 @@ public final class WritePath {
                 log, admission, requestIds, replyCache, messages, internal, reads, replies);
         engine = new CommandEngine(bounds, ports.memory());
         largeReplies = new LargeReplies(ports.memory(), ports.journal());
-        longOperations = new LongOperations(ports, bounds, rows, views, clock, replies, committer);
+        background = new BackgroundRunner(ports, bounds, views, messages);
+        longOperations = new LongOperations(
+                ports, background, bounds, rows, views, clock, replies, committer);
         commands = new CommandRunner(
                 rows,
                 committer,

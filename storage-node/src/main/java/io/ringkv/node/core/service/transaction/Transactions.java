@@ -90,7 +90,7 @@ public final class Transactions implements StatsSource {
                                 durableEffects,
                                 participant),
                         scans,
-                        ports.background(),
+                        requests.writes.background,
                         ports.memory(),
                         new CommandEngine(config.bounds(), ports.memory()),
                         requests.writes.messages,
@@ -141,11 +141,6 @@ public final class Transactions implements StatsSource {
 
     public void abandon(long connection) {
         sender.abandon(connection);
-    }
-
-    /** Stops the script that the manager is running. Returns false if there is none. */
-    public boolean killScript() {
-        return manager.killScript();
     }
 
     public void tick(long now) {

@@ -2,8 +2,7 @@ package io.ringkv.node.core.service.transaction.manager;
 
 import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
-import io.ringkv.node.core.execution.buffer.WorkingMemory;
-import io.ringkv.node.core.execution.write.BackgroundAudience;
+import io.ringkv.node.core.execution.write.BackgroundRunner;
 import io.ringkv.node.core.execution.write.CommandEvaluator;
 import io.ringkv.node.core.execution.write.ScriptKill;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -14,7 +13,6 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.script.StoppedException;
 
@@ -29,7 +27,7 @@ import java.util.List;
  * twice as often as the last, so the time stays linear even if no guess helps.
  * The event loop uses the batch's slots only during a suspension.
  */
-final class BackgroundEvaluation implements Evaluation, Background.Work {
+final class BackgroundEvaluation extends BackgroundRunner.Job implements Evaluation {
     private static final Reply TOO_LONG = Reply.error(
             ErrorCode.TOO_LARGE,
             "the transaction did not finish in time; nothing was written. Do less work in each transaction");
@@ -48,12 +46,6 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
     private final LockedSlots slots;
     private final Evaluator evaluator;
     private final Transaction transaction;
-    private final KeyEvents keyEvents;
-    private final boolean hasScript;
-
-    private final int format;
-
-    private Background.@Nullable WorkHandle handle;
     private @Nullable Runnable resume;
     private Evaluator.Outcome outcome = Evaluator.Outcome.STOPPED;
 
@@ -65,7 +57,6 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
     private long nowMs;
     private boolean isFetching = true;
     private boolean isKilled;
-    private boolean isFinished;
 
     BackgroundEvaluation(
             ManagerServices services,
@@ -73,15 +64,12 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
             LockedSlots slots,
             Evaluator evaluator,
             Transaction transaction) {
+        super(services.background(), transaction.request);
         this.services = services;
         this.logRole = logRole;
         this.slots = slots;
         this.evaluator = evaluator;
         this.transaction = transaction;
-        this.keyEvents = services.messages().keyEvents();
-        this.hasScript = transaction.request.hasScript();
-
-        this.format = services.views().view().format();
         transaction.wantedBytes = 0;
     }
 
@@ -92,28 +80,28 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
 
     @Override
     public boolean isReady() {
-        return isFinished || resume != null && !isFetching;
+        return isFinished() || resume != null && !isFetching;
     }
 
-    /** Stops the script. Returns false if there is none. */
-    boolean kill() {
-        isKilled |= !isFinished && hasScript;
-        return isKilled;
+    @Override
+    protected boolean kill(long now) {
+        isKilled = true;
+        return true;
     }
 
     @Override
     public boolean advance(long now) {
-        if (handle != null) {
+        if (hasStarted()) {
             // The background thread stops a script that makes no progress.
             transaction.extendDeadline(now - advancedAt);
         }
         advancedAt = now;
-        if (isFinished) {
+        if (isFinished()) {
             finish(now);
             return true;
         }
-        if (handle != null && (isKilled || logRole.hasEnded() || transaction.deadline <= now)) {
-            handle.cancel();
+        if (hasStarted() && (isKilled || logRole.hasEnded() || transaction.deadline <= now)) {
+            cancel();
         }
         if (resume != null && !isFetching) {
             isFetching = true;
@@ -136,7 +124,7 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
         resume = null;
         if (suspended == null) {
             nowMs = services.clock().millis(now);
-            handle = services.background().submit(this);
+            start();
         } else {
             suspended.run();
         }
@@ -166,32 +154,17 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
     @Override
     public void run(Background.CoreAccess core) {
         transaction.wantDeclaredKeys(slots, slot -> true);
-        WorkingMemory memory;
         long suspensions = FIRST_SUSPENSIONS;
         do {
             evaluator.dropGuesses(slots);
-            memory = WorkingMemory.reservedFrom(services.memory());
-            Run run = new SuspendingRun(
-                    core,
-                    OperationLimits.inBackground(services.config().bounds(), format, memory),
-                    suspensions);
+            Run run = new SuspendingRun(core, beginPass(), suspensions);
             outcome = evaluator.evaluate(run);
             usedSlots = outcome == Evaluator.Outcome.BLOCKED ? run.usedSlots() : List.of();
             suspensions *= 2;
         } while (outcome == Evaluator.Outcome.GUESSED && !core.isCancelled());
         if (outcome == Evaluator.Outcome.STOPPED) {
-            transaction.wantedBytes = Math.max(transaction.wantedBytes, memory.wantedBytes());
+            transaction.wantedBytes = Math.max(transaction.wantedBytes, wantedBytes());
         }
-    }
-
-    @Override
-    public boolean mayNotEnd() {
-        return hasScript;
-    }
-
-    @Override
-    public void onFinished(long now) {
-        isFinished = true;
     }
 
     private final class SuspendingRun extends Run {
@@ -206,7 +179,7 @@ final class BackgroundEvaluation implements Evaluation, Background.Work {
                     BackgroundEvaluation.this.slots,
                     limits,
                     services.config().rules(),
-                    new BackgroundAudience(keyEvents, services.messages(), core),
+                    BackgroundEvaluation.this.audience(core),
                     nowMs);
             this.core = core;
             this.suspensionsLeft = suspensions;

@@ -5,12 +5,12 @@ import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.execution.script.CommandEngine;
+import io.ringkv.node.core.execution.write.BackgroundRunner;
 import io.ringkv.node.core.execution.write.UncommittedMessages;
 import io.ringkv.node.core.service.scan.Scans;
 import io.ringkv.node.core.service.transaction.participant.Participant;
 import io.ringkv.node.core.service.transaction.participant.SlotLocks;
 import io.ringkv.node.core.service.transaction.participant.TransactionLog;
-import io.ringkv.node.port.Background;
 import io.ringkv.protocol.memory.MemoryAccount;
 
 /** What all batches of a transaction manager share. Only one thread at a time uses the engine. */
@@ -23,7 +23,7 @@ public record ManagerServices(
         RowFetcher fetcher,
         OnePhaseCommit onePhase,
         Scans scans,
-        Background background,
+        BackgroundRunner background,
         MemoryAccount memory,
         CommandEngine engine,
         UncommittedMessages messages,

@@ -80,13 +80,6 @@ final class TransactionBatch {
                 || (commit == null ? evaluation.isReady() : commit.isReady());
     }
 
-    /** Stops the script that runs in the background. Returns false if there is none. */
-    boolean kill() {
-        return commit == null
-                && evaluation instanceof BackgroundEvaluation running
-                && running.kill();
-    }
-
     /** Takes the steps that wait for nothing. */
     void advance(long now) {
         if (commit == null && !isTakenByGroup && evaluation.advance(now)) {

@@ -179,10 +179,6 @@ public final class TransactionManager implements StatsSource {
         }
     }
 
-    public boolean killScript() {
-        return batch != null && batch.kill();
-    }
-
     public boolean hasPendingWork() {
         return batch == null
                 ? canOpenBatch() || group != null && group.isReady()
