@@ -319,7 +319,7 @@ public final class NodeCore implements Actor, DiskEvents {
         flushFrames();
     }
 
-    /** Client requests run first, because their writes wake blocked clients. */
+    /** Client requests run first, because their writes wake blocked clients. Scans, backups and feeds then start their next rounds. */
     private void runReadyRequests(long now) {
         parts.rows.shrinkCache(now);
         parts.requests.beginTurnEnd(now);
@@ -361,7 +361,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.durableEffects.endTurn(now);
     }
 
-    /** Requests read confirmations, and sends the replies and messages that no longer wait for a quorum. */
+    /** Asks for read confirmations, and sends the replies and messages that no longer wait for a quorum. */
     private void completeRequests(long now) {
         parts.requests.endTurn(now);
         parts.clients.endTurn(now);
