@@ -822,7 +822,7 @@
       </build>
     </profile>
     <profile>
-      <!-- What the tests without a tag cover, in distribution/target/coverage: ./mvnw -Pcoverage verify -->
+      <!-- What the unit tests cover, in distribution/target/coverage: ./mvnw -Pcoverage,thorough verify -->
       <id>coverage</id>
       <properties>
         <!-- A second JVM would overwrite the numbers of the first. -->
@@ -916,6 +916,7 @@
       <id>thorough</id>
       <properties>
         <unit.groups>none() | thorough &amp; !slow &amp; !long</unit.groups>
+        <process.groups>smoke | none() | thorough</process.groups>
       </properties>
     </profile>
     <profile>

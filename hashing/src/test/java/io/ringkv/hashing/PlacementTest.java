@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * The guarantees of placement, over many sets of node names: bounded load, few moves, spread over zones, and shares
  * proportional to weights.
  */
+@Tag("thorough")
 class PlacementTest {
     private static final int NAME_SETS = 20;
 

@@ -21,6 +21,7 @@ import io.ringkv.runtime.tls.TestCertificate;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,7 @@ import javax.net.ssl.SSLContext;
 
 /** The HTTP port on real sockets, in front of an actor that stores a few values. */
 @Timeout(30)
+@Tag("thorough")
 class HttpPortTest {
     private static final int VALUE_BYTES_MAX = 1 << 20;
 

@@ -8,6 +8,7 @@ import io.ringkv.protocol.memory.Reservation;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import java.util.stream.IntStream;
  * finish.
  */
 @Timeout(60)
+@Tag("thorough")
 class InputBudgetTest {
     private static final int VALUE_BYTES = 1 << 20;
     private static final int PARTIAL_BYTES = 1_000_000;

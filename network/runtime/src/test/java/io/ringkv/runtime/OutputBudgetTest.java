@@ -8,6 +8,7 @@ import io.ringkv.protocol.message.Message;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -25,6 +26,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Tests the memory limit for unread replies on real sockets, with many clients that never read and some that do. */
 @Timeout(60)
+@Tag("thorough")
 class OutputBudgetTest {
     private static final int VALUE_BYTES = 1 << 20;
     private static final String VALUE_LINE = "VALUE " + VALUE_BYTES + "\r\n";

@@ -12,6 +12,7 @@ import io.ringkv.transport.ReadSlice;
 import io.ringkv.transport.Turns;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -26,6 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Many clients with deep pipelines get all their replies, while the process keeps few requests in flight. */
 @Timeout(60)
+@Tag("thorough")
 class OverloadTest {
     private static final int CLIENTS = 50;
     private static final int DEPTH = 1_000;

@@ -10,6 +10,7 @@ import io.ringkv.runtime.tls.ServerTls;
 import io.ringkv.runtime.tls.TestCertificate;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Servers that dial each other, some of which require TLS. */
 @Timeout(60)
+@Tag("thorough")
 class PeerTlsTest {
     @TempDir
     private Path dir;

@@ -13,6 +13,7 @@ import io.ringkv.runtime.tls.TestCertificate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import javax.net.ssl.SSLException;
 
 /** Clients with and without TLS on one port. */
 @Timeout(60)
+@Tag("thorough")
 class TlsTest {
     private static final int VALUE_BYTES = 3 << 20;
 

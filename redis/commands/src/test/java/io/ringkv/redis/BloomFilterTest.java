@@ -6,6 +6,7 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.wire.RespValue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,6 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
 
+@Tag("thorough")
 class BloomFilterTest {
     private static final int BATCH = 1_000;
 

@@ -13,6 +13,7 @@ import io.ringkv.redis.tree.PageId;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespValue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** What the comparison with Redis cannot show: the cost of commands, random choices, cursors, and lost pages. */
+@Tag("thorough")
 class CollectionsTest {
     private static final int SIZE = 60_000;
 

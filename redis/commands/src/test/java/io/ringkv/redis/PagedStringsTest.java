@@ -10,6 +10,7 @@ import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespValue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /** Paged strings behave like byte arrays, and their commands cost what they touch. */
+@Tag("thorough")
 class PagedStringsTest {
     private static final long LAST_BIT = (1L << 32) - 1;
 

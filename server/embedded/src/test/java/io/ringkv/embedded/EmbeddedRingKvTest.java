@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 @Timeout(120)
+@Tag("thorough")
 class EmbeddedRingKvTest {
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final int KEYS = 50;

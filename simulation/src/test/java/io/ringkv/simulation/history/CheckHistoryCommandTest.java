@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.simulation.history.Operation.Kind;
 import io.ringkv.simulation.history.Operation.Status;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -19,6 +20,7 @@ import java.util.Locale;
 
 /** The output and the exit code of {@code kv check-history}. */
 @Isolated("replaces System.out")
+@Tag("thorough")
 class CheckHistoryCommandTest {
     @TempDir
     private Path dir;

@@ -23,12 +23,19 @@ class SeedsTest {
     private static final int HUNT_SEEDS_MAX = 200;
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @ValueSource(longs = {3, 4, 5})
     void a_fixed_seed_passes_every_check(long seed) {
         Simulation.Outcome outcome =
                 new Simulation(SimSettings.draw(seed, FIXED_SECONDS, Rules.ALL)).run();
         assertThat(outcome.problems()).isEmpty();
         assertThat(outcome.operations()).isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    @Tag("thorough")
+    void a_busier_fixed_seed_passes_too(long seed) {
+        a_fixed_seed_passes_every_check(seed);
     }
 
     /** Most seeds draw few slots, which is faster. */

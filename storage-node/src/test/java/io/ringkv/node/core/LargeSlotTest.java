@@ -44,6 +44,7 @@ import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +58,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** No event loop turn reads more than a few chunks' worth of rows, however large the slot is, or keeps a cursor open over writes. */
+@Tag("thorough")
 class LargeSlotTest {
     private static final int TERM = 5;
     private static final int KEYS = 3_000;

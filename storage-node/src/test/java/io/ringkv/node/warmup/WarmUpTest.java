@@ -10,6 +10,7 @@ import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.view.EpochGaps;
 import io.ringkv.protocol.view.View;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+@Tag("thorough")
 class WarmUpTest {
     private final MemoryBudget memory = new MemoryBudget(NodeBounds.DEFAULT.memoryBytes());
 

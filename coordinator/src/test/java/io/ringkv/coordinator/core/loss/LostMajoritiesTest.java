@@ -15,11 +15,13 @@ import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.TermReplicaSet;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Set;
 
+@Tag("thorough")
 class LostMajoritiesTest {
     private static final Disk N1 = new Disk("n1", "d1");
     private static final Disk N3 = new Disk("n3", "d3");

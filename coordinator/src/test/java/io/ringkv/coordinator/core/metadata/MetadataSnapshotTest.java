@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.protocol.view.SlotSet;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.nio.charset.StandardCharsets;
 
 /** A truncated or altered snapshot is rejected, and never mistaken for a smaller one. */
+@Tag("thorough")
 class MetadataSnapshotTest {
     private static final String VIEW = "cluster c1 - 7 3 20\n";
 

@@ -16,11 +16,13 @@ import io.ringkv.protocol.view.TermReplicaSet;
 import io.ringkv.protocol.view.View;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
 
+@Tag("thorough")
 class MetadataTest {
     private static final int NODES = 12;
 

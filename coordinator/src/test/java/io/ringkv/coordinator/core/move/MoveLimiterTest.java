@@ -13,11 +13,13 @@ import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.View;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
 /** Three nodes hold all slots, a fourth is added to the target ring, and the number of concurrent moves is limited. */
+@Tag("thorough")
 class MoveLimiterTest {
     private static final Disk N4 = new Disk("n4", "d4");
 

@@ -3,6 +3,7 @@ package io.ringkv.runtime.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigInteger;
@@ -15,6 +16,7 @@ import java.security.interfaces.ECPublicKey;
 import java.util.Collection;
 import java.util.List;
 
+@Tag("thorough")
 class ClusterCaTest {
     /** From RFC 6979, A.2.5. */
     @Test

@@ -7,6 +7,7 @@ import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.world.SimHost;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+@Tag("thorough")
 class BlockingScenarioTest extends Scenario {
     private RedisClient block(int replica, String command) {
         RedisClient client = script.redis(replicas.get(replica)).send(command);

@@ -6,12 +6,14 @@ import io.ringkv.node.port.StoreHealth;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Scenario;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+@Tag("thorough")
 class PubSubScenarioTest extends Scenario {
     private RedisClient client(int replica, String... commands) {
         RedisClient client = script.redis(replicas.get(replica));

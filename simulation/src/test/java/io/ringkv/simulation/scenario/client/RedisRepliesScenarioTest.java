@@ -31,6 +31,7 @@ import java.util.stream.IntStream;
 /**
  * The replies to a Redis client's writes are truthful, and a write that the client has abandoned is not applied later.
  */
+@Tag("thorough")
 class RedisRepliesScenarioTest {
     private static final List<String> KEYS =
             IntStream.range(0, 20).mapToObj(i -> "key" + i).toList();

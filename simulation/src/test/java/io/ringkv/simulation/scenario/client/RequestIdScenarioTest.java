@@ -12,11 +12,13 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.world.SimHost;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
 /** A request with an id takes effect once, whichever node gets the retry, and however late. */
+@Tag("thorough")
 class RequestIdScenarioTest extends Scenario {
     @Test
     void a_repeated_request_id_is_applied_once_and_gets_the_first_version() {

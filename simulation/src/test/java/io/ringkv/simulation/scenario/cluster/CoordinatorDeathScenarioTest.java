@@ -35,6 +35,7 @@ import java.util.stream.IntStream;
  * A change that moves data takes many log entries, and the coordinator may crash after any of them. Each crash point
  * gets its own run.
  */
+@Tag("thorough")
 class CoordinatorDeathScenarioTest {
     private static final SimSettings FOUR_NODES = fourNodes();
     private static final long MS = 1_000_000L;

@@ -14,6 +14,7 @@ import io.ringkv.simulation.scenario.Script;
 import io.ringkv.simulation.world.SimHost;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** A node hands off its primary roles and gets them back, and no request fails. */
+@Tag("thorough")
 class HandoffScenarioTest extends Scenario {
     /** An interval so short that each put starts before the previous one has its reply. */
     private static final double OVERLAPPING_INTERVAL = 0.0005;

@@ -13,12 +13,14 @@ import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Six nodes in three regions, with the primaries in one of them. The coordinator is in none. */
+@Tag("thorough")
 class RegionScenarioTest extends Scenario {
     private static final List<String> LOCATIONS =
             List.of("eu/a", "us/a", "ap/a", "eu/b", "us/b", "ap/b");

@@ -15,12 +15,14 @@ import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.world.AppendOutcome;
 import io.ringkv.simulation.world.SimHost;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /** The guarantees of a cluster whose nodes fail and restart. */
+@Tag("thorough")
 class ScenarioTest extends Scenario {
     @Test
     void any_node_accepts_a_request_and_forwards_it() {

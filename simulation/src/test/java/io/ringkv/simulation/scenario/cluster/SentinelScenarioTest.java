@@ -9,11 +9,13 @@ import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
 /** Which node the Sentinels name, and what the Redis clients of a node see when it fails. */
+@Tag("thorough")
 class SentinelScenarioTest extends Scenario {
 
     private final SimCluster cluster = script.cluster();

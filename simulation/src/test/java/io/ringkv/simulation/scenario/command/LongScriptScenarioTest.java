@@ -19,6 +19,7 @@ import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.world.SimHost;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.HashSet;
@@ -29,6 +30,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A script that takes about a second delays only its own slot, and is executed atomically. */
+@Tag("thorough")
 class LongScriptScenarioTest extends Scenario {
     private static final String OTHER = "{user:alice}2";
     private static final String WORK = "for i = 1, 200000 do end ";

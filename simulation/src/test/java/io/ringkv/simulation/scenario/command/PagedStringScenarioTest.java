@@ -18,6 +18,7 @@ import io.ringkv.simulation.world.SimHost;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Arrays;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** The verbs see a paged string as a string. After each scenario, no page is lost or leaked. */
+@Tag("thorough")
 class PagedStringScenarioTest {
     private static final String KEY = Scenario.KEY;
 

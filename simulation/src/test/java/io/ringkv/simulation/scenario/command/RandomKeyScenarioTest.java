@@ -6,6 +6,7 @@ import io.ringkv.node.core.config.Rules;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.List;
 import java.util.stream.IntStream;
 
+@Tag("thorough")
 class RandomKeyScenarioTest {
     private static final String FILL =
             "for _, prefix in ipairs(ARGV) do for i = 100, 499 do redis.call('set', prefix .. i, i) end end";

@@ -8,6 +8,7 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /** Scans by Redis clients, which send each page to another node. */
+@Tag("thorough")
 class ScanScenarioTest {
     private static final int PAGES_MAX = 20;
 

@@ -13,6 +13,7 @@ import io.ringkv.simulation.settings.ClusterSettings;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Pipelined writes to one slot share log entries, and behave as if each had its own. */
+@Tag("thorough")
 class WriteGroupScenarioTest {
     private static final String KEY = Scenario.KEY;
     private static final int SLOT = Slots.of(KEY.getBytes(StandardCharsets.UTF_8));

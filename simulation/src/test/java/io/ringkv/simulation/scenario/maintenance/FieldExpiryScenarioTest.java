@@ -7,11 +7,13 @@ import io.ringkv.node.port.StoreHealth;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Scenario;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+@Tag("thorough")
 class FieldExpiryScenarioTest extends Scenario {
     private String run(String command, String... more) {
         return script.redis(replicas.get(2), command, more);

@@ -12,6 +12,7 @@ import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.world.SimHost;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Objects;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A deleted key stays deleted, and its tombstone is eventually purged. */
+@Tag("thorough")
 class PurgeScenarioTest extends Scenario {
     private int rows(SimHost node) {
         return script.cluster().disks().rows(node, RowSpace.DATA).size();

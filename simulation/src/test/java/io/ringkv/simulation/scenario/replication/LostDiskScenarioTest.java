@@ -12,11 +12,13 @@ import io.ringkv.simulation.world.SimDisks;
 import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimLogMember;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.function.Supplier;
 
 /** Disks that are wiped, or restored from an older copy. */
+@Tag("thorough")
 class LostDiskScenarioTest extends Scenario {
     @Test
     void a_wiped_disk_is_resynced_before_it_counts() {

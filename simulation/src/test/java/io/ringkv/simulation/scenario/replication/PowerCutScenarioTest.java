@@ -15,6 +15,7 @@ import io.ringkv.simulation.settings.ClusterSettings;
 import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.world.SimHost;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
  * A suspect store may have lost its newest writes. It does not count toward a quorum until a trusted store, or all
  * stores together, establish what was written.
  */
+@Tag("thorough")
 class PowerCutScenarioTest extends Scenario {
     private boolean acceptsWrite(String key) {
         return script.put(replicas.get(0), key, "after").status() == Status.OK;

@@ -18,6 +18,7 @@ import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,7 @@ import java.util.stream.IntStream;
  * One replica was down while an operation wrote eight keys, which are too large for one chunk, and only the primary has
  * them. Whichever node dies during the slot transfer, all keys have their old values or all have their new ones.
  */
+@Tag("thorough")
 class RetainedReplicaScenarioTest {
     private static final String KEY = RuleFixture.KEY;
     private static final int SLOT = Slots.of(KEY.getBytes(StandardCharsets.UTF_8));

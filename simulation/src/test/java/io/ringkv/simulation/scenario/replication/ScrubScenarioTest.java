@@ -15,12 +15,14 @@ import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.world.SimDisk;
 import io.ringkv.simulation.world.SimHost;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Map;
 
 /** Disks that silently lose or corrupt rows: a scrub detects that, and repairs them from an intact replica. */
+@Tag("thorough")
 class ScrubScenarioTest extends Scenario {
     private static final int SLOT = Slots.of(KEY.getBytes(UTF_8));
 

@@ -38,6 +38,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Sequential transactions in a colocated database 0, on disks that take long to sync. */
+@Tag("thorough")
 class CommitGroupScenarioTest {
     private static final long SYNC_NANOS = 100_000_000;
 

@@ -12,6 +12,7 @@ import io.ringkv.simulation.settings.ClusterSettings;
 import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.world.SimHost;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Transactions whose slots all have the transaction manager as their primary. */
+@Tag("thorough")
 class LocalCommitScenarioTest {
     /** Accounts in different slots, which one script increments together. */
     private static final class Accounts {

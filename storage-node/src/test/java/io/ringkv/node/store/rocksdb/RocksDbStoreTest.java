@@ -16,6 +16,7 @@ import io.ringkv.node.store.DamagedFiles;
 import io.ringkv.node.store.KeyValueStoreContract;
 import io.ringkv.node.store.Rows;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
+@Tag("thorough")
 class RocksDbStoreTest extends KeyValueStoreContract {
 
     @TempDir

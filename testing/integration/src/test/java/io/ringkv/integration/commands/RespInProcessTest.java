@@ -11,6 +11,7 @@ import io.ringkv.protocol.view.ViewCodec;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** The reply tables against one server in this JVM. {@link RespRepliesTest} runs them through a cluster of processes. */
+@Tag("thorough")
 class RespInProcessTest {
     private static final int REDIS_PORT = Tool.freePort();
 

@@ -12,6 +12,7 @@ import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 
+@Tag("thorough")
 class KvBackupTest extends ScriptedBackups {
     @Test
     void a_backup_is_an_owner_only_folder_and_is_listed() throws IOException {

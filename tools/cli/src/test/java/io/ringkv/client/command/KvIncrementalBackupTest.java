@@ -9,6 +9,7 @@ import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -27,6 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
+@Tag("thorough")
 class KvIncrementalBackupTest extends ScriptedBackups {
     private void setStrings(String... pairs) {
         pages.clear();

@@ -12,6 +12,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.io.PrintStream;
 import java.util.Map;
 
 /** Text protocol lines from stdin or {@code --command}. */
+@Tag("thorough")
 class KvLinesTest extends InProcessKv {
     @Test
     void theCommandOptionRunsOneLine() throws IOException {

@@ -12,6 +12,7 @@ import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import java.nio.charset.Charset;
 import java.util.List;
 
 /** Piped input in the encodings and line ends that editors, other systems and spreadsheets produce. */
+@Tag("thorough")
 class KvTextTest extends InProcessKv {
     private static final String BOM = "\uFEFF";
     private static final String LINES = "PUT city Zürich\nput 北京 x y\n\nPUT a 1\n";

@@ -11,6 +11,7 @@ import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Request;
 import io.ringkv.redis.call.ClientCall;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import picocli.CommandLine;
@@ -21,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** Usage errors and help texts. */
+@Tag("thorough")
 class KvUsageTest extends InProcessKv {
     @Test
     void wrongUsageExitsWith2() {

@@ -14,11 +14,13 @@ import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.script.Script;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
 /** Scripts that get the keys {@code {user:alice}a} and {@code {user:alice}b}. */
+@Tag("thorough")
 class ScriptsTest {
     private static final List<byte[]> KEYS =
             List.of("{user:alice}a".getBytes(UTF_8), "{user:alice}b".getBytes(UTF_8));

@@ -14,11 +14,13 @@ import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Row;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
 /** How a primary deletes values that have expired (rule D3). */
+@Tag("thorough")
 class ExpiryTest {
     private static final String KEY = " user:alice";
     private static final String ID = " --request-id=1700000000000-a-1";

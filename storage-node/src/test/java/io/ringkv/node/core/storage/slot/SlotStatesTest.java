@@ -21,6 +21,7 @@ import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** A process may crash between any two batches, so each batch must leave saved slot states that match the rows. */
+@Tag("thorough")
 class SlotStatesTest {
     private static final int TERM = 5;
     private static final List<Integer> SLOTS = List.of(0, 7, 16_384);

@@ -13,6 +13,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** A kv command in a line behaves the same from stdin and from {@code --command}. */
+@Tag("thorough")
 class LineCommandsTest extends InProcessKv {
     @TempDir
     private Path dir;
