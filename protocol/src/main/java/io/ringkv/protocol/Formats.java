@@ -15,7 +15,7 @@ public final class Formats {
      * any Redis command, and forwards Redis commands unchanged to their primary. Format 4 adds ACL rules for databases,
      * the reply cache, log tails, Sentinels, colocation, paged strings, deltas, settings, and the values of Redis 8.
      * Format 5 adds {@code JSON.NUMPOWBY}, forced stream ids, short cursors, flush notices, replica ports, client capacity,
-     * and deletes whose request ids have their own rows.
+     * deletes whose request ids have their own rows, and frames for all forwarded requests.
      */
     public static final int NEWEST = 5;
 
@@ -108,6 +108,9 @@ public final class Formats {
 
     /** The first format whose full replicas accept a delete together with the records that store and drop request ids. */
     public static final int IDS_BESIDE_DELETES = 5;
+
+    /** The first format whose nodes forward every data request in a binary frame. */
+    public static final int TYPED_FRAMES = 5;
 
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 

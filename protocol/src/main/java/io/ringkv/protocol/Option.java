@@ -201,6 +201,15 @@ public enum Option {
         return this == TOKEN;
     }
 
+    /** Whether a client is refused if it sets this option on a data request. Nodes send these during a rolling upgrade. */
+    public boolean isOnlyForNodes() {
+        return switch (this) {
+            case WAITER, ATTEMPT, ID_OF_NODE, STORE_ID, QUEUE_TIMEOUT, FLUSH, WRITER, PINNED ->
+                true;
+            default -> false;
+        };
+    }
+
     /** Whether the option announces a block, instead of describing the request. */
     public boolean framing() {
         return this == LENGTH || this == KEY_LENGTH;

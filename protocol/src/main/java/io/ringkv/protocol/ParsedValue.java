@@ -1,6 +1,6 @@
 package io.ringkv.protocol;
 
-/** The value of a request in parsed form. It is encoded only if the request leaves the process. Immutable. */
+/** The block of a message in parsed form. It is encoded only if the message leaves the process. Immutable. */
 public interface ParsedValue {
     /** Returns the block that the text protocol sends. */
     byte[] encode();

@@ -2,13 +2,17 @@ package io.ringkv.protocol;
 
 import io.ringkv.protocol.message.Message;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
 
 /**
  * A server push, the {@code !} line of the text protocol: an event, its fields, and an optional block. A push is not a
  * reply to a request, and is sent only to connections that subscribed. Immutable. A receiver skips unknown events.
+ *
+ * @param parsedBlock the block of a push without fields, if it is a streamed value, which is encoded only when it leaves the process
  */
-public record Push(Line line) implements Incoming, Lined {
+public record Push(Line line, @Nullable ParsedValue parsedBlock) implements Incoming, Lined {
     /** The event that carries the replies to {@link Verb#FORWARD}. */
     public static final String FORWARDED_REPLIES = "REPLIES";
 
@@ -25,6 +29,14 @@ public record Push(Line line) implements Incoming, Lined {
         if (line.words().isEmpty() || !Fields.isName(line.word(0))) {
             throw new IllegalArgumentException("a push starts with the name of its event: " + line);
         }
+    }
+
+    public Push(Line line) {
+        this(line, null);
+    }
+
+    public static Push of(String event, ParsedValue block) {
+        return new Push(Line.of(event), block);
     }
 
     public static Push of(String event) {
@@ -67,6 +79,20 @@ public record Push(Line line) implements Incoming, Lined {
         return event().equals(FORWARDED_REPLIES)
                 || event().equals(WAKE)
                 || event().equals(INVALIDATE);
+    }
+
+    @Override
+    public byte @Nullable [] block() {
+        return parsedBlock == null ? line.blockBytes() : parsedBlock.encode();
+    }
+
+    /** Returns about the size of the block, without encoding it. */
+    public long blockBytes() {
+        if (parsedBlock != null) {
+            return parsedBlock.size();
+        }
+        byte[] block = line.blockBytes();
+        return block == null ? 0 : block.length;
     }
 
     public String event() {

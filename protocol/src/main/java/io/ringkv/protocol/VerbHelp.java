@@ -342,9 +342,9 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "OK");
             case FORWARD ->
                 help(
-                        "FORWARD --epoch=n --pos=n [--mode=confirm] --length=n",
+                        "FORWARD --length=n",
                         "Forwards client requests to the primary of their keys; the replies come as a push.",
-                        "FORWARD --epoch=17 --pos=812 --length=230",
+                        "FORWARD --length=230",
                         "OK");
             case GOSSIP ->
                 help(

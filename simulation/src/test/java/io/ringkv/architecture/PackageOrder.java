@@ -28,7 +28,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                     Stream.of("config"),
                     layer("storage", "rows", "slot", "transfer"),
                     layer("cluster", "peer", "coordinator", "gossip", "pubsub"),
-                    layer("request", "retry", "forward", "pending"),
+                    layer("request", "retry", "model", "codec", "upgrade", "forward", "pending"),
                     layer("replication", "replica", "primary", "scrub", "recovery", "move"),
                     layer(
                             "execution",
@@ -118,8 +118,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "clients",
                             "session",
                             "server",
-                            "sentinel",
-                            "upgrade"),
+                            "sentinel"),
                     List.of(
                             "wire",
                             "call",
@@ -130,8 +129,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "state",
                             "clients",
                             "session",
-                            "sentinel",
-                            "upgrade")),
+                            "sentinel")),
             new PackageOrder(
                     "io.ringkv.simulation",
                     List.of(

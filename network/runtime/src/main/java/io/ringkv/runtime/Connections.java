@@ -49,6 +49,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The network of a server's actor: the sockets in its loop's {@link ConnectionTable}, the links to other shards, and the
@@ -380,6 +381,14 @@ final class Connections implements Network {
         } else {
             links.reply(connection, sequence, reply);
             inProcess.onReply(connection, sequence, reply);
+        }
+    }
+
+    @Override
+    public void recordForwarded(
+            long connection, long arrivedAt, Supplier<Request> request, Reply reply) {
+        if (table.get(connection) instanceof AcceptedConnection accepted) {
+            accepted.responder().recordForwarded(arrivedAt, request, reply);
         }
     }
 

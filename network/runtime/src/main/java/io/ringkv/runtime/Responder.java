@@ -19,6 +19,8 @@ import io.ringkv.transport.ReplyClock;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.function.Supplier;
+
 /** The output of an {@link AcceptedConnection}: its replies in request order, its messages and pushes, and their accounting. */
 final class Responder {
     private static final int PUSH_BACKLOG_BYTES_MAX = 16 << 20;
@@ -120,6 +122,10 @@ final class Responder {
         pipeline.complete(sequence, bounded);
         share.grew(pipeline.parkedBytes() + connection.outBytes() - before);
         connection.scheduleFlush();
+    }
+
+    void recordForwarded(long arrivedAt, Supplier<Request> request, Reply reply) {
+        times.recordForwarded(clock.now(), arrivedAt, request, reply);
     }
 
     private void write(long sequence, Reply reply) {

@@ -86,9 +86,9 @@ final class ShardLinks {
 
     void push(long connection, Push push) {
         End end = open.get(connection);
-        byte[] block = push.block();
+
         if (end != null) {
-            end.send(push, block == null ? 0 : block.length);
+            end.send(push, push.blockBytes());
         }
     }
 

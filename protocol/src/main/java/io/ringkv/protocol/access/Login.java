@@ -24,6 +24,10 @@ public final class Login {
     private boolean loggedIn;
     private boolean delaysRequests;
     private String certificateUser = "";
+
+    /** The user's rules as its scripts carry them; null until it runs one. */
+    private @Nullable String permissions;
+
     /** Whether permission checks can be skipped. Cached in a field, because every request reads it. */
     private boolean unrestricted;
 
@@ -49,6 +53,7 @@ public final class Login {
     /** Logs in as a user whose password has been verified. */
     public void logInAs(User newUser) {
         user = newUser;
+        permissions = null;
         loggedIn = true;
         authenticated = true;
         unrestricted = user.isUnrestricted() && user.mayUseAllChannels();
@@ -163,7 +168,8 @@ public final class Login {
             return request;
         }
         if (request.verb() == Verb.EVAL) {
-            return request.toBuilder().option(Option.RIGHTS, user.permissions()).build();
+            permissions = permissions == null ? user.permissions() : permissions;
+            return request.toBuilder().option(Option.RIGHTS, permissions).build();
         }
         boolean hasScript = request.parts().stream().anyMatch(part -> part.verb() == Verb.EVAL);
         return hasScript

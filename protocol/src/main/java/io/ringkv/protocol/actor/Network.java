@@ -2,6 +2,7 @@ package io.ringkv.protocol.actor;
 
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.message.Message;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The network of a server, which also accepts connections and knows of shards. */
 public interface Network extends ClientNetwork {
@@ -36,6 +38,12 @@ public interface Network extends ClientNetwork {
      * ready, without waiting for the replies to earlier requests.
      */
     void allowOutOfOrderReplies(long connection);
+
+    /** Adds a request that came in a frame, and so was not timed by its connection, to the latencies and the slow log. */
+    default void recordForwarded(
+            long connection, long arrivedAt, Supplier<Request> request, Reply reply) {
+        // Only a real server measures time.
+    }
 
     /** Sends a push on a connection that subscribed to it. */
     void push(long connection, Push push);

@@ -9,6 +9,12 @@ public final class PushEncoder {
 
     public static void encode(Push push, ByteBuf out) {
         WordWriter.ascii(out, "! ");
-        LineWriter.write(push.line(), out, false);
+        if (push.parsedBlock() != null) {
+            WordWriter.ascii(out, push.event());
+            WordWriter.ascii(out, " len=");
+            WordWriter.lengthAndBlock(out, (StreamedValue) push.parsedBlock());
+        } else {
+            LineWriter.write(push.line(), out, false);
+        }
     }
 }

@@ -41,6 +41,10 @@ public final class RequestEncoder {
             WordWriter.lineEnd(out);
             RespArray.write(command.words(), out);
             WordWriter.lineEnd(out);
+        } else if (request.parsedValue() instanceof StreamedValue block
+                && request.argumentCount() == 0) {
+            WordWriter.ascii(out, " --length=");
+            WordWriter.lengthAndBlock(out, block);
         } else if (request.parts().isEmpty()) {
             arguments(request, out);
         } else {

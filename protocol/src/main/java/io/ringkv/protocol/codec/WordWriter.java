@@ -16,6 +16,8 @@ final class WordWriter {
     private static final int LINE_BYTES_EXPECTED = 48;
     private static final int LONG_MESSAGE_BYTES = 1 << 20;
 
+    private static final String ROOM_FOR_LENGTH = " ".repeat(10);
+
     private WordWriter() {}
 
     /** Makes space for a long message at once. Netty grows a large buffer in fixed steps, which takes quadratic time. */
@@ -40,6 +42,19 @@ final class WordWriter {
 
     static void lineEnd(ByteBuf out) {
         out.writeShort('\r' << 8 | '\n');
+    }
+
+    /** Ends a line with the length of the block, and writes that. The length is filled in afterwards, so spaces follow it. */
+    static void lengthAndBlock(ByteBuf out, StreamedValue block) {
+        reserve(out, block.size(), 1);
+        int lengthAt = out.writerIndex();
+        ascii(out, ROOM_FOR_LENGTH);
+        lineEnd(out);
+        int start = out.writerIndex();
+        block.writeTo(out);
+        int end = out.writerIndex();
+        number(out.writerIndex(lengthAt), (long) end - start);
+        lineEnd(out.writerIndex(end));
     }
 
     static void block(ByteBuf out, byte[] block) {

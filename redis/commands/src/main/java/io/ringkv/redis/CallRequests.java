@@ -78,16 +78,22 @@ public final class CallRequests {
 
     private static Request resolve(Request call, List<byte[]> words, Limits limits, boolean inBatch)
             throws RespException {
+        Args args = lookUp(words, inBatch);
+        requireValueLengths(words, limits);
+        args.validateKeys(limits);
+        args.requireWithinOperationLimits(limits);
+        return call.resolved(args);
+    }
+
+    /** Looks up a command that a primary can execute, without checking any limits. */
+    public static Args lookUp(List<byte[]> words, boolean inBatch) throws RespException {
         Args parsed = RedisCommands.TABLE.parse(words);
         Args args = parsed.command().isData() ? parsed : inBatch ? parsed.asKeylessPart() : null;
         if (args == null) {
             throw new RespException("ERR " + parsed.command()
                     + " is not a command on keys, so it cannot be part of a BATCH");
         }
-        requireValueLengths(words, limits);
-        args.validateKeys(limits);
-        args.requireWithinOperationLimits(limits);
-        return call.resolved(args);
+        return args;
     }
 
     public static void requireValueLengths(List<byte[]> words, Limits limits) throws RespException {

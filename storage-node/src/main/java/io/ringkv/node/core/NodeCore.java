@@ -381,7 +381,7 @@ public final class NodeCore implements Actor, DiskEvents {
 
     /** Any earlier phase may have forwarded a request, or replied to a forwarded one. */
     private void flushFrames() {
-        parts.frameSender.endTurn();
+        parts.frameSender.flush();
         parts.frameReceiver.endTurn();
     }
 }

@@ -42,6 +42,8 @@ import io.ringkv.node.core.replication.replica.RowDigests;
 import io.ringkv.node.core.replication.replica.SuspectSlots;
 import io.ringkv.node.core.replication.scrub.ReadRepairQueue;
 import io.ringkv.node.core.replication.scrub.Repair;
+import io.ringkv.node.core.request.codec.PermissionCache;
+import io.ringkv.node.core.request.codec.RequestParser;
 import io.ringkv.node.core.request.forward.FrameReceiver;
 import io.ringkv.node.core.request.forward.FrameSender;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -119,6 +121,7 @@ final class NodeParts {
     final SlotTable slots;
     final GrantedLeases leases;
     final OperationReplies replies;
+    final RequestParser parser;
     final FrameSender frameSender;
     final FrameReceiver frameReceiver;
     final ClientServices clients;
@@ -152,7 +155,9 @@ final class NodeParts {
         durableEffects = new DurableEffects(rows, ports.disk(), config);
         peers = new Peers(config, ports, views);
         frameSender = new FrameSender(peers, views);
-        frameReceiver = new FrameReceiver(network);
+        PermissionCache permissions = new PermissionCache();
+        parser = new RequestParser(config.bounds().limits(), permissions);
+        frameReceiver = new FrameReceiver(network, permissions);
         ClusterClock clock = new ClusterClock(ports.clock());
         replies = new OperationReplies(
                 network, frameReceiver, new Traces(ports.journal()), memory, peers::messageLimit);
@@ -296,6 +301,7 @@ final class NodeParts {
                 ports,
                 views,
                 peers,
+                frameSender,
                 handshakes,
                 roleTable,
                 rows,

@@ -1,9 +1,11 @@
 package io.ringkv.node.core;
 
-import io.ringkv.node.core.cluster.peer.PeerScripts;
 import io.ringkv.node.core.execution.write.BusyScripts;
 import io.ringkv.node.core.execution.write.ScriptKill;
-import io.ringkv.node.core.request.forward.Forwarded;
+import io.ringkv.node.core.request.codec.InvalidRequestException;
+import io.ringkv.node.core.request.forward.PeerScripts;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.upgrade.NodeOptions;
 import io.ringkv.node.core.service.backup.ScheduleRequests;
 import io.ringkv.node.core.service.clients.ClientServices;
 import io.ringkv.node.core.service.scan.Flushes;
@@ -18,20 +20,8 @@ import io.ringkv.protocol.actor.NodesOnly;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewReplies;
 
-import org.jspecify.annotations.Nullable;
-
-import java.util.List;
-
 /** Dispatches each request to the component of the node that handles it. */
 final class RequestRouter {
-    private static final List<Option> NODE_OPTIONS = List.of(
-            Option.WAITER,
-            Option.ATTEMPT,
-            Option.ID_OF_NODE,
-            Option.STORE_ID,
-            Option.QUEUE_TIMEOUT,
-            Option.FLUSH,
-            Option.WRITER);
 
     private final NodeParts parts;
 
@@ -54,6 +44,8 @@ final class RequestRouter {
                 parts.peerRequests.request(now, connection, sequence, request);
             case SCRIPT -> {
                 if (ScriptKill.isKillRequest(request)) {
+                    // The script may precede this in the same pipeline.
+                    parts.frameSender.flush();
                     parts.scriptKill.request(now, connection, sequence, request);
                 } else if (BusyScripts.isAnnouncement(request)
                         && parts.handshakes.inboundPeer(connection) != null) {
@@ -82,8 +74,7 @@ final class RequestRouter {
                     parts.data.admit(
                             now, connection, sequence, Flushes.transactionOf(request), null);
                 } else {
-                    parts.scans.request(
-                            now, connection, sequence, request, parts.clients::executed);
+                    parts.scans.request(now, connection, sequence, request, parts.clients::flushed);
                 }
             }
             case TRANSACTION -> parts.transactions.request(now, connection, sequence, request);
@@ -144,22 +135,8 @@ final class RequestRouter {
         return isServer(connection) ? parts.views.view() : parts.views.view().byNode();
     }
 
-    /** Returns an option of the request, or of its parts, that no client may set; null if there is none. */
-    private static @Nullable Option nodeOptionOf(Request request) {
-        for (int i = 0; request.optionCount() > 0 && i < NODE_OPTIONS.size(); i++) {
-            if (request.has(NODE_OPTIONS.get(i))) {
-                return NODE_OPTIONS.get(i);
-            }
-        }
-        Option found = null;
-        for (int i = 0; found == null && i < request.parts().size(); i++) {
-            found = nodeOptionOf(request.parts().get(i));
-        }
-        return found;
-    }
-
     private void data(long now, long connection, long sequence, Request request) {
-        Option forNodes = nodeOptionOf(request);
+        Option forNodes = NodeOptions.firstIn(request);
         if (forNodes != null && parts.handshakes.inboundPeer(connection) == null) {
             parts.network.sendReply(
                     connection,
@@ -167,17 +144,32 @@ final class RequestRouter {
                     Reply.error(
                             ErrorCode.NOT_AUTHORIZED,
                             "options such as " + forNodes + " are for nodes; nothing was applied"));
-        } else if (ClientServices.serves(request)) {
+        } else if (ClientServices.serves(request, forNodes != null)) {
             parts.data.routeArrivals(now);
             parts.clients.call(now, connection, sequence, request);
         } else {
-            parts.data.admit(
-                    now,
-                    connection,
-                    sequence,
-                    parts.clients.withWriter(connection, request),
-                    Forwarded.of(request, parts.config.timing().requestTimeoutNanos()));
+            admit(now, connection, sequence, request, forNodes != null);
         }
+    }
+
+    private void admit(
+            long now, long connection, long sequence, Request request, boolean hasNodeOptions) {
+        DataRequest parsed;
+        try {
+            parsed = parts.parser.parse(request);
+        } catch (InvalidRequestException e) {
+            parts.network.sendReply(connection, sequence, e.reply());
+            return;
+        }
+        parts.data.admit(
+                now,
+                connection,
+                sequence,
+                hasNodeOptions
+                        ? NodeOptions.read(request, parsed)
+                        : parts.clients.withWriter(connection, parsed),
+                NodeOptions.readHeader(
+                        request, parsed.route(), parts.config.timing().requestTimeoutNanos()));
     }
 
     private void setConfig(long now, long connection, long sequence, Request request) {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -120,6 +121,15 @@ public final class RequestTimes {
         }
         while (first < next && requests[indexOf(first)] == null) {
             first++;
+        }
+    }
+
+    /** Records a request that another node has forwarded in a frame. */
+    public void recordForwarded(long now, long arrivedAt, Supplier<Request> request, Reply reply) {
+        long took = now - arrivedAt;
+        latencies.add(now, took);
+        if (log.isSlow(took)) {
+            log(request.get(), took, SlowRequest.statusOf(reply));
         }
     }
 

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * so that a {@link SplitRead} is rarely the first to hear of one.
  */
 public final class LastCommits {
+    /** The field in which a reply names the last transaction of its slot. */
+    public static final String FIELD = Option.LAST_COMMIT.wireName();
+
     private @Nullable Version[] bySlot = {};
 
     public @Nullable Version of(int slot) {
@@ -20,7 +23,7 @@ public final class LastCommits {
 
     /** Returns the commit that the reply reports; null for a refusal, and at consistency level one. */
     public @Nullable Version learn(int slot, Lined reply) {
-        Version reported = reply.fields().version(Option.LAST_COMMIT.wireName());
+        Version reported = reply.fields().version(FIELD);
         if (reported != null && !reported.equals(of(slot))) {
             learn(slot, reported);
         }

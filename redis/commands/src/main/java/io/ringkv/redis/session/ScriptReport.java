@@ -24,10 +24,31 @@ import java.util.List;
  * several times, and on any node, so the report travels at the end of the reply that reaches the client's session.
  */
 public final class ScriptReport {
+    /** What a report lists. */
+    public enum Scope {
+        NONE("none"),
+        REFUSALS("refusals"),
+        ALL("all");
+
+        private final String text;
+
+        Scope(String text) {
+            this.text = text;
+        }
+
+        public static Scope of(Request eval) {
+            String text = eval.option(Option.REPORT);
+            return text == null ? NONE : text.equals(ALL.text) ? ALL : REFUSALS;
+        }
+
+        public String text() {
+            return text;
+        }
+    }
+
     /** The field that says where the report starts in the block. */
     private static final String OFFSET = Option.REPORT.wireName();
 
-    private static final String ALL = "all";
     private static final String CALL = "call";
     private static final String REJECTION = "rejection";
     private static final int CHARS_MAX = 64 << 10;
@@ -49,13 +70,12 @@ public final class ScriptReport {
 
     /** Returns the value of {@link Option#REPORT}. The calls are needed only while a client runs {@code MONITOR}. */
     static String scope(CommandMonitor monitor) {
-        return monitor.isActive() ? ALL : "refusals";
+        return (monitor.isActive() ? Scope.ALL : Scope.REFUSALS).text();
     }
 
     /** Returns an empty report; null if the request asks for none. */
-    public static @Nullable ScriptReport of(Request eval) {
-        String scope = eval.option(Option.REPORT);
-        return scope == null ? null : new ScriptReport(scope.equals(ALL));
+    public static @Nullable ScriptReport of(Scope scope) {
+        return scope == Scope.NONE ? null : new ScriptReport(scope == Scope.ALL);
     }
 
     public void addCall(int database, Args args) {

@@ -83,7 +83,7 @@ public final class Peer {
     private long lastReceivedAt;
     private long nextTag;
     private final Map<String, ReplyHandler> pendingHandlers = new LinkedHashMap<>();
-    private final Map<String, Long> transitNanosByTag = new LinkedHashMap<>(0);
+    private long transitNanos;
     private final Deque<Sent> inFlight = new ArrayDeque<>();
     private long firstInFlight;
     private long inFlightBytes;
@@ -115,7 +115,6 @@ public final class Peer {
     private final PeerSyncs syncs = new PeerSyncs(this);
     private final StoreOverLimit storeOverLimit = new StoreOverLimit();
     private final RoundTrip roundTrip = new RoundTrip();
-    private final PeerScripts scripts = new PeerScripts(this);
 
     /** Accumulates the results of prefetches, so that the JIT compiler does not eliminate the reads. */
     @SuppressWarnings("UnusedVariable")
@@ -156,7 +155,7 @@ public final class Peer {
         connection = -1;
         ready = false;
         storeOverLimit.forget();
-        scripts.forget();
+
         inFlight.clear();
         firstInFlight = 0;
         addInFlight(-inFlightBytes);
@@ -168,7 +167,7 @@ public final class Peer {
         recordsCount = 0;
         List<ReplyHandler> lost = new ArrayList<>(pendingHandlers.values());
         pendingHandlers.clear();
-        transitNanosByTag.clear();
+
         lost.forEach(ReplyHandler::lost);
     }
 
@@ -235,10 +234,6 @@ public final class Peer {
         return isConfirming && confirmedRound >= time;
     }
 
-    public PeerScripts scripts() {
-        return scripts;
-    }
-
     public RoundTrip roundTrip() {
         return roundTrip;
     }
@@ -254,24 +249,41 @@ public final class Peer {
     /** Sends a request and registers a handler for its reply. */
     public void sendRequest(Request request, ReplyHandler handler) {
         String tag = "q" + nextTag++;
-        pendingHandlers.put(tag, handler);
-        long transitNanos = TRANSIT_NANOS_PER_BYTE * request.valueBytes()
-                + TRANSIT_NANOS_PER_KEY * request.keyCount();
-        if (transitNanos >= TRANSIT_NANOS_MIN) {
-            transitNanosByTag.put(tag, transitNanos);
-        }
+        // Each request of a frame has its own allowance, because the frame may be acknowledged
+        // first.
+        pendingHandlers.put(
+                tag,
+                request.verb() == Verb.FORWARD
+                        ? handler
+                        : allowForTransit(request.valueBytes(), request.keyCount(), handler));
         network.request(connection, request.withTag(tag));
+    }
+
+    /** Counts a large request toward {@link #transitNanos}, until the returned handler is called. */
+    public ReplyHandler allowForTransit(long bytes, int keys, ReplyHandler handler) {
+        long nanos = TRANSIT_NANOS_PER_BYTE * bytes + TRANSIT_NANOS_PER_KEY * keys;
+        if (nanos < TRANSIT_NANOS_MIN) {
+            return handler;
+        }
+        transitNanos += nanos;
+        return new ReplyHandler() {
+            @Override
+            public void reply(Reply reply) {
+                transitNanos -= nanos;
+                handler.reply(reply);
+            }
+
+            @Override
+            public void lost() {
+                transitNanos -= nanos;
+                handler.lost();
+            }
+        };
     }
 
     /** Returns for how long the large requests in flight, and their replies, may delay the heartbeats behind them. */
     long transitNanos() {
-        return transitNanosByTag.isEmpty()
-                ? 0
-                : Math.min(
-                        TRANSIT_NANOS_MAX,
-                        transitNanosByTag.values().stream()
-                                .mapToLong(Long::longValue)
-                                .sum());
+        return Math.min(TRANSIT_NANOS_MAX, transitNanos);
     }
 
     /** Sends a request without registering a reply handler. */
@@ -285,7 +297,7 @@ public final class Peer {
         if (handler == null) {
             return false;
         }
-        transitNanosByTag.remove(reply.tag());
+
         handler.reply(reply);
         return true;
     }

@@ -1,11 +1,11 @@
 package io.ringkv.node.core.execution.buffer;
 
-import io.ringkv.node.core.request.pending.Condition;
+import io.ringkv.node.core.request.model.Condition;
+import io.ringkv.node.core.request.model.VerbAction;
+import io.ringkv.node.core.request.model.VerbOptions;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
@@ -59,23 +59,21 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
      * @param live the key's row if it has a value that has not expired
      * @param nowMs the time in milliseconds since 1970
      */
-    public static Change of(Request request, @Nullable Row live, long nowMs, StringLimits limits) {
+    public static Change of(
+            VerbAction request, @Nullable Row live, long nowMs, StringLimits limits) {
         if (live != null && live.holdsCollection() && needsString(request)) {
             return noChange(ReadReply.wrongType(live));
         }
         Change change = switch (request.verb()) {
             case PUT ->
-                hasConflictingExpiries(request)
+                hasConflictingExpiries(request.options())
                         ? CONFLICTING_EXPIRIES
-                        : writes(
-                                request.requiredValue(),
-                                expiryOfPut(request, live, nowMs),
-                                WRITTEN);
+                        : writes(request.operand(), expiryOfPut(request, live, nowMs), WRITTEN);
             case DELETE ->
                 live == null
                         ? noChange(NOTHING_TO_DELETE)
                         : new Change(Effect.DELETES, NO_VALUE, Row.NEVER, DELETED);
-            case INCR -> sum(request.option(Option.BY), live);
+            case INCR -> sum(request.options().increment(), live);
             case APPEND -> appended(request, live, limits);
             case EXPIRE -> live == null ? noChange(Reply.notFound()) : expiry(request, live, nowMs);
             case PERSIST ->
@@ -86,17 +84,17 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
                                 : setsExpiry(Row.NEVER);
             default -> throw new IllegalArgumentException(request.verb() + " writes no key");
         };
-        return live == null || !request.has(Option.GET)
+        return live == null || !request.options().returnsOldValue()
                 ? change
                 : change.withOldValue(live.value());
     }
 
     /** Whether the verb reads or writes pages, so that only {@link VerbExecutor} can execute it. */
-    public static boolean needsPages(Request request, @Nullable Row row, StringLimits limits) {
+    public static boolean needsPages(VerbAction request, @Nullable Row row, StringLimits limits) {
         boolean isPaged = row != null && row.holdsPagedString();
-        return isPaged && request.has(Option.GET)
+        return isPaged && request.options().returnsOldValue()
                 || switch (request.verb()) {
-                    case PUT -> limits.pagesWhole(request.requiredValue());
+                    case PUT -> limits.pagesWhole(request.operand());
                     case APPEND -> isPaged || limits.pagesEdited(lengthAfterAppend(request, row));
                     default -> false;
                 };
@@ -119,10 +117,10 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
         return new Change(Effect.SETS_EXPIRY, NO_VALUE, expiryMs, WRITTEN);
     }
 
-    private static boolean needsString(Request request) {
+    private static boolean needsString(VerbAction request) {
         return request.verb() == Verb.INCR
                 || request.verb() == Verb.APPEND
-                || request.has(Option.GET);
+                || request.options().returnsOldValue();
     }
 
     private static Change noChange(Reply reply) {
@@ -133,37 +131,36 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
         return noChange(Reply.error(code, text + "; nothing was written"));
     }
 
-    private static long expiryOfPut(Request request, @Nullable Row live, long nowMs) {
-        return request.has(Option.KEEP_TTL)
+    private static long expiryOfPut(VerbAction request, @Nullable Row live, long nowMs) {
+        return request.options().keepsTtl()
                 ? live == null ? Row.NEVER : live.expiryMs()
-                : expiry(request, nowMs);
+                : expiry(request.options(), nowMs);
     }
 
     /** An expiry of 0 means that the key does not expire, so {@code --until=0} becomes 1 ms. */
-    private static long expiry(Request request, long nowMs) {
-        if (request.has(Option.UNTIL)) {
-            return Math.max(1, request.longOption(Option.UNTIL, 0));
+    private static long expiry(VerbOptions options, long nowMs) {
+        if (options.hasUntil()) {
+            return Math.max(1, options.untilMs());
         }
-        long nanos = request.nanosOption(Option.TTL, -1);
-        return nanos < 0 ? Row.NEVER : nowMs + nanos / 1_000_000;
+        return options.hasTtl() ? nowMs + options.ttlMs() : Row.NEVER;
     }
 
-    private static boolean hasConflictingExpiries(Request request) {
-        return request.has(Option.UNTIL)
-                ? request.has(Option.TTL) || request.has(Option.KEEP_TTL)
-                : request.has(Option.TTL) && request.has(Option.KEEP_TTL);
+    private static boolean hasConflictingExpiries(VerbOptions options) {
+        return options.hasUntil()
+                ? options.hasTtl() || options.keepsTtl()
+                : options.hasTtl() && options.keepsTtl();
     }
 
-    private static Change expiry(Request request, Row live, long nowMs) {
-        if (hasConflictingExpiries(request)) {
+    private static Change expiry(VerbAction request, Row live, long nowMs) {
+        if (hasConflictingExpiries(request.options())) {
             return CONFLICTING_EXPIRIES;
         }
-        long newExpiryMs = expiry(request, nowMs);
+        long newExpiryMs = expiry(request.options(), nowMs);
         if (newExpiryMs == Row.NEVER) {
             return rejected(
                     ErrorCode.BAD_ARGUMENT, "EXPIRE needs --ttl=1h, or --until=ms since 1970");
         }
-        String has = request.option(Option.HAS);
+        String has = request.options().expiryConditions();
         boolean holds = true;
         for (String name : has == null ? new String[0] : has.split(",", -1)) {
             ExpiryCondition condition = ExpiryCondition.named(name);
@@ -208,9 +205,9 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
         return WholeNumber.overflows(one, other) ? null : WholeNumber.text(one + other);
     }
 
-    private static Change appended(Request request, @Nullable Row live, StringLimits limits) {
-        byte[] text = request.requiredValue();
-        if (request.has(Option.AT) && text.length == 0) {
+    private static Change appended(VerbAction request, @Nullable Row live, StringLimits limits) {
+        byte[] text = request.operand();
+        if (request.options().hasOffset() && text.length == 0) {
             return noChange(Reply.ok().with("bytes", lengthOf(live)));
         }
         long offset = offsetOfAppend(request, live);
@@ -232,13 +229,12 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
         return writes(value, expiryOf(live), reply);
     }
 
-    static long offsetOfAppend(Request request, @Nullable Row row) {
-        return request.longOption(Option.AT, lengthOf(row));
+    static long offsetOfAppend(VerbAction request, @Nullable Row row) {
+        return request.options().hasOffset() ? request.options().offset() : lengthOf(row);
     }
 
-    private static long lengthAfterAppend(Request request, @Nullable Row row) {
-        return Math.max(
-                lengthOf(row), offsetOfAppend(request, row) + request.requiredValue().length);
+    private static long lengthAfterAppend(VerbAction request, @Nullable Row row) {
+        return Math.max(lengthOf(row), offsetOfAppend(request, row) + request.operand().length);
     }
 
     private static int lengthOf(@Nullable Row row) {

@@ -1,8 +1,7 @@
 package io.ringkv.node.core.execution.buffer;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
+import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
@@ -39,7 +38,7 @@ public final class OperationMessages {
     }
 
     /** Adds the notifications of a write with a verb of the text protocol: those of the Redis command that does the same. */
-    public void addEvents(Request request, Change change, long nowMs) {
+    public void addEvents(VerbAction request, Change change, long nowMs) {
         byte[] key = request.key();
         switch (change.effect()) {
             case DELETES -> addEvent(KeyEvents.GENERIC, "del", key);
@@ -50,9 +49,9 @@ public final class OperationMessages {
                         ? "set"
                         : request.verb() == Verb.INCR
                                 ? "incrby"
-                                : request.has(Option.AT) ? "setrange" : "append";
+                                : request.options().hasOffset() ? "setrange" : "append";
                 addEvent(KeyEvents.classOf(ValueType.STRING), event, key);
-                if (request.has(Option.TTL) || request.has(Option.UNTIL)) {
+                if (request.options().hasTtl() || request.options().hasUntil()) {
                     addEvent(KeyEvents.GENERIC, "expire", key);
                 }
             }

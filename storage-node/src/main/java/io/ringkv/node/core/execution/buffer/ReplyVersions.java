@@ -1,13 +1,15 @@
 package io.ringkv.node.core.execution.buffer;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.BatchAction;
+import io.ringkv.node.core.request.model.CommandAction;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.protocol.Item;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
-import io.ringkv.redis.command.Args;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -19,39 +21,35 @@ public final class ReplyVersions {
     private ReplyVersions() {}
 
     /** Whether the reply may have the version of a row that the request writes. */
-    public static boolean areReportedFor(Request request) {
-        return switch (request.verb()) {
-            case BATCH -> request.parts().stream().anyMatch(ReplyVersions::areReportedFor);
-            case CALL, EVAL -> false;
-            default -> request.writes();
-        };
+    public static boolean areReportedFor(Action action) {
+        return action instanceof BatchAction batch
+                ? batch.anyPart(ReplyVersions::areReportedFor)
+                : action instanceof VerbAction && action.writes();
     }
 
     /** Whether the request may report or compare the version of a stored row. */
-    public static boolean areUsedBy(Request request) {
-        return switch (request.verb()) {
-            case BATCH -> request.parts().stream().anyMatch(ReplyVersions::areUsedBy);
-            case CALL, EVAL, WATCH -> false;
-            default -> true;
-        };
+    public static boolean areUsedBy(Action action) {
+        return action instanceof BatchAction batch
+                ? batch.anyPart(ReplyVersions::areUsedBy)
+                : action instanceof VerbAction && action.verb() != Verb.WATCH;
     }
 
     /** @param correction gets the slot of a key, and the version that was reported for that key */
     public static Reply correct(
-            Request request, Reply reply, BiFunction<Integer, Version, Version> correction) {
+            DataRequest request, Reply reply, BiFunction<Integer, Version, Version> correction) {
         int database = request.database();
-        if (request.parts().isEmpty() || request.has(Option.FLUSH)) {
-            return correctPart(request, database, reply, correction);
+        if (!(request.action() instanceof BatchAction batch) || batch.isFlush()) {
+            return correctPart(request.action(), database, reply, correction);
         }
         long failedAt = reply.longField("at", 0);
         List<Item> items = new ArrayList<>(reply.items());
-        for (int i = 0; i < request.parts().size(); i++) {
-            Request part = request.parts().get(i);
-            database = Args.databaseAfter(part, database);
+        for (int i = 0; i < batch.parts().size(); i++) {
+            Action part = batch.parts().get(i);
+            database = part.databaseAfter(database);
             if (i + 1 == failedAt) {
                 return correctPart(part, database, reply, correction);
             }
-            if (reply.isOk() && part.verb() != Verb.CALL) {
+            if (reply.isOk() && !(part instanceof CommandAction)) {
                 Reply ofPart = new Reply(null, List.of(), items.get(i).line());
                 items.set(
                         i,
@@ -62,7 +60,7 @@ public final class ReplyVersions {
     }
 
     private static Reply correctPart(
-            Request part,
+            Action part,
             int database,
             Reply reply,
             BiFunction<Integer, Version, Version> correction) {
@@ -71,7 +69,7 @@ public final class ReplyVersions {
         if (version == null) {
             return reply;
         }
-        byte[] key = part.verb().hasDestination() ? part.arguments().get(1) : part.key();
+        byte[] key = part instanceof VerbAction verb ? verb.target() : part.key();
         return reply.with("v", correction.apply(Slots.of(database, key), version));
     }
 }

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.execution.buffer;
 
-import io.ringkv.node.core.request.pending.Condition;
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.Condition;
+import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Row;
@@ -18,8 +18,8 @@ import java.util.Objects;
 public final class VerbExecutor {
     private VerbExecutor() {}
 
-    public static Reply execute(Request request, OperationStore store) {
-        boolean returnsValue = request.verb() == Verb.GET || request.has(Option.GET);
+    public static Reply execute(VerbAction request, OperationStore store) {
+        boolean returnsValue = request.verb() == Verb.GET || request.options().returnsOldValue();
         Row row = returnsValue ? store.find(request.key()) : null;
         Keyspace keys = new Keyspace(store);
         try {
@@ -32,7 +32,7 @@ public final class VerbExecutor {
         }
     }
 
-    private static Reply executeOnRow(Request request, OperationStore store, Keyspace keys)
+    private static Reply executeOnRow(VerbAction request, OperationStore store, Keyspace keys)
             throws RespException {
         OperationRows rows = store.rowsOf(request.key());
         if (request.verb() == Verb.WATCH) {
@@ -45,9 +45,9 @@ public final class VerbExecutor {
         if (copies && rows.find(request.key()) == null) {
             return Reply.notFound();
         }
-        byte[] key = copies ? request.arguments().get(1) : request.key();
+        byte[] key = request.target();
         Row current = isBlindWrite(request) ? null : store.find(key);
-        if (!Condition.holds(request.option(Option.IF), current)) {
+        if (!request.options().condition().holds(current)) {
             return Condition.conflict(request, current);
         }
         if (copies) {
@@ -75,7 +75,7 @@ public final class VerbExecutor {
         };
     }
 
-    private static void copy(Request request, Keyspace keys, byte[] destination) {
+    private static void copy(VerbAction request, Keyspace keys, byte[] destination) {
         if (request.verb() == Verb.RENAME) {
             keys.rename(request.key(), destination);
         } else {
@@ -84,15 +84,12 @@ public final class VerbExecutor {
         keys.commit();
     }
 
-    private static boolean isBlindWrite(Request request) {
-        return request.verb() == Verb.PUT
-                && !request.has(Option.IF)
-                && !request.has(Option.GET)
-                && !request.has(Option.KEEP_TTL);
+    private static boolean isBlindWrite(VerbAction request) {
+        return request.verb() == Verb.PUT && !request.options().readsOldValue();
     }
 
     /** Whether the request has failed, so that a batch without {@code --each} fails too. */
-    public static boolean hasFailed(Request request, Reply reply) {
+    public static boolean hasFailed(Action request, Reply reply) {
         return reply.isError()
                 || reply.status() == Status.CONFLICT
                 || request.verb().hasDestination() && reply.status() == Status.NOT_FOUND;

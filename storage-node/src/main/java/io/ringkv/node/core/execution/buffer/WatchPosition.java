@@ -1,8 +1,7 @@
 package io.ringkv.node.core.execution.buffer;
 
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
@@ -15,9 +14,8 @@ public final class WatchPosition {
     /**
      * Returns the position that a WATCH specifies; null for other requests, and for a query of the current position.
      */
-    public static @Nullable Version of(Request request) {
-        String since = request.verb() == Verb.WATCH ? request.option(Option.SINCE) : null;
-        return since == null ? null : Version.parse(since);
+    public static @Nullable Version of(Action action) {
+        return action instanceof VerbAction verb ? verb.options().since() : null;
     }
 
     /**

@@ -6,14 +6,17 @@ import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.CommandAction;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.Origin;
+import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.SlotCounts;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.RedisCommands;
@@ -64,7 +67,7 @@ public final class Expiries extends SlotJob<Expiries.Task> {
     /** Executes a request of this node itself, whose reply is not needed. */
     @FunctionalInterface
     public interface OwnRequests {
-        void submit(long now, Request request);
+        void submit(long now, DataRequest request);
     }
 
     static final class Task {
@@ -267,13 +270,14 @@ public final class Expiries extends SlotJob<Expiries.Task> {
             return 1;
         }
         // If fields remain, this write queues the key again. If it fails, the next scan does.
-        Request removal = Request.call(RedisCommands.removalOfExpiredFields(key.bytes()));
+        Action removal =
+                new CommandAction(RedisCommands.removalOfExpiredFields(key.bytes()), false);
         ownRequests.submit(
                 now,
-                removal.toBuilder()
-                        .option(Option.NO_TOUCH)
-                        .build()
-                        .in(Slots.databaseOf(role.slotNumber())));
+                new DataRequest(
+                        removal,
+                        Route.in(Slots.databaseOf(role.slotNumber())),
+                        Origin.MAINTENANCE));
         return row.hasPages() ? ROWS_PER_LARGE_HASH : ROWS_PER_SMALL_HASH;
     }
 

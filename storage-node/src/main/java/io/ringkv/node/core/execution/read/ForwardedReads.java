@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Recognizes the reads that need no CONFIRM. A frame is sent after its reads began, and can state that no shard of its
+ * Recognizes the reads that need no CONFIRM. A read is forwarded after it began, and its sender can state that no shard of its
  * node had promised a later epoch by then. If that node has one of at most three voters, it makes a majority together
  * with the primary (rule Q1).
  */

@@ -8,12 +8,13 @@ import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.replication.primary.Follower;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.node.core.request.retry.ReplyCache;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
+import io.ringkv.redis.session.LastCommits;
 
 import org.jspecify.annotations.Nullable;
 
@@ -124,8 +125,8 @@ public final class ReadConfirmation {
      *     state
      */
     public void add(Operation operation, PrimaryRole role, long sequence, Reply result) {
-        Reply reply = operation.request().has(Option.LAST_COMMIT)
-                ? result.with(Option.LAST_COMMIT.wireName(), role.lastCommit())
+        Reply reply = operation.request().route().reportsLastCommit()
+                ? result.with(LastCommits.FIELD, role.lastCommit())
                 : result;
         Attempt attempt = operation.attempt();
         if (attempt != null) {
@@ -142,7 +143,7 @@ public final class ReadConfirmation {
     }
 
     /** Returns why this consistency level cannot be reached now, as far as this node knows; null if it can. */
-    public @Nullable String unreachableReason(long now, Operation.Level level, PrimaryRole role) {
+    public @Nullable String unreachableReason(long now, Level level, PrimaryRole role) {
         // A peer is silent beyond its timeout only after a stall of this node. After a short one
         // the peer is probably
         // fine. After a long one this node has probably been replaced, and a refusal is better than
@@ -154,18 +155,15 @@ public final class ReadConfirmation {
             // Level one waits for no replica, so these peers must have confirmed the term recently
             // (rule E5).
             boolean isAlive = follower.reachable()
-                    && (level == Operation.Level.ONE
+                    && (level == Level.ONE
                             ? peer.hasConfirmedSince(now - timing.levelOneConfirmationAgeNanos())
                             : now - peer.lastReceivedAt() <= silenceNanosMax);
             boolean counts = follower.isVoter() && isAlive;
-            up += counts
-                            && (level != Operation.Level.ALL
-                                    || follower.state() == Follower.State.IN_SYNC)
+            up += counts && (level != Level.ALL || follower.state() == Follower.State.IN_SYNC)
                     ? 1
                     : 0;
         }
-        int need =
-                level == Operation.Level.ALL ? role.assignment().voters().size() : role.majority();
+        int need = level == Level.ALL ? role.assignment().voters().size() : role.majority();
         return up >= need
                 ? null
                 : "only " + up + " of the key's replicas can be reached and " + need
@@ -261,7 +259,7 @@ public final class ReadConfirmation {
 
     private boolean restartIfTermEnded(Read read) {
         boolean termEnded = checksOwnTerm && read.hasTermEnded();
-        if (termEnded && read.operation.request().has(Option.PER_PRIMARY)) {
+        if (termEnded && read.operation.request().isPerPrimary()) {
             replies.complete(read.operation, Reply.conflict());
         } else if (termEnded && read.overtaken() && read.operation.attempt() == null) {
             replies.complete(

@@ -1,10 +1,9 @@
 package io.ringkv.node.core.execution.script;
 
 import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.command.KeyStore;
 import io.ringkv.redis.tree.PageBuffer;
@@ -30,19 +29,17 @@ public final class CommandEngine {
         return scripts;
     }
 
-    /** Executes the command of a {@code CALL} request. */
-    public Reply call(Request request, KeyStore store) {
-        return Reply.ok()
-                .withBlock(executor.execute(Args.of(request), store, Scripts.isResp3(request)));
+    public Reply call(CommandAction command, KeyStore store) {
+        return Reply.ok().withBlock(executor.execute(command.args(), store, command.resp3()));
     }
 
     /** See {@link CommandExecutor#executeInGroup}. */
-    public byte @Nullable [] callInGroup(Request request, KeyStore store, PageBuffer pages) {
-        return executor.executeInGroup(Args.of(request), store, pages, Scripts.isResp3(request));
+    public byte @Nullable [] callInGroup(CommandAction command, KeyStore store, PageBuffer pages) {
+        return executor.executeInGroup(command.args(), store, pages, command.resp3());
     }
 
     /** Like {@link #call}, for a reply of any length. */
-    public List<byte[]> callInChunks(Request request, KeyStore store) {
-        return executor.executeInChunks(Args.of(request), store, Scripts.isResp3(request));
+    public List<byte[]> callInChunks(CommandAction command, KeyStore store) {
+        return executor.executeInChunks(command.args(), store, command.resp3());
     }
 }

@@ -1,8 +1,9 @@
 package io.ringkv.node.core.execution.script;
 
 import io.ringkv.node.core.cluster.coordinator.UserSync;
+import io.ringkv.node.core.request.codec.InvalidRequestException;
+import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Libraries;
@@ -11,7 +12,6 @@ import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.command.ScriptSource;
 import io.ringkv.redis.rdb.Payload;
-import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -56,32 +56,30 @@ public final class Functions {
     }
 
     /** Returns the request with the library of its function. */
-    Request resolve(Request eval, ScriptCall call, String function) throws RespException {
+    ScriptAction resolve(ScriptAction eval, String function) throws InvalidRequestException {
+        ScriptCall call = eval.call();
         Libraries.Match match = store().libraries().find(function);
         if (match == null && !store().isCurrent()) {
-            throw new RespException(
+            throw new InvalidRequestException(
+                    ErrorCode.COMMAND_FAILED,
                     "TRYAGAIN this node lacks the function, but may not have the newest libraries yet;"
                             + " nothing was applied");
         }
         if (match == null) {
-            return failing(eval, call, "ERR Function not found");
+            return failing(eval, "ERR Function not found");
         }
         boolean readOnly = match.function().flags().contains("no-writes");
-        if (!readOnly && eval.has(Option.READ_ONLY)) {
+        if (!readOnly && eval.options().readOnly()) {
             return failing(
-                    eval, call, "ERR Can not execute a script with write flag using *_ro command.");
+                    eval, "ERR Can not execute a script with write flag using *_ro command.");
         }
-        Request.Builder resolved = eval.toBuilder()
-                .parsedValue(new ScriptCall(
-                        false,
-                        sourceOf(match.library()),
-                        call.keys(),
-                        call.arguments(),
-                        match.function().name()));
-        return (readOnly && !eval.has(Option.READ_ONLY)
-                        ? resolved.option(Option.READ_ONLY)
-                        : resolved)
-                .build();
+        ScriptAction resolved = eval.with(new ScriptCall(
+                false,
+                sourceOf(match.library()),
+                call.keys(),
+                call.arguments(),
+                match.function().name()));
+        return readOnly ? resolved.asReadOnly() : resolved;
     }
 
     @SuppressWarnings("ReferenceEquality") // Every change creates a new instance.
@@ -94,11 +92,9 @@ public final class Functions {
     }
 
     /** Returns a script that replies with the error, so that the rest of a transaction still runs. */
-    private static Request failing(Request eval, ScriptCall call, String error) {
+    private static ScriptAction failing(ScriptAction eval, String error) {
         byte[] script = ("return {err='" + error + "'}").getBytes(StandardCharsets.US_ASCII);
-        return eval.toBuilder()
-                .parsedValue(new ScriptCall(false, script, call.keys(), List.of()))
-                .build();
+        return eval.with(new ScriptCall(false, script, eval.call().keys(), List.of()));
     }
 
     public void request(Request request, Consumer<Reply> respond) {

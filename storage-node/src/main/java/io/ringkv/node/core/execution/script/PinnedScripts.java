@@ -1,6 +1,7 @@
 package io.ringkv.node.core.execution.script;
 
-import io.ringkv.node.core.cluster.peer.PeerScripts;
+import io.ringkv.node.core.request.codec.InvalidRequestException;
+import io.ringkv.node.core.request.forward.PeerScripts;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -63,10 +64,10 @@ public final class PinnedScripts {
         return Reply.ok();
     }
 
-    ScriptSource get(long connection, String digest) {
+    ScriptSource get(long connection, String digest) throws InvalidRequestException {
         Entry entry = byDigest.get(digest);
         if (entry == null || !entry.connections.contains(connection)) {
-            throw new IllegalArgumentException("this connection has not pinned the script");
+            throw InvalidRequestException.badArgument("this connection has not pinned the script");
         }
         return entry.source;
     }

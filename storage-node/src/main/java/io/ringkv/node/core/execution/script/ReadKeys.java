@@ -5,7 +5,6 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.execution.buffer.OperationStore;
 import io.ringkv.node.core.execution.buffer.SlotLogPosition;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;
 
@@ -24,7 +23,7 @@ import java.util.function.Consumer;
  */
 public final class ReadKeys {
     /** The field that says where the keys start in the block. */
-    private static final String OFFSET = Option.READ_KEYS.wireName();
+    private static final String OFFSET = "read-keys";
 
     private static final int BYTES_MAX = 256 << 10;
     private static final int ENTRY_BYTES = 64;

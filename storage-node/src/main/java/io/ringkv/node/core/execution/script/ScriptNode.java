@@ -2,6 +2,7 @@ package io.ringkv.node.core.execution.script;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.execution.buffer.OperationStore;
+import io.ringkv.node.core.request.model.ScriptOptions;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -29,11 +30,11 @@ record ScriptNode(
         @Nullable ReadKeys read,
         @Nullable ScriptReport report) implements ScriptExecutor.Node {
 
-    static ScriptNode of(Request eval, OperationStore store) {
+    static ScriptNode of(ScriptOptions options, OperationStore store) {
         return new ScriptNode(
                 store,
-                eval.has(Option.READ_KEYS) ? new ReadKeys(store) : null,
-                ScriptReport.of(eval));
+                options.reportsReadKeys() ? new ReadKeys(store) : null,
+                ScriptReport.of(options.report()));
     }
 
     /** Appends what the request has asked for. The client's node removes the keys, and then its session the report. */

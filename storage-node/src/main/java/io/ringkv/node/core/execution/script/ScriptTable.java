@@ -4,10 +4,13 @@ import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.request.codec.InvalidRequestException;
+import io.ringkv.node.core.request.forward.FrameSender;
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.BatchAction;
+import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -15,7 +18,6 @@ import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.command.ScriptSource;
-import io.ringkv.redis.wire.RespException;
 import io.ringkv.script.Script;
 import io.ringkv.script.ScriptException;
 import io.ringkv.script.StoppedException;
@@ -47,6 +49,7 @@ public final class ScriptTable implements Peers.Listener {
     private static final int ENTRY_BYTES = 256;
 
     private final Peers peers;
+    private final FrameSender frames;
     private final Scripts scripts;
     private final BackgroundCompiler compiler;
     private final Functions functions;
@@ -63,10 +66,12 @@ public final class ScriptTable implements Peers.Listener {
     private final Reservation memory;
     private final long bytesMax;
 
-    public ScriptTable(Peers peers, Scripts scripts, NodePorts ports, NodeBounds bounds) {
+    public ScriptTable(
+            Peers peers, FrameSender frames, Scripts scripts, NodePorts ports, NodeBounds bounds) {
         this.memory = ports.memory().reservation(Purpose.SCRIPTS);
         this.bytesMax = bounds.scriptSourceBytes();
         this.peers = peers;
+        this.frames = frames;
         this.scripts = scripts;
         this.compiler = new BackgroundCompiler(ports, bounds);
         this.functions = new Functions(compiler);
@@ -86,62 +91,57 @@ public final class ScriptTable implements Peers.Listener {
     }
 
     /**
-     * Returns the request with script digests and function names replaced by their sources, where the digests are known.
+     * Returns the action with script digests and function names replaced by their sources, where the digests are known.
      *
-     * @throws IllegalArgumentException if a block is not a valid script call
+     * @param sharesSources whether a batch is forwarded with each of its sources only once
      */
-    public Request withSources(long connection, Request request, int format) throws RespException {
-        if (!request.hasScript()) {
-            return request;
+    public Action withSources(long connection, Action action, boolean sharesSources)
+            throws InvalidRequestException {
+        if (!(action instanceof BatchAction batch)) {
+            return action instanceof ScriptAction script
+                    ? withSource(connection, script, Collections.emptyMap())
+                    : action;
         }
-        if (request.verb() == Verb.EVAL) {
-            return withSource(connection, request, Collections.emptyMap());
-        }
-        List<Request> parts = new ArrayList<>();
+        List<Action> parts = new ArrayList<>();
         Map<String, ScriptSource> earlier = new LinkedHashMap<>();
-        for (Request part : request.parts()) {
-            if (part.verb() != Verb.EVAL) {
-                parts.add(part);
+        for (Action part : batch.parts()) {
+            if (part instanceof ScriptAction script) {
+                ScriptAction eval = withSource(connection, script, earlier);
+                parts.add(sharesSources ? markRepetition(eval, earlier) : eval);
             } else {
-                Request eval = withSource(connection, part, earlier);
-                parts.add(format >= Formats.PINNED_SCRIPTS ? markRepetition(eval, earlier) : eval);
+                parts.add(part);
             }
         }
-        return request.toBuilder().parts(parts).build();
+        return batch.with(parts);
     }
 
-    private static Request markRepetition(Request eval, Map<String, ScriptSource> earlier) {
-        ScriptCall call = ScriptCall.of(eval);
+    private static ScriptAction markRepetition(
+            ScriptAction eval, Map<String, ScriptSource> earlier) {
+        ScriptCall call = eval.call();
         ScriptSource source = call.source();
         ScriptSource repetition = call.digest()
                 ? null
                 : earlier.putIfAbsent(source.digest(Script::digest), source.asRepetition());
-        return repetition == null
-                ? eval
-                : eval.toBuilder().parsedValue(call.with(repetition)).build();
+        return repetition == null ? eval : eval.with(call.with(repetition));
     }
 
     /** @param earlier the sources of the earlier calls of the same batch, by digest */
-    private Request withSource(long connection, Request eval, Map<String, ScriptSource> earlier)
-            throws RespException {
-        ScriptCall call = ScriptCall.of(eval);
+    private ScriptAction withSource(
+            long connection, ScriptAction eval, Map<String, ScriptSource> earlier)
+            throws InvalidRequestException {
+        ScriptCall call = eval.call();
         String function = call.function();
-        String digest = eval.option(Option.PINNED);
+        String digest = eval.pinnedDigest();
         if (digest != null) {
             ScriptSource repetition = earlier.get(digest);
-            return eval.toBuilder()
-                    .without(Option.PINNED)
-                    .parsedValue(call.with(
-                            repetition != null ? repetition : pinned.get(connection, digest)))
-                    .build();
+            return eval.with(
+                    call.with(repetition != null ? repetition : pinned.get(connection, digest)));
         }
         if (function != null && call.script().length == 0) {
-            return functions.resolve(eval, call, function);
+            return functions.resolve(eval, function);
         }
         ScriptSource source = function == null ? cachedSource(call) : null;
-        return eval.toBuilder()
-                .parsedValue(source == null ? call : call.with(source))
-                .build();
+        return source == null ? eval : eval.with(call.with(source));
     }
 
     private @Nullable ScriptSource cachedSource(ScriptCall call) {
@@ -270,7 +270,9 @@ public final class ScriptTable implements Peers.Listener {
         return (isLoaded ? keep.argument(LOADED) : keep).build();
     }
 
+    /** A change of the cache must not overtake the calls that precede it in a pipeline. */
     private void broadcast(Request request) {
+        frames.flush();
         peers.all().stream().filter(Peer::ready).forEach(peer -> peer.sendOneWay(request));
     }
 

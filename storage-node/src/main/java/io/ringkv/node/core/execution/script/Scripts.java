@@ -2,11 +2,10 @@ package io.ringkv.node.core.execution.script;
 
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.execution.buffer.OperationStore;
+import io.ringkv.node.core.request.model.ScriptAction;
+import io.ringkv.node.core.request.model.ScriptOptions;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.Library;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.memory.MemoryAccount;
@@ -143,10 +142,6 @@ public final class Scripts {
         cacheMemory.releaseAll();
     }
 
-    static boolean isResp3(Request request) {
-        return request.longOption(Option.RESP, 2) == 3;
-    }
-
     /** See {@link ScriptEngine#seedRandom}. */
     public void seedRandom(long seed) {
         engine().seedRandom(seed);
@@ -165,26 +160,27 @@ public final class Scripts {
      * Returns the script's reply. It is an error reply only if nothing may be written. Throws {@link StoppedException}
      * if the budget ran out before the script finished; {@code store} may then hold some of the script's writes.
      */
-    public Reply run(Request request, OperationStore store, ExecutionBudget budget) {
-        ScriptNode node = ScriptNode.of(request, store);
-        return node.addTo(run(request, node, budget));
+    public Reply run(ScriptAction action, OperationStore store, ExecutionBudget budget) {
+        ScriptNode node = ScriptNode.of(action.options(), store);
+        return node.addTo(run(action, node, budget));
     }
 
-    private Reply run(Request request, ScriptNode node, ExecutionBudget budget) {
-        ScriptCall call = ScriptCall.of(request);
+    private Reply run(ScriptAction action, ScriptNode node, ExecutionBudget budget) {
+        ScriptCall call = action.call();
+        ScriptOptions options = action.options();
         if (call.digest()) {
             return NO_SCRIPT;
         }
         try {
-            User user = userOf(request);
+            User user =
+                    action.permissions() == null ? null : action.permissions().user();
             String function = call.function();
             Script script = compile(call.source(), function != null, budget);
-            boolean readOnly =
-                    request.has(Option.READ_ONLY) || script.flags().contains("no-writes");
+            boolean readOnly = options.readOnly() || script.flags().contains("no-writes");
             ScriptExecutor commands = new ScriptExecutor(
                     RedisCommands.TABLE, executor, node.store(), readOnly, user, node);
             // The flags of a function are not known here, so it is refused only when it has run.
-            if (request.has(Option.CHECK_OOM)
+            if (options.checksOom()
                     && function == null
                     && !readOnly
                     && !script.flags().contains("allow-oom")
@@ -207,28 +203,18 @@ public final class Scripts {
                                                     call.arguments(),
                                                     bridge,
                                                     budget::isExhausted,
-                                                    isResp3(request))
+                                                    options.resp3())
                                     : engine().run(
                                                     script,
                                                     call.keys(),
                                                     call.arguments(),
                                                     bridge,
                                                     budget::isExhausted,
-                                                    isResp3(request)));
+                                                    options.resp3()));
             return Reply.ok().withBlock(reply);
         } catch (ScriptException e) {
             return Reply.ok().withBlock(error(String.valueOf(e.getMessage())));
-        } catch (BadRuleException e) {
-            return Reply.error(
-                    ErrorCode.BAD_ARGUMENT,
-                    "the permissions of the script cannot be parsed: " + e.getMessage());
         }
-    }
-
-    /** Returns a user with the script's permissions; null if the script is unrestricted. */
-    private static @Nullable User userOf(Request request) throws BadRuleException {
-        String permissions = request.option(Option.RIGHTS);
-        return permissions == null ? null : User.forScript(permissions);
     }
 
     private static byte[] error(String message) {

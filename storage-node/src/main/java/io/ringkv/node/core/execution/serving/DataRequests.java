@@ -7,17 +7,16 @@ import io.ringkv.node.core.execution.write.LongOperations;
 import io.ringkv.node.core.execution.write.WriteGroups;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
-import io.ringkv.node.core.request.forward.Forwarded;
+import io.ringkv.node.core.request.model.CommandAction;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.Forwarded;
+import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.retry.Attempt;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Assignment;
-import io.ringkv.redis.command.Args;
-import io.ringkv.redis.session.SlotSplit;
 
 import org.jspecify.annotations.Nullable;
 
@@ -100,12 +99,12 @@ public final class DataRequests implements LongOperations.Listener {
             long now,
             long connection,
             long sequence,
-            Request received,
+            DataRequest received,
             @Nullable Forwarded forwarded) {
         if (SplitWrite.accepts(received) && forwarded == null) {
-            List<Request> parts = new SlotSplit(Args.of(received), false).requests();
+            List<DataRequest> parts = SplitWrite.partsOf(received);
             SplitWrite whole = new SplitWrite(replies, connection, sequence, parts.size());
-            for (Request part : parts) {
+            for (DataRequest part : parts) {
                 arrive(now, admission.admit(now, connection, sequence, part, null, whole));
             }
         } else {
@@ -114,13 +113,13 @@ public final class DataRequests implements LongOperations.Listener {
     }
 
     /** Executes a request of this node itself, and drops its reply. */
-    public void submitMaintenance(long now, Request request) {
+    public void submitMaintenance(long now, DataRequest request) {
         admit(now, OperationReplies.MAINTENANCE, ++maintenanceRequests, request, null);
         routeArrivals(now);
     }
 
     /** Queues a request of this node itself behind those that wait for its slot. */
-    public void enqueue(long now, Request request, Consumer<Reply> onReply) {
+    public void enqueue(long now, DataRequest request, Consumer<Reply> onReply) {
         Operation operation = admission.admit(
                 now, OperationReplies.MAINTENANCE, ++maintenanceRequests, request, null, onReply);
         if (operation != null) {
@@ -133,24 +132,23 @@ public final class DataRequests implements LongOperations.Listener {
         if (operation == null) {
             return;
         }
-        Request request = operation.request();
-        if (request.has(Option.CROSS_SLOT)) {
+        DataRequest request = operation.request();
+        if (request.isCrossSlot()) {
             routeArrivals(now);
             crossSlot.accept(operation);
             return;
         }
-        if (request.has(Option.PER_PRIMARY)) {
+        if (request.isPerPrimary()) {
             routeArrivals(now);
             mgets.execute(now, operation);
             return;
         }
         // Only simple requests are batched. Others may take long or get an immediate reply, which
         // their connection must know before it reads more requests.
-        boolean canBatch = !request.has(Option.LEVEL)
-                && (request.verb() == Verb.GET
-                        || request.verb() == Verb.PUT
-                        || request.verb() == Verb.CALL
-                                && request.keys().size() <= WriteGroups.KEYS_MAX);
+        boolean canBatch = operation.level() == Level.QUORUM
+                && (request.action() instanceof CommandAction command
+                        ? command.keyCount() <= WriteGroups.KEYS_MAX
+                        : operation.verb() == Verb.GET || operation.verb() == Verb.PUT);
         if (!arrivals.add(operation) || !canBatch) {
             routeArrivals(now);
         }
@@ -200,13 +198,12 @@ public final class DataRequests implements LongOperations.Listener {
             held.add(now, operation);
             return;
         }
-        boolean readsChunk =
-                operation.verb() == Verb.CALL && operation.request().has(Option.CURSOR);
+        boolean readsChunk = operation.request().readsChunk();
         if (readsChunk && assignment.primary().equals(self)) {
             executor.readChunk(now, operation);
             return;
         }
-        if (operation.level() == Operation.Level.ONE
+        if (operation.level() == Level.ONE
                 && !readsChunk
                 && !operation.isWrite()
                 && replicaReads.tryRead(now, operation, assignment)) {

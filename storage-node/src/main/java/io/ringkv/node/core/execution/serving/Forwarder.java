@@ -1,10 +1,13 @@
 package io.ringkv.node.core.execution.serving;
 
-import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
-import io.ringkv.node.core.request.forward.Forwarded;
 import io.ringkv.node.core.request.forward.FrameSender;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.Deduplication;
+import io.ringkv.node.core.request.model.Forwarded;
+import io.ringkv.node.core.request.model.Level;
+import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.OwnRequestIds;
@@ -12,13 +15,10 @@ import io.ringkv.node.core.request.pending.RequestNumbers;
 import io.ringkv.node.core.request.pending.RetryState;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.node.core.request.retry.ReplyCache;
+import io.ringkv.node.core.request.upgrade.OlderPeers;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.SlotSet;
 
@@ -41,6 +41,7 @@ final class Forwarder {
     private static final long SHORT_WAIT_NANOS = 1_000_000_000L;
 
     private final DurableView views;
+    private final OlderPeers olderPeers;
     private final OperationReplies replies;
     private final FrameSender frames;
     private final RequestNumbers numbers;
@@ -68,6 +69,7 @@ final class Forwarder {
             RequestNumbers numbers,
             OwnRequestIds ownIds) {
         this.views = views;
+        this.olderPeers = new OlderPeers(views);
         this.replies = replies;
         this.frames = frames;
         this.numbers = numbers;
@@ -103,7 +105,7 @@ final class Forwarder {
 
     /** Whether the request has returned from its primary, to run as a cross-slot transaction. */
     static boolean hasLeftSlot(Operation operation) {
-        return operation.retry() != null && operation.request().has(Option.CROSS_SLOT);
+        return operation.retry() != null && operation.request().isCrossSlot();
     }
 
     /** Makes the slot's requests wait for one that {@link #hasLeftSlot}. */
@@ -119,19 +121,15 @@ final class Forwarder {
                 needsStoredId(received) ? withStoredId(now, received) : received,
                 assignment,
                 primary);
-        sent.format = views.view().format();
-        frames.send(primary, sent.operation.request(), sent.header, sent.format, sent);
+
+        frames.send(primary, sent.operation.request(), sent.header, sent);
     }
 
     /** Sends a part of a read, and does not retry it. */
-    void sendOnce(long now, Operation read, Request part, Peer primary, Peer.ReplyHandler handler) {
+    void sendOnce(
+            long now, Operation read, DataRequest part, Peer primary, Peer.ReplyHandler handler) {
         remoteCount++;
-        frames.send(
-                primary,
-                part,
-                new Forwarded(views.epoch(), read.deadline() - now, null),
-                views.view().format(),
-                handler);
+        frames.send(primary, part, read.headerAt(now, views, null), handler);
     }
 
     /** Returns the operation that this node must execute as the primary. */
@@ -146,49 +144,36 @@ final class Forwarder {
 
     /** Clients that know the placement retry by themselves, and so do the attempts of blocked clients. */
     private boolean reliesOnThisNode(Operation operation) {
-        return views.view().format() >= Formats.REPLY_CACHE
+        return olderPeers.supportReplyCache()
                 && operation.connection() != OperationReplies.LOCAL
-                && !operation.request().has(Option.EPOCH)
-                && !operation.followsRedirection();
+                && !operation.request().route().knowsPlacement();
     }
 
     private boolean usesReplyCache(Operation operation) {
-        Request request = operation.request();
+        DataRequest request = operation.request();
         return reliesOnThisNode(operation)
-                && operation.level() == Operation.Level.QUORUM
-                && !request.has(Option.REQUEST_ID)
-                && !request.has(Option.CURSOR);
+                && operation.level() == Level.QUORUM
+                && request.id() == null
+                && !request.readsChunk();
     }
 
-    /**
-     * Format 3 has no reply cache, and retries some writes under stored ids (rule K3). An id costs a record, so only the
-     * databases of job queues get them. Pipelined writes get none, since only the last one could be repeated in order.
-     */
+    /** Pipelined writes get no stored id, since only the last one could be repeated in order. */
     private boolean needsStoredId(Operation operation) {
-        Request request = operation.request();
-        if (views.view().format() != Formats.MESSAGES
-                || Slots.databaseOf(operation.slot()) == 0
-                || request.has(Option.REQUEST_ID)
-                || request.has(Option.SETTLED)) {
+        if (!olderPeers.needStoredId(operation.request())) {
             return false;
         }
         SlotForwards forwards = inFlightOf(operation.slot());
-        boolean hasExactReplay = Operation.isBuffered(request)
-                || request.verb() == Verb.PUT && request.optionCount() == 1;
-        return request.changes()
-                && hasExactReplay
-                && (forwards == null || !forwards.hasRequestsOf(operation.connection()));
+        return forwards == null || !forwards.hasRequestsOf(operation.connection());
     }
 
     private Operation withStoredId(long now, Operation operation) {
         RetryState state = ownIds.next(now, operation.slot());
-        Request.Builder request = state.addIdTo(operation.request().toBuilder());
+        Deduplication id = state.deduplication();
         return operation
                 .with(state)
-                .with((Operation.isBuffered(operation.request())
-                                ? request.option(Option.ID_OF_NODE)
-                                : request)
-                        .build());
+                .with(operation
+                        .request()
+                        .with(operation.action().isBuffered() ? id.ofNode(false) : id));
     }
 
     /** Whether waiting requests can be sent now, instead of at the next tick or view. */
@@ -260,9 +245,6 @@ final class Forwarder {
         /** Null for this node. */
         private final @Nullable Peer primary;
 
-        /** The format in which the request was sent. */
-        int format = Formats.NEWEST;
-
         Sent(long now, Operation operation, Assignment assignment, @Nullable Peer primary) {
             this.sentAt = now;
             this.primary = primary;
@@ -292,13 +274,13 @@ final class Forwarder {
                         state.lookupTerm(),
                         pipeline.inFlight > 1);
             }
-            header = new Forwarded(views.epoch(), operation.deadline() - now, attempt);
+            header = operation.headerAt(now, views, attempt);
         }
 
         @Override
         public void reply(Reply reply) {
             if (!reply.isError()) {
-                complete(FrameSender.replyTo(operation.request(), format, reply));
+                complete(reply);
                 return;
             }
             if (state.number() != 0
@@ -313,14 +295,12 @@ final class Forwarder {
                 retryIfSafe(reply);
             } else if (reply.isError(ErrorCode.CROSS_SLOT) && state.number() != 0) {
                 pipeline.leftSlotAt = position;
-                retry(operation.with(operation.request().toBuilder()
-                        .option(Option.CROSS_SLOT)
-                        .build()));
+                retry(operation.with(operation.request().with(Route.Scope.CROSS_SLOT)));
             } else {
                 // A read never ends UNKNOWN (rule Q2).
                 boolean isUnknownRead = reply.errorClass() == ErrorClass.UNKNOWN
                         && state.number() != 0
-                        && !operation.request().changes();
+                        && !operation.action().changes();
                 complete(isUnknownRead ? ReplyCache.OVERTAKEN : reply);
             }
         }
@@ -333,7 +313,7 @@ final class Forwarder {
         private void retryIfSafe(Reply otherwise) {
             // The primary executes nothing behind a request that has left its slot (rule R4).
             boolean isReturned = position > pipeline.leftSlotAt && state.number() != 0;
-            if (isReturned || !operation.request().changes()) {
+            if (isReturned || !operation.action().changes()) {
                 retry(operation);
             } else if (state.isDeduplicated()) {
                 pipeline.mayHaveExecuted(position, true, state.number() != 0);
@@ -356,7 +336,7 @@ final class Forwarder {
         }
 
         private void complete(Reply reply) {
-            pipeline.mayHaveExecuted(position, operation.request().changes(), state.number() != 0);
+            pipeline.mayHaveExecuted(position, operation.action().changes(), state.number() != 0);
             numbers.countReply(reply);
             leave();
             replies.complete(operation, state.finishWith(reply));

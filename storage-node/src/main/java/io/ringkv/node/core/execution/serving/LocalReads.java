@@ -9,6 +9,7 @@ import io.ringkv.node.core.execution.write.Committer;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.scrub.ReadRepairQueue;
+import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
@@ -89,7 +90,7 @@ final class LocalReads {
     /** Reads the newest state. The reply waits for its read confirmation, because this node may have been replaced. */
     void readAsPrimary(long now, Operation operation, PrimaryRole role) {
         Row row = readRow(now, role, operation.key());
-        if (operation.level() == Operation.Level.ALL) {
+        if (operation.level() == Level.ALL) {
             readRepairQueue.request(operation.slot());
         }
         if (operation.verb() == Verb.WATCH) {
@@ -115,7 +116,7 @@ final class LocalReads {
     /** Replies with the slot's last log position, once that position is committed (rule G7). */
     private void watch(Operation operation, PrimaryRole role, @Nullable Row row) {
         Version position = new Version(role.term(), role.lastSequence());
-        Version since = WatchPosition.of(operation.request());
+        Version since = WatchPosition.of(operation.action());
         Reply reply = since == null
                         || WatchPosition.isUnchanged(role.slot().watermarks().purged(), row, since)
                 ? Reply.ok()

@@ -10,12 +10,11 @@ import io.ringkv.node.core.execution.read.ReadConfirmation;
 import io.ringkv.node.core.execution.write.Committer;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
-import io.ringkv.node.core.request.forward.Forwarded;
+import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.PageKeys;
@@ -103,8 +102,7 @@ final class MgetReader {
         keys.forEach(key -> prefetchSink += rows.prefetchBucket(key.key()));
         keys.forEach(key -> prefetchSink += rows.prefetchRow(key.key()));
         Batch batch = new Batch(now, operation, withCommits, onReply);
-        writer.to(block.clear(), operation.request().longOption(Option.RESP, 2) == 3)
-                .array(keys.size());
+        writer.to(block.clear(), operation.command().resp3()).array(keys.size());
         for (int i = 0; i < keys.size(); i++) {
             PrimaryRole role = serving.get(i);
             Row row = executor.readRow(now, role, keys.get(i).key());
@@ -162,7 +160,13 @@ final class MgetReader {
             boolean confirms = withCommits && operation.isConfirmedBySender();
             this.part = operation.sentBy(
                     this,
-                    new Forwarded(operation.epoch(), operation.deadline() - now, null, confirms));
+                    new Forwarded(
+                            operation.epoch(),
+                            operation.deadline() - now,
+                            operation.queueNanos(),
+                            0,
+                            null,
+                            confirms));
             this.onReply = onReply;
         }
 

@@ -7,13 +7,13 @@ import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.execution.serving.MgetReader.SlotKey;
+import io.ringkv.node.core.request.model.CommandAction;
+import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.request.upgrade.OlderPeers;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.redis.command.Args;
@@ -30,13 +30,14 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Executes an {@code MGET} with {@link Option#PER_PRIMARY}: sends one {@linkplain MgetReader batch} to each primary of its
+ * Executes an {@code MGET} of several slots: sends one {@linkplain MgetReader batch} to each primary of its
  * keys, and merges their replies. Nothing waits or is retried here. The reply is a conflict if a batch could overtake an
  * earlier request of its client, if one has failed, or if they may have seen half of a transaction (rule X10).
  */
 final class MgetSplitter {
     private final String self;
     private final DurableView views;
+    private final OlderPeers olderPeers;
     private final Peers peers;
     private final HeldSlots held;
     private final Forwarder forwarder;
@@ -56,6 +57,7 @@ final class MgetSplitter {
         this.self = self;
         this.commits = commits;
         this.views = cluster.views();
+        this.olderPeers = new OlderPeers(views);
         this.peers = cluster.peers();
         this.held = held;
         this.forwarder = forwarder;
@@ -64,16 +66,16 @@ final class MgetSplitter {
     }
 
     void execute(long now, Operation operation) {
-        Request request = operation.request();
+        DataRequest request = operation.request();
         int database = request.database();
-        List<SlotKey> keys = new ArrayList<>(request.keyCount());
-        request.keys().forEach(key -> keys.add(SlotKey.of(database, key)));
+        List<SlotKey> keys = new ArrayList<>(request.action().keyCount());
+        request.action().keys().forEach(key -> keys.add(SlotKey.of(database, key)));
         if (operation.isForwarded()) {
             local.read(
                     now,
                     operation,
                     keys,
-                    request.has(Option.LAST_COMMIT),
+                    request.route().reportsLastCommit(),
                     reply -> replies.complete(operation, reply));
             return;
         }
@@ -166,10 +168,7 @@ final class MgetSplitter {
         }
 
         boolean canBeSent() {
-            return isLocal
-                    || peer != null
-                            && peer.ready()
-                            && views.view().format() >= Formats.MGET_PER_PRIMARY;
+            return isLocal || peer != null && peer.ready() && olderPeers.supportMgetPerPrimary();
         }
 
         void send(long now) {
@@ -188,15 +187,16 @@ final class MgetSplitter {
             }
         }
 
-        private Request request() {
-            Request whole = read.operation.request();
-            Args command = Args.of(whole);
+        private DataRequest request() {
+            DataRequest whole = read.operation.request();
+            CommandAction mget = read.operation.command();
             List<byte[]> words = new ArrayList<>(1 + keys.size());
-            words.add(command.bytes(0));
+            words.add(mget.args().bytes(0));
             keys.forEach(key -> words.add(key.key().bytes()));
-            return whole.resolved(new Args(command.command(), words)).toBuilder()
-                    .option(Option.LAST_COMMIT)
-                    .build();
+            return new DataRequest(
+                    new CommandAction(new Args(mget.args().command(), words), mget.resp3()),
+                    whole.route().withLastCommit(),
+                    whole.origin());
         }
 
         @Override

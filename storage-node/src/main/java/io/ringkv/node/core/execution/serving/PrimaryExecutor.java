@@ -4,6 +4,7 @@ import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.Follower;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.Key;
@@ -72,7 +73,7 @@ final class PrimaryExecutor {
 
     /** A term starts as soon as a majority is in sync. A write at level {@code all} gives the others a moment too. */
     private boolean awaitsLastReplicas(long now, Operation write, PrimaryRole role) {
-        return write.level() == Operation.Level.ALL
+        return write.level() == Level.ALL
                 && !propagatedTerms.hasPropagated(now, role.term())
                 && role.followers().stream()
                         .anyMatch(follower -> follower.isVoter()

@@ -5,18 +5,17 @@ import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.execution.buffer.DeferredRows;
-import io.ringkv.node.core.request.forward.Forwarded;
+import io.ringkv.node.core.request.forward.FrameSender;
+import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.request.upgrade.OlderPeers;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;
-import io.ringkv.protocol.view.View;
-import io.ringkv.redis.command.Args;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +33,9 @@ final class ReplicaReads {
     private final LocalSlots storage;
     private final LocalReads localReads;
     private final DurableView views;
+    private final OlderPeers olderPeers;
     private final Peers peers;
+    private final FrameSender frames;
     private final OperationReplies replies;
     private final Consumer<Operation> restart;
 
@@ -48,15 +49,16 @@ final class ReplicaReads {
             NodeConfig config,
             LocalSlots storage,
             LocalReads localReads,
-            DurableView views,
-            Peers peers,
+            ClusterLinks cluster,
             OperationReplies replies,
             Consumer<Operation> restart) {
         this.config = config;
         this.storage = storage;
         this.localReads = localReads;
-        this.views = views;
-        this.peers = peers;
+        this.views = cluster.views();
+        this.olderPeers = new OlderPeers(views);
+        this.peers = cluster.peers();
+        this.frames = cluster.frames();
         this.replies = replies;
         this.restart = restart;
     }
@@ -73,16 +75,15 @@ final class ReplicaReads {
         if (replica == null || !replica.ready() || isRefused(now, read.slot())) {
             return false;
         }
-        replica.sendRequest(
-                new Forwarded(views.epoch(), read.deadline() - now, null).addTo(read.request()),
-                new Relay(read));
+        frames.send(replica, read.request(), read.headerAt(now, views, null), new Relay(read));
         return true;
     }
 
     /** Only the primary sees all accesses to a key. */
     private static boolean readsUsage(Operation read) {
-        return read.request().invocation() instanceof Args args
-                && (args.name().equals("object|freq") || args.name().equals("object|idletime"));
+        return read.action() instanceof CommandAction command
+                && (command.args().name().equals("object|freq")
+                        || command.args().name().equals("object|idletime"));
     }
 
     private boolean isLive(Slot slot) {
@@ -99,10 +100,10 @@ final class ReplicaReads {
                 return voter.node().equals(assignment.primary()) ? null : peers.get(voter.node());
             }
         }
-        View view = views.view();
-        Member replica = view.format() < Formats.REGIONS
-                ? null
-                : view.nearerReplica(assignment, config.zone());
+
+        Member replica = olderPeers.supportRegions()
+                ? views.view().nearerReplica(assignment, config.zone())
+                : null;
         return replica == null ? null : peers.get(replica.id());
     }
 

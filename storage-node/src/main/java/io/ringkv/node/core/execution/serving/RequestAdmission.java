@@ -4,27 +4,26 @@ import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.execution.script.ScriptTable;
-import io.ringkv.node.core.request.forward.Forwarded;
-import io.ringkv.node.core.request.forward.RoutingOptions;
+import io.ringkv.node.core.request.codec.InvalidRequestException;
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.BatchAction;
+import io.ringkv.node.core.request.model.CommandAction;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.Forwarded;
+import io.ringkv.node.core.request.model.Route;
+import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.request.upgrade.OlderPeers;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.DefaultTimeout;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.redis.CallRequests;
-import io.ringkv.redis.command.Args;
 import io.ringkv.redis.session.PerPrimaryRequests;
-import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
@@ -38,11 +37,11 @@ final class RequestAdmission {
 
     private static final Reply NOT_PER_PRIMARY = Reply.error(
             ErrorCode.BAD_ARGUMENT,
-            Option.PER_PRIMARY
-                    + " is only for a small MGET or MSET without other options; nothing was applied");
+            "--per-primary is only for a small MGET or MSET without other options; nothing was applied");
 
     private final NodeConfig config;
     private final DurableView views;
+    private final OlderPeers olderPeers;
     private final OperationReplies replies;
     private final ScriptTable scriptTable;
     private final Redirects redirects;
@@ -56,6 +55,7 @@ final class RequestAdmission {
             Redirects redirects) {
         this.config = config;
         this.views = views;
+        this.olderPeers = new OlderPeers(views);
         this.replies = replies;
         this.scriptTable = scriptTable;
         this.redirects = redirects;
@@ -67,52 +67,35 @@ final class RequestAdmission {
             long now,
             long connection,
             long sequence,
-            Request received,
+            DataRequest received,
             @Nullable Forwarded forwarded,
             @Nullable Consumer<Reply> whole) {
-        Request request;
+        DataRequest request;
         try {
-            request = Operation.isBuffered(received)
-                    ? scriptTable.withSources(
-                            connection,
-                            CallRequests.resolve(received, config.bounds().limits()),
-                            views.view().format())
+            request = received.action().hasScript()
+                    ? received.with(scriptTable.withSources(
+                            connection, received.action(), olderPeers.supportPinnedScripts()))
                     : received;
-        } catch (IllegalArgumentException e) {
-            replies.send(
-                    connection,
-                    sequence,
-                    Reply.error(ErrorCode.BAD_ARGUMENT, e.getMessage() + "; nothing was applied"));
-            return null;
-        } catch (RespException e) {
-            replies.send(connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
+        } catch (InvalidRequestException e) {
+            replies.send(connection, sequence, e.reply());
             return null;
         }
-        if (request.has(Option.PER_PRIMARY) && !isPerPrimaryRead(request, forwarded != null)) {
+        if (request.isPerPrimary() && !isPerPrimaryRead(request, forwarded != null)) {
             replies.send(connection, sequence, NOT_PER_PRIMARY);
             return null;
         }
         int slot = request.slot();
-        if (request.has(Option.CROSS_SLOT) && !allowsCrossSlot(request)) {
-            request = request.toBuilder().without(Option.CROSS_SLOT).build();
-        }
-        long timeout = Math.min(
-                forwarded == null
-                        ? request.nanosOption(Option.TIMEOUT, defaultTimeoutNanos(request))
-                        : forwarded.timeoutNanos(),
-                NodeTiming.REQUEST_NANOS_MAX);
-        String level = request.option(Option.LEVEL);
+        long timeout = forwarded == null
+                ? request.route().timeout().orDefault(config.timing().requestTimeoutNanos())
+                : forwarded.timeoutNanos();
         Operation operation = new Operation(
                 connection,
                 sequence,
                 request,
                 slot,
-                new Key(slot, request.key()),
-                level == null
-                        ? Operation.Level.QUORUM
-                        : Operation.Level.valueOf(level.toUpperCase(Locale.ROOT)),
+                new Key(slot, request.action().key()),
                 now,
-                now + timeout,
+                now + Math.min(timeout, NodeTiming.REQUEST_NANOS_MAX),
                 forwarded,
                 null,
                 null,
@@ -124,26 +107,11 @@ final class RequestAdmission {
             redirects.refuseWhileStopping(operation);
             return null;
         }
-        if (Operation.isBuffered(request)
-                && request.keyCount() > 1
-                && !request.has(Option.CROSS_SLOT)
-                && !request.has(Option.PER_PRIMARY)
-                && !request.isIn(slot)) {
-            if (!allowsCrossSlot(request)) {
-                replies.complete(operation, OperationReplies.CROSS_SLOT);
-                return null;
-            }
-            // The attempt of a blocked client first takes its turn in the slot of its source.
-            if (!request.has(Option.WAITER)) {
-                operation = operation.with(
-                        request.toBuilder().option(Option.CROSS_SLOT).build());
-            }
-        }
-        Reply refusal = namesReservedKey(request) ? RESERVED_KEY : formatError(request);
+        Operation scoped = withScope(operation);
+        Reply refusal = scoped == null ? OperationReplies.CROSS_SLOT : refusalOf(request);
         if (refusal != null) {
             // The requests per slot may be allowed, or else they get the error.
-            replies.complete(
-                    operation, request.has(Option.PER_PRIMARY) ? Reply.conflict() : refusal);
+            replies.complete(operation, request.isPerPrimary() ? Reply.conflict() : refusal);
             return null;
         }
         if (replies.inFlight() > config.bounds().openOperationsMax()) {
@@ -153,49 +121,62 @@ final class RequestAdmission {
                     "50ms");
             return null;
         }
-        return operation;
+        return scoped;
     }
 
-    private static boolean isPerPrimaryRead(Request request, boolean isForwarded) {
-        return request.invocation() instanceof Args args
-                && PerPrimaryRequests.isRead(args)
-                && RoutingOptions.areAllOf(request)
-                && (isForwarded || !request.has(Option.LAST_COMMIT));
+    /** Decides whether the operation runs as a cross-slot transaction. Returns null if it would have to, but may not. */
+    private @Nullable Operation withScope(Operation operation) {
+        DataRequest request = operation.request();
+        if (request.isPerPrimary() || request.isCrossSlot() && allowsCrossSlot(operation)) {
+            return operation;
+        }
+        if (request.action().keyCount() == 1 || request.action().isIn(operation.slot())) {
+            return request.isCrossSlot()
+                    ? operation.with(request.with(Route.Scope.SLOT))
+                    : operation;
+        }
+        if (!allowsCrossSlot(operation)) {
+            return null;
+        }
+        // The attempt of a blocked client first takes its turn in the slot of its source.
+        return request.isOfWaiter()
+                ? operation
+                : operation.with(request.with(Route.Scope.CROSS_SLOT));
     }
 
-    private long defaultTimeoutNanos(Request request) {
-        return DefaultTimeout.factorFor(request) * config.timing().requestTimeoutNanos();
+    private @Nullable Reply refusalOf(DataRequest request) {
+        if (PageKeys.isReserved(request.action().key()) || namesReservedKey(request.action())) {
+            return RESERVED_KEY;
+        }
+        return olderPeers.support(request) ? null : OperationReplies.UNSUPPORTED_FORMAT;
+    }
+
+    private static boolean isPerPrimaryRead(DataRequest request, boolean isForwarded) {
+        return request.action() instanceof CommandAction command
+                && PerPrimaryRequests.isRead(command.args())
+                && request.isPlain()
+                && (isForwarded || !request.route().reportsLastCommit());
     }
 
     /** Returns the error for a request that needs a newer format than the cluster has enabled; otherwise null. */
     @Nullable
     Reply formatError(Request request) {
-        int format = views.view().format();
-        return Formats.neededBy(request) > format && views.accepting()
-                        || !NameLengths.areAllowed(format, request)
-                ? OperationReplies.UNSUPPORTED_FORMAT
-                : null;
+        return olderPeers.support(request) ? null : OperationReplies.UNSUPPORTED_FORMAT;
     }
 
     /** A client that follows redirects expects each node to serve only its own slots. */
-    private boolean allowsCrossSlot(Request request) {
-        return (!request.has(Option.FORWARDED) || request.has(Option.EPOCH))
-                && (!views.accepting() || views.view().format() >= Formats.TRANSACTIONS);
+    private boolean allowsCrossSlot(Operation operation) {
+        return !operation.followsRedirection()
+                && (!views.accepting() || olderPeers.supportTransactions());
     }
 
-    private static boolean namesReservedKey(Request request) {
-        // The executor checks the keys of Redis commands.
-        return PageKeys.isReserved(request.key())
-                || request.verb() != Verb.CALL
-                        && Operation.isBuffered(request)
-                        && hasReservedArgument(request);
-    }
-
-    private static boolean hasReservedArgument(Request request) {
-        return request.parts().isEmpty()
-                ? request.invocation() == null
-                        && request.arguments().stream().anyMatch(PageKeys::isReserved)
-                : request.parts().stream().anyMatch(RequestAdmission::hasReservedArgument);
+    /** The executor checks the keys of Redis commands. */
+    private static boolean namesReservedKey(Action action) {
+        if (action instanceof BatchAction batch) {
+            return batch.anyPart(part -> !(part instanceof CommandAction)
+                    && part.keys().stream().anyMatch(PageKeys::isReserved));
+        }
+        return action instanceof VerbAction verb && PageKeys.isReserved(verb.target());
     }
 
     /** Refuses every request from now on. */

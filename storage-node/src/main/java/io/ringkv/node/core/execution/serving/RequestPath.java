@@ -80,7 +80,8 @@ public final class RequestPath implements StatsSource {
                 reads,
                 replies);
         intents = new PendingIntents(writes.deferred);
-        scripts = new ScriptTable(peers, writes.engine.scripts(), ports, config.bounds());
+        scripts = new ScriptTable(
+                peers, cluster.frames(), writes.engine.scripts(), ports, config.bounds());
         redirects = new Redirects(config, views, replies);
         admission = new RequestAdmission(config, views, replies, scripts, redirects);
         localReads = new LocalReads(
@@ -104,7 +105,7 @@ public final class RequestPath implements StatsSource {
                 held,
                 forwarder,
                 executor,
-                new ReplicaReads(config, storage, localReads, views, peers, replies, held::restart),
+                new ReplicaReads(config, storage, localReads, cluster, replies, held::restart),
                 new MgetSplitter(
                         config.id(), cluster, held, forwarder, mgetReader, replies, lastCommits),
                 redirects,

@@ -1,18 +1,25 @@
 package io.ringkv.node.core.execution.serving;
 
+import io.ringkv.node.core.request.codec.RequestParser;
+import io.ringkv.node.core.request.model.CommandAction;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.Origin;
+import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.redis.command.Args;
+import io.ringkv.protocol.Verb;
 import io.ringkv.redis.session.PerPrimaryRequests;
 import io.ringkv.redis.session.ReplyHandlers;
+import io.ringkv.redis.session.SlotSplit;
 import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -20,6 +27,8 @@ import java.util.function.Consumer;
  * order of a pipeline and the reply cache are kept per slot.
  */
 final class SplitWrite implements Consumer<Reply> {
+    private static final Route ROUTE = Route.DEFAULT.with(Route.Scope.PER_PRIMARY);
+
     private final OperationReplies replies;
     private final long connection;
     private final long sequence;
@@ -37,11 +46,27 @@ final class SplitWrite implements Consumer<Reply> {
         this.awaited = parts;
     }
 
-    static boolean accepts(Request request) {
-        return request.optionCount() == 1
-                && request.has(Option.PER_PRIMARY)
-                && request.invocation() instanceof Args args
-                && PerPrimaryRequests.isWrite(args);
+    static boolean accepts(DataRequest request) {
+        return request.isPerPrimary()
+                && request.action() instanceof CommandAction command
+                && PerPrimaryRequests.isWrite(command.args())
+                && request.isPlain()
+                && request.route().equals(ROUTE);
+    }
+
+    /** Splits a request that this class {@link #accepts}. */
+    static List<DataRequest> partsOf(DataRequest mset) {
+        List<DataRequest> parts = new ArrayList<>();
+        for (Request part :
+                new SlotSplit(((CommandAction) mset.action()).args(), false).requests()) {
+            parts.add(new DataRequest(
+                    part.verb() == Verb.CALL
+                            ? RequestParser.commandOf(part)
+                            : RequestParser.verbOf(part),
+                    Route.DEFAULT,
+                    Origin.DEFAULT));
+        }
+        return parts;
     }
 
     @Override

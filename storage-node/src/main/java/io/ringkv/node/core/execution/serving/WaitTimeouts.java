@@ -7,6 +7,7 @@ import io.ringkv.node.core.execution.write.MaintenanceLocks;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.protocol.view.Assignment;
@@ -49,7 +50,7 @@ final class WaitTimeouts {
         PrimaryRole role = roles.of(operation.slot());
         boolean isServedHere = role != null && role.serves();
         String unreachable = role != null && isServedHere
-                ? reads.unreachableReason(now, Operation.Level.QUORUM, role)
+                ? reads.unreachableReason(now, Level.QUORUM, role)
                 : null;
         if (longOperations.isLocked(operation.slot())) {
             replies.overloaded(

@@ -6,8 +6,8 @@ import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.execution.buffer.Audience;
 import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.WorkingMemory;
+import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.port.Background;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.message.KeyEvents;
 
@@ -58,9 +58,9 @@ public final class BackgroundRunner {
         private Background.@Nullable WorkHandle handle;
         private boolean isFinished;
 
-        protected Job(BackgroundRunner runner, Request request) {
+        protected Job(BackgroundRunner runner, Action action) {
             this.runner = runner;
-            this.hasScript = request.hasScript();
+            this.hasScript = action.hasScript();
             this.format = runner.views.view().format();
             this.keyEvents = runner.audience.keyEvents();
             this.memory = WorkingMemory.reservedFrom(runner.account);

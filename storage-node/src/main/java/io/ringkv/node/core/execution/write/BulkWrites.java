@@ -1,8 +1,8 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.Invocation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,21 +25,23 @@ final class BulkWrites {
     private int words = Integer.MAX_VALUE;
 
     void wasTooLong(long now, Operation operation) {
-        Invocation call = operation.request().invocation();
-        if (call != null && call.writes() && call.words().size() >= WORDS_MIN) {
+
+        if (operation.action() instanceof CommandAction call
+                && call.writes()
+                && call.args().count() >= WORDS_MIN) {
             exceededAt = now;
             key = operation.key();
-            command = call.name();
-            words = call.words().size();
+            command = call.args().name();
+            words = call.args().count();
         }
     }
 
     boolean isTooLong(long now, Operation operation) {
-        Invocation call = operation.request().invocation();
-        return call != null
-                && call.words().size() >= words
+
+        return operation.action() instanceof CommandAction call
+                && call.args().count() >= words
                 && now - exceededAt < REMEMBERED_NANOS
-                && call.name().equals(command)
+                && call.args().name().equals(command)
                 && Objects.equals(key, operation.key());
     }
 }

@@ -62,12 +62,12 @@ public final class BusyScripts {
     }
 
     private void announceIfBusy(long now, Operation operation, long runMs) {
-        Request request = operation.request();
+
         int database = Slots.databaseOf(operation.slot());
-        if (runMs < thresholdMs || !request.hasScript()) {
+        if (runMs < thresholdMs || !operation.action().hasScript()) {
             return;
         }
-        ScriptCall call = ScriptKill.firstScript(request);
+        ScriptCall call = ScriptKill.firstScript(operation.action());
         Request announcement = announcement(database)
                 .argument(Long.toString(runMs))
                 .argument(Integer.toString(call.keys().size()))

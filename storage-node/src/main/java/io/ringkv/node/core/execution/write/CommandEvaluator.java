@@ -12,16 +12,19 @@ import io.ringkv.node.core.execution.buffer.WatchPosition;
 import io.ringkv.node.core.execution.buffer.WriteSize;
 import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.execution.script.ExecutionBudget;
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.BatchAction;
+import io.ringkv.node.core.request.model.CommandAction;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.ScriptAction;
+import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.command.Args;
@@ -69,8 +72,8 @@ public final class CommandEvaluator {
         }
 
         /** Divides the writes of an evaluation in the background into log entries. */
-        Decision staged(Request request) {
-            if (isRefused() || !request.writes()) {
+        Decision staged(Action action) {
+            if (isRefused() || !action.writes()) {
                 return this;
             }
             if (rows.limits().format() < Formats.LARGE_OPERATIONS) {
@@ -81,7 +84,7 @@ public final class CommandEvaluator {
             }
             // Deferred rows are copied into pages.
             rows.limits().memory().require(rows.count() > 1 ? rows.bytes() : 0);
-            Staging.Deferral deferral = ReplyVersions.areReportedFor(request)
+            Staging.Deferral deferral = ReplyVersions.areReportedFor(action)
                     ? Staging.Deferral.IF_NEEDED
                     : Staging.Deferral.IF_LARGE;
             return new Decision(rows, reply, chunks, Staging.of(rows, deferral));
@@ -120,8 +123,8 @@ public final class CommandEvaluator {
             OperationRows operationRows,
             CommandEngine engine,
             ExecutionBudget budget) {
-        Request request = operation.request();
-        if (request.has(Option.WAITER) && !request.isIn(operation.slot())) {
+        DataRequest request = operation.request();
+        if (request.isOfWaiter() && !request.action().isIn(operation.slot())) {
             return new Decision(operationRows, LEFT_SLOT);
         }
         RowKeyStore store = new RowKeyStore(operationRows, budget::isExhausted, operation.seed());
@@ -130,7 +133,7 @@ public final class CommandEvaluator {
         }
         try {
             if (operationRows.limits().inBackground() && mayReplyInChunks(request)) {
-                return joinedIfShort(store, engine.callInChunks(request, store));
+                return joinedIfShort(store, engine.callInChunks(operation.command(), store));
             }
             return new Decision(operationRows, evaluate(request, store, engine, budget));
         } catch (StoppedException e) {
@@ -149,16 +152,21 @@ public final class CommandEvaluator {
      * {@link StoppedException} if the budget or the store has stopped the operation.
      */
     public static Reply evaluate(
-            Request request, OperationStore store, CommandEngine engine, ExecutionBudget budget) {
-        if (request.isLarge() && !store.limits().inBackground()) {
+            DataRequest request,
+            OperationStore store,
+            CommandEngine engine,
+            ExecutionBudget budget) {
+        if (request.action().isLarge() && !store.limits().inBackground()) {
             throw new StoppedException();
         }
         CommandEvaluator evaluator =
                 new CommandEvaluator(store, engine, new SizeLimitedBudget(store, budget));
         try {
-            Reply reply = request.verb() == Verb.BATCH
-                    ? evaluator.batch(request)
-                    : evaluator.run(request);
+            Reply reply = request.isOfWaiter()
+                            && request.isCrossSlot()
+                            && request.action() instanceof CommandAction command
+                    ? evaluator.tryAllKeys(command)
+                    : evaluator.run(request.action());
             store.allRows().forEach(OperationRows::loadReplacedRows);
             stopIfTooLarge(store);
             return reply;
@@ -173,11 +181,11 @@ public final class CommandEvaluator {
     }
 
     /** The replies of a command that is split by slot are merged, so they cannot be passed on in chunks. */
-    private static boolean mayReplyInChunks(Request request) {
-        return request.verb() == Verb.CALL
-                && !request.writes()
-                && !request.has(Option.WAITER)
-                && Args.of(request).command().merge() == null;
+    private static boolean mayReplyInChunks(DataRequest request) {
+        return request.action() instanceof CommandAction command
+                && !command.writes()
+                && !request.isOfWaiter()
+                && command.args().command().merge() == null;
     }
 
     private static Decision joinedIfShort(RowKeyStore store, List<byte[]> chunks) {
@@ -227,25 +235,28 @@ public final class CommandEvaluator {
         }
     }
 
-    private Reply run(Request request) {
-        return switch (request.verb()) {
-            case CALL -> call(request);
-            case EVAL -> engine.scripts().run(request, store, budget);
-            default -> VerbExecutor.execute(request, store);
-        };
+    private Reply run(Action action) {
+        if (action instanceof CommandAction command) {
+            return engine.call(command, store);
+        }
+        if (action instanceof ScriptAction script) {
+            return engine.scripts().run(script, store, budget);
+        }
+        return action instanceof VerbAction verb
+                ? VerbExecutor.execute(verb, store)
+                : batch((BatchAction) action);
     }
 
     /** A blocking read of several slots that finds nothing learns where to wait from, as from a wait queue. */
-    private Reply call(Request request) {
-        Reply reply = engine.call(request, store);
-        if (request.writes()
-                || !request.has(Option.WAITER)
-                || !request.has(Option.CROSS_SLOT)
-                || Args.of(request).command().blocking() == null
+    private Reply tryAllKeys(CommandAction command) {
+        Reply reply = engine.call(command, store);
+        Args args = command.args();
+        if (command.writes()
+                || args.command().blocking() == null
                 || !RespValue.isNil(Objects.requireNonNull(reply.block()))) {
             return reply;
         }
-        Args args = Args.of(request);
+
         try {
             Args resolved = Objects.requireNonNull(args.command().blocking())
                     .resolve(args, new Keyspace(store));
@@ -255,12 +266,12 @@ public final class CommandEvaluator {
         }
     }
 
-    private Reply batch(Request request) {
-        List<Item> items = new ArrayList<>(request.parts().size());
-        boolean continuesOnFailure = request.has(Option.EACH);
+    private Reply batch(BatchAction batch) {
+        List<Item> items = new ArrayList<>(batch.parts().size());
+        boolean continuesOnFailure = batch.mode() == BatchAction.Mode.EACH;
         long replyBytes =
-                request.isLarge() ? (long) PART_REPLY_BYTES * request.parts().size() : 0;
-        for (Request part : request.parts()) {
+                batch.isLarge() ? (long) PART_REPLY_BYTES * batch.parts().size() : 0;
+        for (Action part : batch.parts()) {
             Version since = WatchPosition.of(part);
             if (since != null) {
                 if (!store.rowsOf(part.key()).isUnchanged(part.key(), since)) {
@@ -288,7 +299,7 @@ public final class CommandEvaluator {
                                 + Limits.READ_FEWER);
             }
             store.limits().memory().require(PART_REPLY_BYTES + reply.blockBytes());
-            String commandError = part.verb() == Verb.CALL ? RespValue.errorIn(block) : null;
+            String commandError = part instanceof CommandAction ? RespValue.errorIn(block) : null;
             if (!continuesOnFailure && commandError != null) {
                 return failedAt(Reply.error(ErrorCode.COMMAND_FAILED, commandError), items);
             }
@@ -303,9 +314,9 @@ public final class CommandEvaluator {
     }
 
     /** Returns false if the part selects a database that the operation cannot use. */
-    private boolean select(Request part) {
+    private boolean select(Action part) {
         int current = Slots.databaseOf(store.slot());
-        int next = Args.databaseAfter(part, current);
+        int next = part.databaseAfter(current);
         OperationStore selected = next == current ? store : store.inDatabase(next);
         store = selected == null ? store : selected;
         return selected != null;

@@ -14,11 +14,10 @@ import io.ringkv.node.core.execution.script.TimeSliceBudget;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.request.upgrade.OlderPeers;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
-import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.record.Row;
@@ -40,6 +39,7 @@ public final class CommandRunner {
     private final Committer committer;
     private final Audience audience;
     private final DurableView views;
+    private final OlderPeers olderPeers;
     private final OperationReplies replies;
     private final ClusterClock clock;
     private final NodeBounds bounds;
@@ -68,6 +68,7 @@ public final class CommandRunner {
         this.committer = committer;
         this.audience = audience;
         this.views = views;
+        this.olderPeers = new OlderPeers(views);
         this.replies = replies;
         this.clock = clock;
         this.bounds = bounds;
@@ -83,7 +84,7 @@ public final class CommandRunner {
      * @param first the newest row of its first key, which the caller has read already
      */
     public void execute(long now, Operation operation, PrimaryRole role, @Nullable Row first) {
-        if (operation.request().has(Option.WAITER)) {
+        if (operation.request().isOfWaiter()) {
             WaiterGate.Admission admission = waiterGate.admit(now, operation, role);
             if (admission == WaiterGate.Admission.CONFLICT) {
                 finish(
@@ -133,7 +134,7 @@ public final class CommandRunner {
     }
 
     boolean mayLeaveSlot(Operation operation) {
-        return views.view().format() >= Formats.TRANSACTIONS && !operation.followsRedirection();
+        return olderPeers.supportTransactions() && !operation.followsRedirection();
     }
 
     public void admitWaitersWith(WaiterGate gate) {
@@ -208,7 +209,7 @@ public final class CommandRunner {
         long replyBytes = decision.reply().blockBytes();
         boolean isLargePop = replyBytes > MemoryBudget.SMALL_BYTES
                 && operation.isWrite()
-                && operation.request().has(Option.WAITER);
+                && operation.request().isOfWaiter();
         if (replies.refuseIfTooLong(operation, replyBytes)
                 || replies.refuseIfCannotHold(
                         operation,
@@ -221,7 +222,7 @@ public final class CommandRunner {
                 accessTimes.recordAccess(now, key);
             }
         }
-        if (operation.isWrite() && !Operation.isBuffered(operation.request())) {
+        if (operation.isWrite() && !operation.action().isBuffered()) {
             Row previous = rows.findReplaced(operation.slot(), operation.key());
             committer.commitPagedChange(operation, role, previous, decision);
         } else if (operation.isWrite()) {

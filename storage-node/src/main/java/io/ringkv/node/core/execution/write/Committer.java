@@ -9,7 +9,9 @@ import io.ringkv.node.core.execution.buffer.Staging;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
 import io.ringkv.node.core.replication.primary.PendingWrite;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.request.pending.Condition;
+import io.ringkv.node.core.request.model.Condition;
+import io.ringkv.node.core.request.model.Level;
+import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.RequestIds;
@@ -17,7 +19,6 @@ import io.ringkv.node.core.request.pending.StoredReply;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
@@ -83,7 +84,7 @@ public final class Committer {
 
     /** Whether the operation has a script, which must be told that the store is full. */
     boolean findsStoreFull(Operation operation, PrimaryRole role) {
-        return operation.request().hasScript() && !admission.hasSpace(role);
+        return operation.action().hasScript() && !admission.hasSpace(role);
     }
 
     /** Whether any writes would be admitted as one group. Notifications are derived from the rows that each one replaces. */
@@ -101,7 +102,7 @@ public final class Committer {
             @Nullable Row previous,
             @Nullable RequestId id) {
         Reply refusal =
-                requestIds.refusal(write.request(), id, role.slot().watermarks().floorMs());
+                requestIds.refusal(write.request(), role.slot().watermarks().floorMs());
         if (refusal == null && id != null) {
             if (replayIfDuplicate(write, role, previous, id)) {
                 return false;
@@ -123,7 +124,7 @@ public final class Committer {
         }
         long sequence = isOfThisTerm ? original.version().sequence() : 0;
         Reply replayed = requestIds.replayReply(write, original, previous);
-        if (write.level() == Operation.Level.ALL) {
+        if (write.level() == Level.ALL) {
             role.addRetried(new PendingWrite(write, original.version(), sequence, replayed));
         } else {
             reads.add(write, role, sequence, replayed);
@@ -206,7 +207,7 @@ public final class Committer {
             PrimaryRole role,
             @Nullable Row previous,
             CommandEvaluator.Decision decision) {
-        RequestId id = RequestIds.of(write.request());
+        RequestId id = write.request().id();
         OperationRows rows = decision.rows();
         if (decision.isRefused() || rows.count() == 0) {
             commitNoChange(
@@ -257,7 +258,11 @@ public final class Committer {
 
     /** Replies to a write whose condition has failed. */
     void commitConflict(
-            Operation write, PrimaryRole role, @Nullable Row current, @Nullable RequestId id) {
+            Operation write,
+            VerbAction verb,
+            PrimaryRole role,
+            @Nullable Row current,
+            @Nullable RequestId id) {
         commitNoChange(
                 write,
                 role,
@@ -265,7 +270,7 @@ public final class Committer {
                 id,
                 RequestResult.CONFLICT,
                 version -> id == null
-                        ? Condition.conflict(write.request(), current)
+                        ? Condition.conflict(verb, current)
                         : Condition.conflict(version));
     }
 
@@ -325,7 +330,7 @@ public final class Committer {
 
     /** Writes the rows of an operation and the row of its request id atomically (rules G1 and G2). */
     void commitDecision(Operation write, PrimaryRole role, CommandEvaluator.Decision decision) {
-        RequestId id = role.rules().isEnabled(Rule.G5) ? RequestIds.of(write.request()) : null;
+        RequestId id = role.rules().isEnabled(Rule.G5) ? write.request().id() : null;
         OperationRows rows = decision.rows();
         boolean isDiscarded = decision.isRefused() && role.rules().isEnabled(Rule.G2);
         long readSequence = isDiscarded ? deleteExpired(role, rows) : rows.highestSequenceRead();
@@ -466,9 +471,7 @@ public final class Committer {
     }
 
     private static long writerOf(Operation write) {
-        return write.request().optionCount() == 0
-                ? 0
-                : write.request().longOption(Option.WRITER, 0);
+        return write.request().origin().writer();
     }
 
     /** Has the reply sent once enough replicas have the entry, which must have all its records. */

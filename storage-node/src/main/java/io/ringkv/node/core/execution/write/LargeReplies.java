@@ -3,7 +3,6 @@ package io.ringkv.node.core.execution.write;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.Purpose;
@@ -66,7 +65,7 @@ public final class LargeReplies {
 
     /** Keeps the chunks in the memory that their evaluation has just released, and returns the reply for the request. */
     Reply store(long now, Operation operation, List<byte[]> chunks) {
-        Stored reply = new Stored(Args.of(operation.request()), chunks, now);
+        Stored reply = new Stored(operation.command().args(), chunks, now);
         memory.add(reply.bytes());
         return withCursor(
                 Reply.error(
@@ -80,9 +79,9 @@ public final class LargeReplies {
 
     /** Returns the chunk that the request's cursor names. The command must be the same, which permissions rely on. */
     public Reply next(long now, Operation operation) {
-        String cursor = operation.request().option(Option.CURSOR);
+        String cursor = operation.command().cursor();
         Stored reply = replies.get(cursor);
-        if (reply == null || !reply.command.equals(operation.request().invocation())) {
+        if (reply == null || !reply.command.equals(operation.command().args())) {
             return GONE;
         }
         replies.remove(cursor);

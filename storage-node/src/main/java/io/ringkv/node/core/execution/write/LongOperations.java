@@ -11,6 +11,7 @@ import io.ringkv.node.core.execution.buffer.Staging;
 import io.ringkv.node.core.execution.script.BackgroundBudget;
 import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
@@ -18,7 +19,6 @@ import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.record.Row;
@@ -149,7 +149,7 @@ public final class LongOperations {
         void advanceTo(long now) {
             waitedUntil = attempt == null ? now : waitedUntil;
             // Writing its pages depends on the replicas.
-            if (staged == null || operation.request().hasScript()) {
+            if (staged == null || operation.action().hasScript()) {
                 operation = operation.extendedBy(now - checkedAt);
             }
             checkedAt = now;
@@ -182,7 +182,7 @@ public final class LongOperations {
 
         /** @param nowMs the single timestamp at which the whole operation happens (rule G6) */
         Attempt(SlotLock slotLock, long nowMs) {
-            super(runner, slotLock.operation.request());
+            super(runner, slotLock.operation.action());
             this.nowMs = nowMs;
             CommandEngine idleEngine = idleEngines.poll();
             this.slotLock = slotLock;
@@ -197,21 +197,21 @@ public final class LongOperations {
                 return false;
             }
             release(slotLock);
-            replies.complete(slotLock.operation, ScriptKill.replyTo(slotLock.operation.request()));
+            replies.complete(slotLock.operation, ScriptKill.replyTo(slotLock.operation.action()));
             Objects.requireNonNull(listener).slotUnlocked(now);
             return true;
         }
 
         @Override
         public void run(Background.CoreAccess core) {
-            Request request = slotLock.operation.request();
+            Action action = slotLock.operation.action();
             try {
                 // The rows of few keys are rarely deferred, which would take a second evaluation.
                 decision = evaluate(
                         core,
-                        request.writes()
-                                && !request.hasScript()
-                                && request.keyCount() <= bounds.rowsPerTurn());
+                        action.writes()
+                                && !action.hasScript()
+                                && action.keyCount() <= bounds.rowsPerTurn());
                 Staging staging = decision.staging();
                 if (staging != null && staging.mustCopyPages()) {
                     decision = null;
@@ -249,7 +249,7 @@ public final class LongOperations {
                             operationRows,
                             engine,
                             new BackgroundBudget(core))
-                    .staged(slotLock.operation.request());
+                    .staged(slotLock.operation.action());
         }
 
         @Override
@@ -368,7 +368,7 @@ public final class LongOperations {
                 > lock.operation.deadline() - lock.waitedUntil) {
             return DELAYED;
         }
-        return lock.operation.request().hasScript() ? TOO_LONG : COMMAND_TOO_LONG;
+        return lock.operation.action().hasScript() ? TOO_LONG : COMMAND_TOO_LONG;
     }
 
     /** Whether an operation can append more of its pages in the next turn. */

@@ -2,6 +2,8 @@ package io.ringkv.node.core.execution.write;
 
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -34,7 +36,7 @@ public final class ScriptKill {
     }
 
     /** Returns the error for a request whose script was killed. */
-    public static Reply replyTo(Request killed) {
+    public static Reply replyTo(Action killed) {
         boolean isFunction = killed.hasScript() && firstScript(killed).function() != null;
         return Reply.error(
                 ErrorCode.TOO_LARGE,
@@ -43,9 +45,12 @@ public final class ScriptKill {
     }
 
     /** Returns the script of a request that has one. The first one stands for all of a batch. */
-    static ScriptCall firstScript(Request request) {
-        return ScriptCall.of(
-                request.parts().stream().filter(Request::hasScript).findFirst().orElse(request));
+    static ScriptCall firstScript(Action action) {
+        return action.parts().stream()
+                .filter(ScriptAction.class::isInstance)
+                .map(part -> ((ScriptAction) part).call())
+                .findFirst()
+                .orElseThrow();
     }
 
     public static boolean isKillRequest(Request request) {

@@ -7,6 +7,7 @@ import io.ringkv.node.core.execution.buffer.Change;
 import io.ringkv.node.core.execution.buffer.OperationMessages;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
@@ -135,7 +136,7 @@ public final class UncommittedMessages implements Audience {
         if (isNewKey) {
             events.addEvent(KeyEvents.NEW_KEY, "new", write.key().bytes());
         }
-        events.addEvents(write.request(), change, nowMs);
+        events.addEvents((VerbAction) write.action(), change, nowMs);
         add(role, events.all(), null);
     }
 

@@ -5,19 +5,22 @@ import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
 import io.ringkv.node.core.replication.primary.Follower;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.BatchAction;
+import io.ringkv.node.core.request.model.CommandAction;
+import io.ringkv.node.core.request.model.Level;
+import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
 
 import org.jspecify.annotations.Nullable;
@@ -109,8 +112,7 @@ public final class WriteAdmission {
 
     /** Whether a majority can be reached and keeps up. */
     public boolean canReplicate(long now, PrimaryRole role) {
-        return followersKeepUp(role)
-                && reads.unreachableReason(now, Operation.Level.QUORUM, role) == null;
+        return followersKeepUp(role) && reads.unreachableReason(now, Level.QUORUM, role) == null;
     }
 
     /** Once replication has used up the reserve of the memory budget, its backlog must stay short. */
@@ -121,14 +123,14 @@ public final class WriteAdmission {
 
     /** Like {@link #refuseIfFull}, but lets operations pass that only delete. */
     boolean refuseIfNoSpace(Operation operation, PrimaryRole role) {
-        return mayNeedSpace(operation.request()) && refuseIfFull(operation, role);
+        return mayNeedSpace(operation.action()) && refuseIfFull(operation, role);
     }
 
     /** A full store still runs the scripts that release a lock or remove jobs. */
     boolean refuseIfScriptNeedsSpace(
             Operation operation, PrimaryRole role, BooleanSupplier needsSpace) {
         return !hasSpace(role)
-                && operation.request().hasScript()
+                && operation.action().hasScript()
                 && needsSpace.getAsBoolean()
                 && refuseAsFull(operation);
     }
@@ -141,13 +143,13 @@ public final class WriteAdmission {
     }
 
     /** Whether the request may need more space. Reads and deletes do not, and a script is judged by its result. */
-    private static boolean mayNeedSpace(Request request) {
-        return switch (request.verb()) {
-            case BATCH -> request.parts().stream().anyMatch(WriteAdmission::mayNeedSpace);
-            case CALL -> Args.of(request).command().has(Flag.DENYOOM);
-            case DELETE, EVAL -> false;
-            default -> request.writes();
-        };
+    private static boolean mayNeedSpace(Action action) {
+        if (action instanceof BatchAction batch) {
+            return batch.anyPart(WriteAdmission::mayNeedSpace);
+        }
+        return action instanceof CommandAction command
+                ? command.args().command().has(Flag.DENYOOM)
+                : action instanceof VerbAction verb && verb.writes() && verb.verb() != Verb.DELETE;
     }
 
     /** Whether a replica of the slot exceeds its size limit, despite any eviction. */
@@ -172,8 +174,8 @@ public final class WriteAdmission {
     /** Checks that the slot can store one more request id. If it cannot, refuses the operation and returns false. */
     boolean admitRequestId(Operation operation, PrimaryRole role) {
         // A node acknowledges its ids with its next write, so they take next to no space.
-        boolean isOfNode = operation.request().has(Option.ID_OF_NODE)
-                || operation.request().has(Option.WAITER);
+        boolean isOfNode =
+                operation.request().hasIdOfNode() || operation.request().isOfWaiter();
         return (isOfNode || !refuseIfReserveIsLow(operation))
                 && !refuseIfTooManyIds(operation, role, 2 * bounds.slotRequestIdsMax());
     }

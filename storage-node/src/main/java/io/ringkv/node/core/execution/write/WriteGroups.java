@@ -4,12 +4,10 @@ import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.script.TimeSliceBudget;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.request.forward.RoutingOptions;
+import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.script.StoppedException;
 
@@ -51,11 +49,10 @@ public final class WriteGroups {
     }
 
     private static boolean accepts(Operation operation) {
-        Request request = operation.request();
-        return request.verb() == Verb.CALL
-                && request.writes()
-                && request.keys().size() <= KEYS_MAX
-                && RoutingOptions.areAllOf(request);
+        return operation.action() instanceof CommandAction command
+                && command.writes()
+                && command.keyCount() <= KEYS_MAX
+                && operation.request().isPlain();
     }
 
     /** Executes the first of these operations, and returns how many; 0 if the first one has to run alone. */
@@ -85,8 +82,8 @@ public final class WriteGroups {
         long replyBytes = 0;
         try {
             for (boolean isLast = false; !isLast; ) {
-                Request request = operations.get(replies.size()).request();
-                byte[] reply = commands.engine().callInGroup(request, store, pages);
+                CommandAction command = operations.get(replies.size()).command();
+                byte[] reply = commands.engine().callInGroup(command, store, pages);
                 if (reply == null) {
                     return false;
                 }

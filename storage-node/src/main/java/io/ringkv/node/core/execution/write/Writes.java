@@ -3,14 +3,10 @@ package io.ringkv.node.core.execution.write;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.execution.buffer.Change;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.request.forward.RoutingOptions;
-import io.ringkv.node.core.request.pending.Condition;
+import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
-import io.ringkv.node.core.request.pending.RequestIds;
 import io.ringkv.node.core.storage.rows.Rows;
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
@@ -52,31 +48,32 @@ public final class Writes {
         if (!committer.admit(now, write, role)) {
             return;
         }
-        Request request = write.request();
-        boolean readsOldValue = request.verb() != Verb.PUT || !RoutingOptions.areAllOf(request);
+        boolean readsOldValue = write.verb() != Verb.PUT || !write.request().isPlain();
         Row stored = readsOldValue
                 ? rows.find(write.slot(), write.key())
                 : rows.findReplaced(write.slot(), write.key());
         Row previous = internal.expireIfDue(now, role, write.key(), stored);
-        RequestId id = RequestIds.of(request);
+        RequestId id = write.request().id();
         if (!committer.admitRequestId(now, write, role, previous, id)) {
             return;
         }
-        if (Operation.isBuffered(request) || needsPages(request, previous, id)) {
+        if (write.action() instanceof VerbAction verb
+                && !verb.isBuffered()
+                && !needsPages(verb, previous, id)) {
+            evaluateVerb(now, write, verb, role, previous, id);
+        } else {
             commands.execute(
                     now,
                     write,
                     role,
                     readsOldValue ? previous : rows.find(write.slot(), write.key()));
-        } else {
-            evaluateVerb(now, write, role, previous, id);
         }
     }
 
     /** With a request id, the reply to a conflict has no value. */
-    private boolean needsPages(Request request, @Nullable Row previous, @Nullable RequestId id) {
-        return Change.needsPages(request, previous, strings())
-                && (id == null || Condition.holds(request.option(Option.IF), previous));
+    private boolean needsPages(VerbAction verb, @Nullable Row previous, @Nullable RequestId id) {
+        return Change.needsPages(verb, previous, strings())
+                && (id == null || verb.options().condition().holds(previous));
     }
 
     /** The limits change only once, when the cluster's format gets paged strings. */
@@ -90,25 +87,26 @@ public final class Writes {
     private void evaluateVerb(
             long now,
             Operation write,
+            VerbAction verb,
             PrimaryRole role,
             @Nullable Row previous,
             @Nullable RequestId id) {
-        Request request = write.request();
+
         if (previous != null
-                && request.has(Option.GET)
+                && verb.options().returnsOldValue()
                 && replies.refuseIfCannotHold(write, previous.length())) {
             return;
         }
-        if (!Condition.holds(request.option(Option.IF), previous)) {
-            committer.commitConflict(write, role, previous, id);
+        if (!verb.options().condition().holds(previous)) {
+            committer.commitConflict(write, verb, role, previous, id);
             return;
         }
         Row live = previous == null || previous.isTombstone() ? null : previous;
         long nowMs =
-                request.has(Option.TTL) || committer.sendsNotifications() ? clock.millis(now) : 0;
-        Change change = Change.of(request, live, nowMs, strings());
+                verb.options().hasTtl() || committer.sendsNotifications() ? clock.millis(now) : 0;
+        Change change = Change.of(verb, live, nowMs, strings());
         if (change.effect() == Change.Effect.NOTHING) {
-            RequestResult result = request.verb() == Verb.DELETE
+            RequestResult result = verb.verb() == Verb.DELETE
                     ? RequestResult.NOTHING_TO_DELETE
                     : RequestResult.CONFLICT;
             committer.commitNoChange(write, role, previous, id, result, found -> change.reply());

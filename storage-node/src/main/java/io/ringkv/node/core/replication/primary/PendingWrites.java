@@ -1,6 +1,6 @@
 package io.ringkv.node.core.replication.primary;
 
-import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.request.model.Level;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,16 +25,16 @@ final class PendingWrites {
         }
     }
 
-    private final Operation.Level level;
+    private final Level level;
     private @Nullable Link first;
     private @Nullable Link last;
     private @Nullable PendingWrites nextLevel;
 
-    PendingWrites(Operation.Level level) {
+    PendingWrites(Level level) {
         this.level = level;
     }
 
-    Operation.Level level() {
+    Level level() {
         return level;
     }
 
@@ -49,7 +49,7 @@ final class PendingWrites {
     }
 
     /** Returns {@link Long#MAX_VALUE} if no write has that level. */
-    long firstSequenceAt(Operation.Level wanted) {
+    long firstSequenceAt(Level wanted) {
         if (wanted != level) {
             return nextLevel == null ? Long.MAX_VALUE : nextLevel.firstSequenceAt(wanted);
         }

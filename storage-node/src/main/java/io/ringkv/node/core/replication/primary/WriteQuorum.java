@@ -2,7 +2,7 @@ package io.ringkv.node.core.replication.primary;
 
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.Traces;
 import io.ringkv.protocol.ErrorCode;
@@ -24,7 +24,7 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
     private final QuorumTracker tracker;
     private final OperationReplies replies;
     private final Rules rules;
-    private final PendingWrites pending = new PendingWrites(Operation.Level.QUORUM);
+    private final PendingWrites pending = new PendingWrites(Level.QUORUM);
     private long lastSequence;
     private long committed = QuorumTracker.NOTHING;
     private boolean inBusyList;
@@ -53,7 +53,7 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
      * the row of such a write, even if that is a tombstone (rule D1).
      */
     public long committedBeforeWritesAtLevelAll() {
-        return Math.min(committed, pending.firstSequenceAt(Operation.Level.ALL) - 1);
+        return Math.min(committed, pending.firstSequenceAt(Level.ALL) - 1);
     }
 
     /** Returns the safety rules of this node. */
@@ -135,7 +135,7 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
     }
 
     /** Returns the sequence up to which writes at this consistency level can be acknowledged. */
-    private long replicatedThrough(Operation.Level level) {
+    private long replicatedThrough(Level level) {
         return switch (level) {
             case ONE -> tracker.matchSequence(selfIndex);
             case QUORUM -> committed;
@@ -218,7 +218,7 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
 
     private void failAsUnknown(PendingWrite write, ErrorCode code, String text) {
         replies.release(write.success());
-        int need = write.operation().level() == Operation.Level.ALL ? tracker.voters() : majority();
+        int need = write.operation().level() == Level.ALL ? tracker.voters() : majority();
         replies.complete(
                 write.operation(),
                 Reply.error(rules.isEnabled(Rule.W3) ? code : ErrorCode.UNAVAILABLE, text)

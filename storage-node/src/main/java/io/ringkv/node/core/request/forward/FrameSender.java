@@ -1,23 +1,23 @@
 package io.ringkv.node.core.request.forward;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
-import io.ringkv.node.core.config.NodeTiming;
+import io.ringkv.node.core.request.codec.ReplyFrame;
+import io.ringkv.node.core.request.codec.RequestFrame;
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.BatchAction;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.Forwarded;
+import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.node.core.request.retry.BinaryReplies;
-import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.Option;
+import io.ringkv.node.core.request.upgrade.OlderPeers;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.codec.ProtocolException;
-import io.ringkv.redis.upgrade.Format2Bridge;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The sending side of forwarding: batches the requests of a turn for each primary, and dispatches the replies. */
@@ -25,86 +25,56 @@ public final class FrameSender implements Peers.Listener {
     /** The primary executes a frame without yielding to its other connections. */
     private static final int REQUESTS_MAX = 256;
 
-    private static final String LONGEST_TIMEOUT = NodeTiming.REQUEST_NANOS_MAX / 1_000_000 + "ms";
+    /** A script or a batch is more likely to use its whole time slice, so it counts as this many requests. */
+    private static final int LONG_REQUEST_WEIGHT = 32;
 
     private final Peers peers;
-    private final DurableView views;
+    private final OlderPeers olderPeers;
     private final Map<String, Channel> channels = new LinkedHashMap<>();
 
     public FrameSender(Peers peers, DurableView views) {
         this.peers = peers;
-        this.views = views;
+        this.olderPeers = new OlderPeers(views);
     }
 
-    /** Sends a request to a peer that is ready: in this turn's frame, or else in a form that all members of the format know. */
+    /** Sends a request to a peer that is ready. Other messages to that peer may overtake it, until the next {@link #flush}. */
     public void send(
-            Peer primary,
-            Request request,
-            Forwarded forwarded,
-            int format,
-            Peer.ReplyHandler handler) {
+            Peer primary, DataRequest request, Forwarded header, Peer.ReplyHandler handler) {
         Channel channel = channels.get(primary.id());
         if (channel == null) {
             channel = new Channel(primary);
             channels.put(primary.id(), channel);
         }
-        boolean hasCalls = format >= Format2Bridge.FORMAT_OF_CALLS;
-        // The primary may extend the timeouts of a frame, so one that the client has set needs the
-        // text form.
-        boolean hasOwnTimeout = request.has(Option.TIMEOUT);
-        if (hasCalls && !hasOwnTimeout && Frames.fits(request)) {
-            channel.add(request, forwarded, handler);
-            return;
+        DataRequest sent = request.action().hasScript() && olderPeers.supportPinnedScripts()
+                ? channel.withoutPinnedSources(request)
+                : request;
+        if (olderPeers.needText(sent)) {
+            // The request must not overtake the frame.
+            channel.flush();
+            olderPeers.sendAsText(primary, sent, header, handler);
+        } else {
+            channel.add(sent, header, handler);
         }
-        // The request must not overtake the frame.
-        channel.flush();
-        Request sent = hasCalls
-                ? request
-                : Format2Bridge.wrap(
-                        request.toBuilder().without(Option.LAST_COMMIT).build());
-        if (format >= Formats.LARGE_OPERATIONS
-                && !hasOwnTimeout
-                && sent.verb().supports(Option.QUEUE_TIMEOUT)) {
-            sent = sent.toBuilder()
-                    .option(Option.QUEUE_TIMEOUT, LONGEST_TIMEOUT)
-                    .build();
-        }
-        primary.sendRequest(forwarded.addTo(primary.scripts().prepare(sent, format)), handler);
     }
 
-    /** Returns the reply for the client of a request that was sent in this format. */
-    public static Reply replyTo(Request request, int format, Reply received) {
-        return format >= Format2Bridge.FORMAT_OF_CALLS
-                ? received
-                : Format2Bridge.unwrap(request, received);
-    }
-
-    public void endTurn() {
+    public void flush() {
         channels.values().forEach(Channel::flush);
     }
 
     /** Takes a frame of replies. A malformed one closes the connection, which leaves the outcome of its requests unknown. */
     public void replies(long now, Peer primary, Push push) {
         Channel channel = channels.get(primary.id());
-        byte[] frame = push.block();
-        if (channel == null || frame == null || !push.event().equals(Push.FORWARDED_REPLIES)) {
+        if (channel == null || !push.event().equals(Push.FORWARDED_REPLIES)) {
             return;
         }
         primary.markReceived(now);
-        ByteBuf in = Unpooled.wrappedBuffer(frame);
-        while (in.isReadable()) {
-            long id;
-            Reply reply;
-            try {
-                id = in.readLong();
-                reply = channel.codec.read(in);
-            } catch (ProtocolException
-                    | IllegalArgumentException
-                    | IndexOutOfBoundsException malformed) {
-                peers.drop(now, primary);
-                return;
-            }
-            channel.complete(id, reply);
+        ReplyFrame frame = ReplyFrame.of(push, channel.codec);
+        if (frame == null) {
+            peers.drop(now, primary);
+            return;
+        }
+        for (ReplyFrame.Entry entry : frame.entries()) {
+            channel.complete(entry.id(), entry.reply());
         }
     }
 
@@ -126,37 +96,58 @@ public final class FrameSender implements Peers.Listener {
         final PendingHandlers inFlight = new PendingHandlers();
         final BinaryReplies codec = new BinaryReplies();
         private final Peer peer;
-        private final ByteBuf frame = Unpooled.buffer();
-        private long firstId;
+        private final PeerScripts scripts;
+
+        // The next frame
+        private List<RequestFrame.Entry> entries = new ArrayList<>();
+        private long epoch = -1;
+        private int format;
+        private long bytes;
+        private int weight;
 
         Channel(Peer peer) {
             this.peer = peer;
+            this.scripts = new PeerScripts(peer);
         }
 
-        void add(Request request, Forwarded forwarded, Peer.ReplyHandler handler) {
-            Frames.writeRequest(request, forwarded, frame);
-            inFlight.add(handler);
-            if (frame.readableBytes() >= Frames.BYTES_MAX
-                    || inFlight.nextId() - firstId == REQUESTS_MAX) {
+        DataRequest withoutPinnedSources(DataRequest request) {
+            if (scripts.isFull()) {
+                flush();
+                scripts.releaseAll();
+            }
+            return request.with(scripts.prepare(request.action()));
+        }
+
+        void add(DataRequest request, Forwarded header, Peer.ReplyHandler handler) {
+            if (header.epoch() != epoch) {
+                flush();
+                epoch = header.epoch();
+                format = olderPeers.format();
+            }
+            Action action = request.action();
+            long size = RequestFrame.sizeOf(action);
+            entries.add(new RequestFrame.Entry(request, header));
+            inFlight.add(peer.allowForTransit(size, action.keyCount(), handler));
+            bytes += size;
+            weight += action instanceof ScriptAction || action instanceof BatchAction
+                    ? LONG_REQUEST_WEIGHT
+                    : 1;
+            if (bytes >= RequestFrame.FULL_BYTES || weight >= REQUESTS_MAX) {
                 flush();
             }
         }
 
         void flush() {
-            long nextId = inFlight.nextId();
-            if (firstId == nextId) {
+            if (entries.isEmpty()) {
                 return;
             }
-            Request.Builder forward = Request.builder(Verb.FORWARD)
-                    .option(Option.EPOCH, views.epoch())
-                    .option(Option.POS, firstId)
-                    .value(ByteBufUtil.getBytes(frame));
-            if (views.view().format() >= Formats.CONFIRMING_FRAMES && views.isNewestOfNode()) {
-                forward.option(Option.MODE, Frames.CONFIRMS);
-            }
-            peer.sendRequest(forward.build(), new FrameReply(this, firstId, nextId));
-            frame.clear();
-            firstId = nextId;
+            long firstId = inFlight.nextId() - entries.size();
+            peer.sendRequest(
+                    OlderPeers.forward(new RequestFrame(firstId, entries, bytes), format),
+                    new FrameReply(this, firstId, inFlight.nextId()));
+            entries = new ArrayList<>(entries.size());
+            bytes = 0;
+            weight = 0;
         }
 
         void complete(long id, Reply reply) {

@@ -1,19 +1,23 @@
 package io.ringkv.node.core.request.pending;
 
+import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
-import io.ringkv.node.core.config.NodeTiming;
-import io.ringkv.node.core.request.forward.Forwarded;
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.CommandAction;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.Forwarded;
+import io.ringkv.node.core.request.model.Level;
+import io.ringkv.node.core.request.model.Route;
+import io.ringkv.node.core.request.model.WaiterAttempt;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -31,10 +35,10 @@ import java.util.function.Consumer;
 public record Operation(
         long connection,
         long sequence,
-        Request request,
+        DataRequest request,
         int slot,
         Key key,
-        Level level,
+
         long arrivedAt,
         long deadline,
         @Nullable Forwarded forwarded,
@@ -42,21 +46,31 @@ public record Operation(
         @Nullable RetryState retry,
         @Nullable Consumer<Reply> whole) {
 
-    /** The consistency level: how many replicas must take part before the reply. */
-    public enum Level {
-        ONE,
-        QUORUM,
-        ALL
+    public Action action() {
+        return request.action();
     }
 
-    public Operation with(Request changed) {
+    /** Returns the action of an operation that is known to be a Redis command. */
+    public CommandAction command() {
+        return (CommandAction) request.action();
+    }
+
+    /** Returns the blocked client of an operation that is known to have one. */
+    public WaiterAttempt waiter() {
+        return Objects.requireNonNull(request.origin().waiter());
+    }
+
+    public Level level() {
+        return request.route().level();
+    }
+
+    public Operation with(DataRequest changed) {
         return new Operation(
                 connection,
                 sequence,
                 changed,
                 slot,
                 key,
-                level,
                 arrivedAt,
                 deadline,
                 forwarded,
@@ -72,7 +86,6 @@ public record Operation(
                 request,
                 slot,
                 key,
-                level,
                 arrivedAt,
                 deadline,
                 null,
@@ -83,23 +96,31 @@ public record Operation(
 
     /** Postpones the deadline as far as the sender allows; not at all if the client has set a timeout. */
     public Operation extendedBy(long nanos) {
-        long allowed = request.nanosOption(
-                Option.QUEUE_TIMEOUT,
-                request.has(Option.TIMEOUT) ? 0 : NodeTiming.REQUEST_NANOS_MAX);
-        long later = Math.max(deadline, Math.min(deadline + nanos, arrivedAt + allowed));
+
+        long later = Math.max(deadline, Math.min(deadline + nanos, arrivedAt + queueNanos()));
         return new Operation(
                 connection,
                 sequence,
                 request,
                 slot,
                 key,
-                level,
                 arrivedAt,
                 later,
                 forwarded,
                 localSender,
                 retry,
                 whole);
+    }
+
+    /** See {@link Forwarded#queueNanos}. */
+    public long queueNanos() {
+        return forwarded == null ? request.route().timeout().queueNanos() : forwarded.queueNanos();
+    }
+
+    /** Returns the header for sending the operation to a node of its slot now. */
+    public Forwarded headerAt(long now, DurableView views, @Nullable Attempt attempt) {
+        return new Forwarded(
+                views.epoch(), deadline - now, queueNanos(), 0, attempt, views.isNewestOfNode());
     }
 
     /** Returns the operation as this node executes it for itself. */
@@ -110,7 +131,6 @@ public record Operation(
                 request,
                 slot,
                 key,
-                level,
                 arrivedAt,
                 deadline,
                 header,
@@ -121,9 +141,9 @@ public record Operation(
 
     /** Whether the operation counts as a use of its keys. */
     public boolean touchesKeys() {
-        return !(request.optionCount() > 0 && request.has(Option.NO_TOUCH))
-                && !(request.invocation() instanceof Args args
-                        && args.command().has(Flag.NO_TOUCH));
+        return request.origin().touchesKeys()
+                && !(action() instanceof CommandAction command
+                        && command.args().command().has(Flag.NO_TOUCH));
     }
 
     public boolean isForwarded() {
@@ -139,22 +159,18 @@ public record Operation(
         return forwarded == null ? null : forwarded.attempt();
     }
 
-    /** Returns the epoch of the sender's view; {@link Long#MAX_VALUE} if it has named none. */
+    /** Returns the epoch of the sender's view; {@link Route#NO_EPOCH} if it has named none. */
     public long epoch() {
-        return forwarded == null
-                ? request.longOption(Option.EPOCH, Long.MAX_VALUE)
-                : forwarded.epoch();
+        return forwarded == null ? request.route().epoch() : forwarded.epoch();
     }
 
     public Verb verb() {
-        return request.verb();
+        return action().verb();
     }
 
-    /**
-     * Whether the client follows redirects to the primary itself. Such a request has {@code --forwarded}, but no epoch.
-     */
+    /** Whether the client follows redirects to the primary itself. */
     public boolean followsRedirection() {
-        return forwarded == null && request.has(Option.FORWARDED);
+        return forwarded == null && request.route().followsRedirects();
     }
 
     /** Returns a number that differs from request to request, for commands that choose elements at random. */
@@ -163,14 +179,6 @@ public record Operation(
     }
 
     public boolean isWrite() {
-        return request.writes();
-    }
-
-    /** Whether the request is evaluated on a buffer of rows, unlike a verb that reads or writes a single row. */
-    public static boolean isBuffered(Request request) {
-        return switch (request.verb()) {
-            case BATCH, CALL, EVAL, COPY, RENAME -> true;
-            default -> false;
-        };
+        return action().writes();
     }
 }

@@ -3,13 +3,16 @@ package io.ringkv.node.core.request.pending;
 import io.ringkv.node.core.cluster.peer.MessageLimit;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.config.InvariantViolation;
+import io.ringkv.node.core.request.codec.RequestFrame;
 import io.ringkv.node.core.request.forward.FrameReceiver;
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.BatchAction;
+import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.retry.Attempt;
+import io.ringkv.node.core.request.upgrade.TextRequests;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Invocation;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.Purpose;
@@ -40,6 +43,9 @@ public final class OperationReplies {
             ErrorCode.CROSS_SLOT,
             "keys of several slots need the main port, and a cluster whose members are all upgraded; nothing was"
                     + " applied. Give them a common {tag}, such as {user:1}name and {user:1}mail");
+
+    /** The field that marks the reply of a cross-slot transaction. */
+    public static final String CROSS_SLOT_FIELD = "cross-slot";
 
     /** The connection of the requests that this node sends to itself. */
     public static final long LOCAL = -2;
@@ -82,7 +88,7 @@ public final class OperationReplies {
     private final Reservation replyMemory;
     private @Nullable ObjLongConsumer<Reply> localReceiver;
     private BiFunction<Operation, Reply, Reply> scriptFilter = (operation, reply) -> reply;
-    private Consumer<Request> batchListener = request -> {};
+    private Consumer<BatchAction> batchListener = batch -> {};
     private long epoch;
     private long inFlight;
 
@@ -112,10 +118,10 @@ public final class OperationReplies {
 
     /** Counts a new operation. Returns false if there is no memory for it, in which case it has been refused. */
     public boolean tryAdmit(Operation operation) {
-        long bytes = bytesOf(operation.request());
+        long bytes = bytesOf(operation.action());
         Reply refusal = operation.isForwarded()
                 ? null
-                : messageLimit.get().refusalOf(operation.request().valueBytes());
+                : messageLimit.get().refusalOf(operation.action().bytes());
         refusal = refusal != null || requestMemory.admits(bytes) ? refusal : requestMemory.refuse();
         inFlight++;
         requestMemory.add(bytes);
@@ -126,17 +132,8 @@ public final class OperationReplies {
         return refusal == null;
     }
 
-    private static long bytesOf(Request request) {
-        long words = wordsOf(request);
-        for (int i = 0; i < request.parts().size(); i++) {
-            words += wordsOf(request.parts().get(i));
-        }
-        return REQUEST_BYTES + request.valueBytes() + WORD_BYTES * words;
-    }
-
-    private static int wordsOf(Request request) {
-        Invocation command = request.invocation();
-        return command == null ? request.argumentCount() : command.words().size();
+    private static long bytesOf(Action action) {
+        return REQUEST_BYTES + action.bytes() + WORD_BYTES * action.wordCount();
     }
 
     private static long bytesOf(Reply reply) {
@@ -204,7 +201,7 @@ public final class OperationReplies {
     }
 
     /** Sets the listener for the batches of this node's clients that have succeeded. */
-    public void onBatchExecuted(Consumer<Request> listener) {
+    public void onBatchExecuted(Consumer<BatchAction> listener) {
         batchListener = listener;
     }
 
@@ -221,20 +218,30 @@ public final class OperationReplies {
             return;
         }
         inFlight--;
-        requestMemory.release(bytesOf(operation.request()));
+        requestMemory.release(bytesOf(operation.action()));
         InvariantViolation.require(inFlight >= 0, "every operation is answered once");
         RetryState retry = operation.retry();
         Reply result = retry == null ? reply : retry.finishWith(reply);
-        if (!operation.isForwarded() && operation.request().hasScript()) {
+        if (!operation.isForwarded() && operation.action().hasScript()) {
             result = scriptFilter.apply(operation, result);
         }
-        if (operation.verb() == Verb.BATCH && !operation.isForwarded() && result.isOk()) {
-            batchListener.accept(operation.request());
+        if (operation.action() instanceof BatchAction batch
+                && !operation.isForwarded()
+                && result.isOk()) {
+            batchListener.accept(batch);
         }
         Reply withEpoch = operation.epoch() < epoch ? result.with("epoch", epoch) : result;
         traces.replied(operation, withEpoch);
-        if (operation.isForwarded() && !FrameReceiver.isFramed(operation.sequence())) {
+        Forwarded header = operation.forwarded();
+        if (header != null && !FrameReceiver.isFramed(operation.sequence())) {
             frames.flush(operation.connection());
+        } else if (header != null && isWorthLogging(operation)) {
+
+            network.recordForwarded(
+                    operation.connection(),
+                    operation.arrivedAt(),
+                    () -> TextRequests.of(operation.request(), header, Formats.NEWEST),
+                    reply);
         }
         Consumer<Reply> whole = operation.whole();
         if (whole == null) {
@@ -242,6 +249,14 @@ public final class OperationReplies {
         } else {
             whole.accept(withEpoch);
         }
+    }
+
+    /** The many ordinary requests of other nodes would crowd those of this node's clients out of the slow log. */
+    private static boolean isWorthLogging(Operation forwarded) {
+        boolean hasOwnTimeout = forwarded.queueNanos() == 0;
+        return !forwarded.request().isPlain()
+                || hasOwnTimeout
+                || forwarded.action().bytes() >= RequestFrame.FULL_BYTES;
     }
 
     /** Only a request that has not become an operation is answered with this directly. */

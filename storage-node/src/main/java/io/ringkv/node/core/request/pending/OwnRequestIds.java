@@ -2,8 +2,7 @@ package io.ringkv.node.core.request.pending;
 
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.config.NodeTiming;
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
+import io.ringkv.node.core.request.model.Deduplication;
 import io.ringkv.protocol.record.RequestId;
 
 import java.util.LinkedHashMap;
@@ -43,11 +42,10 @@ public final class OwnRequestIds {
             session.open.add(number);
         }
 
-        Request.Builder addTo(Request.Builder request) {
-            return request.option(
-                            Option.REQUEST_ID,
-                            new RequestId(session.createdMs, session.random, number).toString())
-                    .option(Option.SETTLED, session.open.first() - 1);
+        Deduplication deduplication() {
+            return new Deduplication(
+                    new RequestId(session.createdMs, session.random, number),
+                    session.open.first() - 1);
         }
 
         /** An id that is never acknowledged would keep the later ones of its session from that too. */

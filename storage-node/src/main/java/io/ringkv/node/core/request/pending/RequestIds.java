@@ -1,13 +1,15 @@
 package io.ringkv.node.core.request.pending;
 
 import io.ringkv.node.core.cluster.peer.ClusterClock;
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.Condition;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.RequestResult;
@@ -27,9 +29,6 @@ import java.util.Objects;
  * --settled}. Both are part of the slot's content, so every later primary recognises the request too.
  */
 public final class RequestIds {
-    private static final String MALFORMED_ID =
-            "a request id is a session from HELLO, a dash and a number,"
-                    + " such as 1700000000000-9f3c-1; nothing was written";
 
     private static final String SESSION_IN_FUTURE =
             "the session of this request id was created more than a day in the future; nothing was written."
@@ -39,10 +38,6 @@ public final class RequestIds {
             "this session has expired; nothing was applied now, and the"
                     + " request may have been applied before. Read the key; for a new write take a new"
                     + " session with HELLO";
-
-    private static final String INVALID_SETTLED =
-            "--settled needs a number below that of this request's --request-id;"
-                    + " nothing was written";
 
     private static final String REUSED_ID =
             "this request id was used for a different request; nothing was written now. Give each request its own id";
@@ -56,34 +51,21 @@ public final class RequestIds {
         this.clock = clock;
     }
 
-    /** Returns the id of this request; null if it has none or an invalid one. */
-    public static @Nullable RequestId of(Request request) {
-        String text = request.option(Option.REQUEST_ID);
-        return text == null ? null : RequestId.parse(text);
-    }
-
     /** Whether the client of this request acknowledges its ids, and is not far behind with that. */
-    public static boolean acknowledgesPromptly(Request request, RequestId id) {
-        return request.has(Option.SETTLED)
-                && id.number() - request.longOption(Option.SETTLED, 0) < StoredRequestIds.IDS_MAX;
+    public static boolean acknowledgesPromptly(DataRequest request, RequestId id) {
+        return request.settled() >= 0 && id.number() - request.settled() < StoredRequestIds.IDS_MAX;
     }
 
-    /** Validates a request's id and {@code --settled}. Returns the error, or null if the request is valid. */
-    public @Nullable Reply refusal(Request request, @Nullable RequestId id, long floorMs) {
-        if (id == null && request.has(Option.REQUEST_ID)) {
-            return refused(MALFORMED_ID);
-        }
-        long settledNumber = request.longOption(Option.SETTLED, -1);
-        if (settledNumber >= (id == null ? 0 : id.number())) {
-            return refused(INVALID_SETTLED);
-        }
+    /** Records what the request acknowledges. Returns the error if its session has expired, and otherwise null. */
+    public @Nullable Reply refusal(DataRequest request, long floorMs) {
+        RequestId id = request.id();
         if (id == null) {
             return null;
         }
         if (id.sessionCreatedMs() < floorMs) {
             return Reply.error(ErrorCode.TOO_OLD, TOO_OLD);
         }
-        acknowledge(id, settledNumber);
+        acknowledge(id, request.settled());
         return null;
     }
 
@@ -154,8 +136,7 @@ public final class RequestIds {
 
     /** Builds the reply to a retry from the original result. */
     public Reply replayReply(Operation operation, StoredRequestId original, @Nullable Row newest) {
-        if (Operation.isBuffered(operation.request())
-                != (original.result() == RequestResult.REPLIED)) {
+        if (operation.action().isBuffered() != (original.result() == RequestResult.REPLIED)) {
             return refused(REUSED_ID);
         }
         Reply ok = Reply.ok();
@@ -165,12 +146,12 @@ public final class RequestIds {
             case DELETED -> ok.with("v", version).with("existed", "1");
             case NOTHING_TO_DELETE -> ok.with("existed", "0");
             case CONFLICT -> refused(operation, conflictingVersion(operation, original, newest));
-            case REPLIED -> replayStoredReply(operation.request(), original);
+            case REPLIED -> replayStoredReply(operation.action(), original);
         };
     }
 
     /** Builds the reply to a retry of a buffered operation. */
-    public static Reply replayStoredReply(Request retry, StoredRequestId original) {
+    public static Reply replayStoredReply(Action retry, StoredRequestId original) {
         Reply stored = original.result() == RequestResult.REPLIED
                 ? StoredReply.forRetry(retry, original)
                 : null;
@@ -180,7 +161,8 @@ public final class RequestIds {
     /** Builds the reply to a retry of a request that changed nothing. */
     private static Reply refused(Operation operation, @Nullable Version conflicting) {
         boolean persists = operation.verb() == Verb.PERSIST;
-        boolean unconditional = !operation.request().has(Option.IF);
+        boolean unconditional = operation.action() instanceof VerbAction verb
+                && verb.options().condition().isAlways();
         if (conflicting == null && unconditional && (persists || operation.verb() == Verb.EXPIRE)) {
             return Reply.notFound();
         }

@@ -1,9 +1,9 @@
 package io.ringkv.node.core.request.pending;
 
+import io.ringkv.node.core.request.model.Deduplication;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 
 import org.jspecify.annotations.Nullable;
 
@@ -47,8 +47,9 @@ public final class RetryState {
         return number != 0 || id != null;
     }
 
-    public Request.Builder addIdTo(Request.Builder request) {
-        return Objects.requireNonNull(id).addTo(request);
+    /** Returns the id of a request that this node has given one. */
+    public Deduplication deduplication() {
+        return Objects.requireNonNull(id).deduplication();
     }
 
     /** Records that an attempt may have taken effect. */

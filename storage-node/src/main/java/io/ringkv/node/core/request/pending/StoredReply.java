@@ -4,14 +4,14 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.config.InvariantViolation;
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.CommandAction;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.ReplyEncoder;
@@ -42,44 +42,43 @@ public final class StoredReply {
     private StoredReply() {}
 
     /** Returns what to store for a reply; null if the request must be refused with {@link #TOO_LONG}. */
-    public static byte @Nullable [] encodeIfShort(Request request, Reply reply) {
+    public static byte @Nullable [] encodeIfShort(DataRequest request, Reply reply) {
         // The node of a blocked client acknowledges each id with its next pop, so those replies are
         // not kept for long.
-        long bytesMax = request.has(Option.WAITER)
+        long bytesMax = request.isOfWaiter()
                 ? Long.MAX_VALUE
-                : request.has(Option.ID_OF_NODE) ? NODE_BYTES_MAX : BYTES_MAX;
+                : request.hasIdOfNode() ? NODE_BYTES_MAX : BYTES_MAX;
         byte[] encoded = reply.blockBytes() <= bytesMax ? encode(request, reply) : null;
         if (encoded != null && encoded.length <= bytesMax) {
             return encoded;
         }
-        return request.has(Option.ID_OF_NODE) ? encode(request, ReplyCache.NOT_KEPT) : null;
+        return request.hasIdOfNode() ? encode(request, ReplyCache.NOT_KEPT) : null;
     }
 
     /** Stores the request's fingerprint as the tag of the reply, which versions that do not check it ignore. A node never reuses an id. */
-    public static byte[] encode(Request request, Reply reply) {
+    public static byte[] encode(DataRequest request, Reply reply) {
         ByteBuf bytes = Unpooled.buffer();
         ReplyEncoder.encode(
-                reply.withTag(request.has(Option.ID_OF_NODE) ? null : fingerprint(request)), bytes);
+                reply.withTag(request.hasIdOfNode() ? null : fingerprint(request.action())), bytes);
         return ByteBufUtil.getBytes(bytes);
     }
 
     /** Returns the stored reply; null if it belongs to other Redis commands than those of this request. */
-    static @Nullable Reply forRetry(Request retry, StoredRequestId stored) {
+    static @Nullable Reply forRetry(Action retry, StoredRequestId stored) {
         Reply reply = decode(stored);
         // During an upgrade, the retry of a command may arrive as a script.
         boolean matches = reply.tag() == null
-                || retry.verb() == Verb.EVAL
+                || retry instanceof ScriptAction
                 || reply.tag().equals(fingerprint(retry));
         return matches ? reply.withTag(null) : null;
     }
 
     /** Returns a hash of the Redis commands in the request; null if it has none. */
-    private static @Nullable String fingerprint(Request request) {
+    private static @Nullable String fingerprint(Action action) {
         List<byte[]> commands = new ArrayList<>();
-        for (Request part : request.parts().isEmpty() ? List.of(request) : request.parts()) {
-            Invocation command = part.invocation();
-            if (command != null) {
-                commands.add(RespArray.encode(command.words()));
+        for (Action part : action.parts()) {
+            if (part instanceof CommandAction command) {
+                commands.add(RespArray.encode(command.args().words()));
             }
         }
         return commands.isEmpty() ? null : Sha1.of(RespArray.encode(commands)).substring(0, 16);

@@ -1,7 +1,6 @@
 package io.ringkv.node.core.request.pending;
 
 import io.ringkv.node.port.Journal;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;
 
@@ -60,7 +59,7 @@ public final class Traces {
     }
 
     private static @Nullable String traceOf(Operation operation) {
-        return operation.request().option(Option.TRACE);
+        return operation.request().origin().trace();
     }
 
     /** Logs an event without the key, which may be confidential. The slot suffices to follow the path. */

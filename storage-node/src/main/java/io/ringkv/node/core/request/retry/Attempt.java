@@ -1,8 +1,6 @@
 package io.ringkv.node.core.request.retry;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.record.Bytes;
 
 /**
@@ -20,19 +18,16 @@ public record Attempt(
 
     private static final int BYTES = 41;
 
-    /** Writes to the array of a heap buffer, which saves the buffer's checks for each field. */
     public void write(ByteBuf out) {
-        byte[] to = out.ensureWritable(BYTES).array();
-        int at = out.arrayOffset() + out.writerIndex();
-        Bytes.putLong(to, at, session);
-        Bytes.putLong(to, at + 8, number);
-        Bytes.putLong(to, at + 16, client);
-        Bytes.putLong(to, at + 24, term);
-        Bytes.putLong(to, at + 32, lookupTerm);
-        to[at + 40] = (byte) (isPipelined ? 1 : 0);
-        out.writerIndex(out.writerIndex() + BYTES);
+        out.writeLong(session)
+                .writeLong(number)
+                .writeLong(client)
+                .writeLong(term)
+                .writeLong(lookupTerm)
+                .writeBoolean(isPipelined);
     }
 
+    /** Reads from the array of a heap buffer, which saves the buffer's checks for each field. */
     public static Attempt read(ByteBuf in) {
         int at = in.arrayOffset() + in.readerIndex();
         byte[] from = in.skipBytes(BYTES).array();
@@ -43,16 +38,5 @@ public record Attempt(
                 Bytes.getLong(from, at + 24),
                 Bytes.getLong(from, at + 32),
                 from[at + 40] != 0);
-    }
-
-    /** Returns the value of {@code --attempt}, for a request that no frame can carry. */
-    public String toOption() {
-        ByteBuf bytes = Unpooled.buffer();
-        write(bytes);
-        return ByteBufUtil.hexDump(bytes);
-    }
-
-    public static Attempt ofOption(String text) {
-        return read(Unpooled.wrappedBuffer(ByteBufUtil.decodeHexDump(text)));
     }
 }

@@ -6,7 +6,6 @@ import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.protocol.Fields;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.codec.ProtocolException;
@@ -14,6 +13,7 @@ import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.session.LastCommits;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,9 +32,9 @@ import java.util.Objects;
 public final class BinaryReplies {
 
     /** Enough for the fields of a common reply. */
-    public static final int HEADER_BYTES = 128;
+    private static final int HEADER_BYTES = 128;
 
-    private static final String LAST_COMMIT = Option.LAST_COMMIT.wireName();
+    private static final String LAST_COMMIT = LastCommits.FIELD;
 
     private static final int TEXT = 1;
     private static final int VALUE = 2;
@@ -43,10 +43,11 @@ public final class BinaryReplies {
     private static final int HAS_BLOCK = 16;
     private static final int HAS_LAST_COMMIT = 32;
 
-    private static final Limits UNLIMITED = Limits.DEFAULT.withValueBytesMax(1 << 30);
+    private static final Limits UNLIMITED =
+            Limits.DEFAULT.withValueBytesMax(Limits.BLOCK_BYTES_CEILING);
 
-    private final ReplyDecoder text = new ReplyDecoder(UNLIMITED);
     private final byte[] header = new byte[HEADER_BYTES];
+    private @Nullable ReplyDecoder text;
 
     /** Returns a new array that has the reply from this position. */
     byte[] encode(Reply reply, int at) {
@@ -142,6 +143,7 @@ public final class BinaryReplies {
     public Reply read(ByteBuf in) throws ProtocolException {
         int flags = in.readByte();
         if (flags == TEXT) {
+            text = text == null ? new ReplyDecoder(UNLIMITED) : text;
             if (text.next(in) instanceof Reply reply) {
                 return reply;
             }

@@ -9,8 +9,12 @@ import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.execution.serving.DataRequests;
+import io.ringkv.node.core.request.model.CommandAction;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.OwnRequestIds;
+import io.ringkv.node.core.request.upgrade.OlderPeers;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.ErrorCode;
@@ -59,6 +63,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     private final Reservation memory;
     private final Network network;
     private final DurableView views;
+    private final OlderPeers olderPeers;
     private final Peers peers;
     private final DataRequests data;
     private final WaitQueues localQueues;
@@ -95,6 +100,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
         this.network = ports.network();
         this.memory = ports.memory().reservation(Purpose.BLOCKED_CLIENTS);
         this.views = views;
+        this.olderPeers = new OlderPeers(views);
         this.peers = peers;
         this.data = data;
         this.localQueues = localQueues;
@@ -102,8 +108,8 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
         this.popIds = popIds;
     }
 
-    public void add(long at, long connection, long sequence, Request request) {
-        long size = Waiter.bytesOf(Args.of(request));
+    public void add(long at, long connection, long sequence, CommandAction command, Route route) {
+        long size = Waiter.bytesOf(command.args());
         // The primary, which may be this node, needs as much again.
         if (!memory.fits(2 * size)) {
             network.sendReply(connection, sequence, memory.refuse());
@@ -116,9 +122,10 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
                     at,
                     connection,
                     sequence,
-                    request,
+                    command,
+                    route,
                     memory,
-                    views.view().format() >= Formats.ORDERED_TRANSACTIONS ? commits : null);
+                    olderPeers.supportOrderedTransactions() ? commits : null);
         } catch (RespException e) {
             network.sendReply(
                     connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
@@ -130,15 +137,15 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
         byConnection.put(connection, waiter);
         byDeadline.add(waiter);
         ready.add(waiter);
-        countGroupReader(request, 1);
+        countGroupReader(waiter, 1);
     }
 
-    private void countGroupReader(Request request, int change) {
-        Args args = Args.of(request);
+    private void countGroupReader(Waiter waiter, int change) {
+        Args args = waiter.args;
         if (args.name().equals("xreadgroup")) {
             for (byte[] name : args.keys()) {
                 groupReaders.merge(
-                        new Key(Slots.of(request.database(), name), name),
+                        new Key(Slots.of(waiter.route.database(), name), name),
                         change,
                         (count, more) -> count + more == 0 ? null : count + more);
             }
@@ -225,7 +232,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
         now = at;
         for (int left = Math.min(ready.size(), ATTEMPTS_PER_TURN); left > 0; left--) {
             Waiter waiter = ready.remove();
-            Request attempt = waiter.attempt(at, popIds, config.timing().requestTimeoutNanos());
+            DataRequest attempt = waiter.attempt(at, popIds, config.timing().requestTimeoutNanos());
             if (attempt == null) {
                 finish(waiter);
             } else {
@@ -247,18 +254,18 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     }
 
     private void finish(Waiter waiter) {
-        countGroupReader(waiter.request, -1);
+        countGroupReader(waiter, -1);
         byId.remove(waiter.id);
         byConnection.remove(waiter.connection);
         byDeadline.remove(waiter);
-        memory.release(Waiter.bytesOf(Args.of(waiter.request)) + waiter.foundBytes());
+        memory.release(Waiter.bytesOf(waiter.args) + waiter.foundBytes());
         for (int i = 0; i < waiter.parts.size(); i++) {
             if (waiter.parts.get(i).isQueued) {
                 leaveQueues(waiter.id + i, waiter.parts.get(i).slot);
             }
         }
         if (waiter.mayHaveLostElement()) {
-            journal.event("the client of " + Args.of(waiter.request)
+            journal.event("the client of " + waiter.args
                     + " has left, and what was taken for it could not be put back");
         }
         network.sendReply(waiter.connection, waiter.sequence, waiter.result());

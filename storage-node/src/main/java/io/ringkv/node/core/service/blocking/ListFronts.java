@@ -3,8 +3,6 @@ package io.ringkv.node.core.service.blocking;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
@@ -51,9 +49,9 @@ final class ListFronts {
     /** Decides whether an attempt whose key has an element may take it. Every such attempt must pass here. */
     boolean admit(long now, Operation attempt, PrimaryRole role, Keyspace keys)
             throws RespException {
-        Request request = attempt.request();
-        boolean isCurrent = RoundCheck.holds(request, role);
-        Args args = Args.of(request);
+
+        boolean isCurrent = RoundCheck.holds(attempt, role);
+        Args args = attempt.command().args();
         boolean fromRight = args.name().equals("brpop");
         if (args.keys().size() > 1 || !fromRight && !args.name().equals("blpop")) {
             return isCurrent;
@@ -67,9 +65,8 @@ final class ListFronts {
             byKey.put(attempt.key(), front);
         }
         front.usedAt = isCurrent ? front.usedAt : now;
-        refresh(front, keys.openList(request.key()), fromRight, role.lastCommit());
-        String since = request.option(Option.SINCE);
-        Version known = since == null ? null : Version.parse(since);
+        refresh(front, keys.openList(attempt.key().bytes()), fromRight, role.lastCommit());
+        Version known = attempt.waiter().since();
         if (!isCurrent && (known == null || front.elements.element().commit.compareTo(known) > 0)) {
             return false;
         }

@@ -1,9 +1,8 @@
 package io.ringkv.node.core.service.blocking;
 
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.protocol.Option;
+import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.session.LastCommits;
 
@@ -45,27 +44,27 @@ final class RoundCheck {
         this.firstProbed = count;
     }
 
-    /** Adds its condition to the attempt for a key. That for the first key starts a round. */
-    void addCondition(int index, Request.Builder attempt) {
+    /** Returns the last transaction that the attempt for a key expects; null if it must take nothing. The first key starts a round. */
+    @Nullable
+    Version beginAttempt(int index) {
         if (index == 0) {
             mayBeTorn = false;
             for (int i = 1; i < firstProbed; i++) {
                 knownBefore[i] = commits.of(slots[i]);
             }
         }
-        if (index > 0 || firstProbed == 0) {
-            attempt.option(Option.LAST_COMMIT);
-        }
-        Version known = knownBefore[index];
-        if (known != null && !mayBeTorn) {
-            attempt.option(Option.SINCE, known.toString());
-        }
+        return mayBeTorn ? null : knownBefore[index];
+    }
+
+    /** Whether the attempt for a key depends on that transaction at all. */
+    boolean isConditional(int index) {
+        return index > 0 || firstProbed == 0;
     }
 
     /** On the primary: whether the attempt has no condition, or names the slot's last transaction. */
-    static boolean holds(Request attempt, PrimaryRole role) {
-        return !attempt.has(Option.LAST_COMMIT)
-                || role.lastCommit().toString().equals(attempt.option(Option.SINCE));
+    static boolean holds(Operation attempt, PrimaryRole role) {
+        return !attempt.request().route().reportsLastCommit()
+                || role.lastCommit().equals(attempt.waiter().since());
     }
 
     void observe(int index, Reply reply) {

@@ -12,7 +12,6 @@ import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.actor.Network;
@@ -23,6 +22,7 @@ import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Blocking;
 import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.session.LastCommits;
 import io.ringkv.redis.tree.DamagedCollectionException;
 import io.ringkv.redis.wire.RespException;
 
@@ -140,8 +140,7 @@ public final class WaitQueues implements WaiterGate {
     /** Admits the attempt if a key has something that is not reserved for older clients, or else queues it, in one step. */
     @Override
     public Admission admit(long now, Operation attempt, PrimaryRole role) {
-        WaiterId waiter =
-                new WaiterId(attempt.connection(), attempt.request().longOption(Option.WAITER, 0));
+        WaiterId waiter = new WaiterId(attempt.connection(), attempt.waiter().id());
         if (!isReachable(waiter)) {
             replies.unavailable(
                     attempt, "the connection of the client's node has closed; nothing was applied");
@@ -150,7 +149,7 @@ public final class WaitQueues implements WaiterGate {
         if (waiter.id == 0) {
             return runUnlessTorn(attempt, role);
         }
-        Args args = Args.of(attempt.request());
+        Args args = attempt.command().args();
         OperationRows rows = requests.writes.commands.peek(now, role);
         Keyspace keys = keyspace(rows);
         List<Queue> wanted = new ArrayList<>(1);
@@ -194,7 +193,7 @@ public final class WaitQueues implements WaiterGate {
     }
 
     private static Admission runUnlessTorn(Operation attempt, PrimaryRole role) {
-        return RoundCheck.holds(attempt.request(), role) ? Admission.RUN : Admission.CONFLICT;
+        return RoundCheck.holds(attempt, role) ? Admission.RUN : Admission.CONFLICT;
     }
 
     private static Keyspace keyspace(OperationRows rows) {
@@ -225,12 +224,12 @@ public final class WaitQueues implements WaiterGate {
 
     /** Returns the ticket. It is derived from the clock, so that it keeps the client's place at the next primary. */
     private long enqueue(long now, WaiterId waiter, Operation attempt, List<Queue> wanted) {
-        long ticket = attempt.request().longOption(Option.TICKET, 0);
+        long ticket = attempt.waiter().ticket();
         if (ticket == 0) {
             lastTicket = Math.max(lastTicket + 1, clock.millis(now) * 1_000);
             ticket = lastTicket;
         }
-        Entry entry = new Entry(waiter, ticket, Waiter.bytesOf(Args.of(attempt.request())));
+        Entry entry = new Entry(waiter, ticket, Waiter.bytesOf(attempt.command().args()));
         for (Queue each : wanted) {
             Queue queue = byKey.computeIfAbsent(each.key, any -> new LinkedHashMap<>(2))
                     .computeIfAbsent(each.need, any -> each);
@@ -337,9 +336,7 @@ public final class WaitQueues implements WaiterGate {
     private void wake(Entry entry) {
         Push wake = Push.of(Push.WAKE)
                 .with("id", entry.waiter.id)
-                .with(
-                        Option.LAST_COMMIT.wireName(),
-                        entry.queues.get(0).role.lastCommit().toString());
+                .with(LastCommits.FIELD, entry.queues.get(0).role.lastCommit().toString());
         if (entry.waiter.connection == OperationReplies.LOCAL) {
             wakeLocal.accept(wake);
         } else {

@@ -4,14 +4,20 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.request.model.CommandAction;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.Deduplication;
+import io.ringkv.node.core.request.model.Level;
+import io.ringkv.node.core.request.model.Origin;
+import io.ringkv.node.core.request.model.Route;
+import io.ringkv.node.core.request.model.Timeout;
+import io.ringkv.node.core.request.model.WaiterAttempt;
 import io.ringkv.node.core.request.pending.OwnRequestIds;
 import io.ringkv.node.core.request.pending.RetryState;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.value.WholeNumber;
@@ -80,7 +86,9 @@ final class Waiter {
     final long sequence;
     final long deadline;
     final List<Part> parts = new ArrayList<>();
-    final Request request;
+    final Args args;
+    final Route route;
+    private final boolean resp3;
     private final Blocking blocking;
     private final List<byte[]> found = new ArrayList<>(1);
     private final Reservation memory;
@@ -116,7 +124,8 @@ final class Waiter {
             long now,
             long connection,
             long sequence,
-            Request request,
+            CommandAction command,
+            Route route,
             Reservation memory,
             @Nullable LastCommits commits)
             throws RespException {
@@ -124,23 +133,23 @@ final class Waiter {
         this.id = id;
         this.connection = connection;
         this.sequence = sequence;
-        this.request = request;
-        Args args = Args.of(request);
+        this.args = command.args();
+        this.route = route;
+        this.resp3 = command.resp3();
         this.blocking = Objects.requireNonNull(args.command().blocking());
         long millis = args.blockMillis();
         this.deadline = millis == 0 || millis > YEARS_100_MILLIS
                 ? Long.MAX_VALUE
                 : now + millis * 1_000_000;
         // A move waits for its source alone, wherever its destination is.
-        boolean isOnePart = args.isInOneSlot(request.database())
-                || blocking.waitedKeys(args).size() == 1;
+        boolean isOnePart =
+                args.isInOneSlot(route.database()) || blocking.waitedKeys(args).size() == 1;
         // A transaction cannot wait for all replicas.
-        boolean isChecked = commits != null
-                && !isOnePart
-                && !(args.writes() && "all".equalsIgnoreCase(request.option(Option.LEVEL)));
+        boolean isChecked =
+                commits != null && !isOnePart && !(args.writes() && route.level() == Level.ALL);
         for (int i = 0; i < (isOnePart ? 1 : args.keys().size()); i++) {
             parts.add(new Part(
-                    Slots.of(request.database(), args.keys().get(i)),
+                    Slots.of(route.database(), args.keys().get(i)),
                     isOnePart ? args : blocking.forKey(args, i),
                     !isChecked && blocking.runsFirst(args)));
         }
@@ -150,7 +159,9 @@ final class Waiter {
                         parts.stream().mapToInt(part -> part.slot).toArray(),
                         args.writes() && blocking.readsAllKeys())
                 : null;
-        whole = isChecked && blocking.runsFirst(args) ? new Part(request.slot(), args, true) : null;
+        whole = isChecked && blocking.runsFirst(args)
+                ? new Part(parts.get(0).slot, args, true)
+                : null;
     }
 
     /** Estimates the memory of a waiting command, on its node or on a primary. Each key may get a copy of the options. */
@@ -168,7 +179,7 @@ final class Waiter {
 
     /** Returns the next attempt; null if the wait is over, and {@link #result} is ready. */
     @Nullable
-    Request attempt(long now, OwnRequestIds ids, long timeoutNanos) {
+    DataRequest attempt(long now, OwnRequestIds ids, long timeoutNanos) {
         requestDeadline = Math.min(requestDeadline, now + timeoutNanos);
         if (isOver()) {
             dropPartialRead();
@@ -182,30 +193,33 @@ final class Waiter {
         boolean skipsQueue = part.skipsQueue || isUncertain();
         part.isQueued |= !skipsQueue;
         long timeout = Math.min(timeoutNanos, Math.max(ATTEMPT_NANOS_MIN, deadline - now));
-        Request.Builder attempt = Request.call(part.args).in(request.database()).toBuilder()
-                .option(Option.WAITER, skipsQueue ? 0 : id + current)
-                .option(Option.TICKET, part.ticket)
-                .option(Option.RESP, request.longOption(Option.RESP, 2))
-                .option(Option.TIMEOUT, timeout / 1_000_000 + "ms");
-        if (request.has(Option.FORWARDED) && !hasSlept && undo == null && !isUncertain()) {
-            attempt.option(Option.FORWARDED);
-        }
-        if (check != null && undo == null) {
-            if (whole == null) {
-                check.addCondition(current, attempt);
-            } else {
-                attempt.option(Option.CROSS_SLOT);
-            }
-        }
-        String level = request.option(Option.LEVEL);
-        if (level != null && part.args.writes()) {
-            attempt.option(Option.LEVEL, level);
-        }
+        Deduplication deduplication = null;
         if (part.args.writes()) {
             pop = pop == null ? ids.next(now, part.slot) : pop;
-            pop.addIdTo(attempt);
+            deduplication = pop.deduplication();
         }
-        return attempt.build();
+        RoundCheck round = undo == null && whole == null ? check : null;
+        WaiterAttempt waiter = new WaiterAttempt(
+                skipsQueue ? 0 : id + current,
+                part.ticket,
+                round == null ? null : round.beginAttempt(current));
+        return new DataRequest(
+                new CommandAction(part.args, resp3),
+                routeOf(part, round != null && round.isConditional(current), timeout),
+                new Origin(deduplication, waiter, null, 0, true));
+    }
+
+    private Route routeOf(Part part, boolean isConditional, long timeoutNanos) {
+        boolean mayRedirect =
+                route.followsRedirects() && !hasSlept && undo == null && !isUncertain();
+        return new Route(
+                route.database(),
+                part.args.writes() ? route.level() : Level.QUORUM,
+                whole != null && undo == null ? Route.Scope.CROSS_SLOT : Route.Scope.SLOT,
+                isConditional,
+                mayRedirect,
+                Route.NO_EPOCH,
+                Timeout.of(timeoutNanos));
     }
 
     /** A pop that may have happened is always resolved first (rule K3). */
@@ -222,8 +236,7 @@ final class Waiter {
 
     Reply nil() {
         return Reply.ok()
-                .withBlock((request.longOption(Option.RESP, 2) == 3 ? "_\r\n" : "*-1\r\n")
-                        .getBytes(StandardCharsets.US_ASCII));
+                .withBlock((resp3 ? "_\r\n" : "*-1\r\n").getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Joins arrays or maps that have one element each. */
@@ -303,10 +316,9 @@ final class Waiter {
     private Next repeatRound(RoundCheck failed) {
         if (failed.needsTransactionAfterConflict(current)) {
             whole = new Part(
-                    request.slot(),
+                    parts.get(0).slot,
                     blocking.forAllKeys(
-                            Args.of(request),
-                            parts.stream().map(part -> part.args).toList()),
+                            args, parts.stream().map(part -> part.args).toList()),
                     true);
         }
         dropPartialRead();
@@ -330,7 +342,7 @@ final class Waiter {
                 isGone ? blocking.undo(part.args, RespValue.parse(block)) : List.of();
         if (!putBack.isEmpty()) {
             undo = new Part(
-                    Slots.of(request.database(), putBack.get(1)),
+                    Slots.of(route.database(), putBack.get(1)),
                     new Args(Objects.requireNonNull(RedisCommands.TABLE.find(putBack)), putBack),
                     true);
             return Next.ATTEMPT;

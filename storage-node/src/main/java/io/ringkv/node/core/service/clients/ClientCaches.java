@@ -9,6 +9,10 @@ import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.execution.script.ReadKeys;
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.BatchAction;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
@@ -27,8 +31,6 @@ import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.redis.clients.Tracking;
-import io.ringkv.redis.command.Args;
-import io.ringkv.redis.command.ScriptCall;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -108,13 +110,12 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
     }
 
     /** Names the client in its write, if it has chosen {@code NOLOOP}. */
-    Request withWriter(long connection, Request request) {
+    DataRequest withWriter(long connection, DataRequest request) {
         Long writer = writers.isEmpty() ? null : writers.get(connection);
         return writer != null
-                        && request.writes()
-                        && request.verb().supports(Option.WRITER)
+                        && request.action().writes()
                         && views.view().format() >= Formats.CLIENT_CONTROL
-                ? request.toBuilder().option(Option.WRITER, writer).build()
+                ? request.with(request.origin().withWriter(writer))
                 : request;
     }
 
@@ -151,44 +152,47 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
 
     /** Registers the keys that the scripts of an operation have read, and returns its reply without them. */
     Reply trackScripts(Operation operation, Reply reply) {
-        Request request = operation.request();
-        if (!reportsKeys(request) || !reply.isOk()) {
+        DataRequest request = operation.request();
+        if (!reportsKeys(request.action()) || !reply.isOk()) {
             return reply;
         }
-        boolean isCrossSlot = reply.field(Option.CROSS_SLOT.wireName()) != null;
-        if (request.parts().isEmpty()) {
+        boolean isCrossSlot = reply.field(OperationReplies.CROSS_SLOT_FIELD) != null;
+        if (request.action() instanceof ScriptAction script) {
             return ReadKeys.removeFrom(
                     reply,
-                    reads -> trackScript(
-                            operation, request, request.database(), reads, isCrossSlot));
+                    reads ->
+                            trackScript(operation, script, request.database(), reads, isCrossSlot));
         }
         List<Item> items = new ArrayList<>(reply.items());
         int selected = request.database();
-        for (int i = 0; i < Math.min(items.size(), request.parts().size()); i++) {
-            Request part = request.parts().get(i);
-            int database = Args.databaseAfter(part, selected);
+        for (int i = 0; i < Math.min(items.size(), request.action().parts().size()); i++) {
+            Action part = request.action().parts().get(i);
+            int database = part.databaseAfter(selected);
             selected = database;
+            if (!(part instanceof ScriptAction script)) {
+                continue;
+            }
             Reply ofPart = new Reply(null, List.of(), items.get(i).line());
             items.set(
                     i,
                     new Item(ReadKeys.removeFrom(
                                     ofPart,
                                     reads -> trackScript(
-                                            operation, part, database, reads, isCrossSlot))
+                                            operation, script, database, reads, isCrossSlot))
                             .line()));
         }
         return reply.withItems(items);
     }
 
-    private static boolean reportsKeys(Request request) {
-        return request.parts().isEmpty()
-                ? request.has(Option.READ_KEYS)
-                : request.parts().stream().anyMatch(ClientCaches::reportsKeys);
+    private static boolean reportsKeys(Action action) {
+        return action instanceof BatchAction batch
+                ? batch.anyPart(ClientCaches::reportsKeys)
+                : action instanceof ScriptAction script && script.options().reportsReadKeys();
     }
 
     private void trackScript(
             Operation operation,
-            Request script,
+            ScriptAction script,
             int database,
             List<ReadKeys.Read> reads,
             boolean isCrossSlot) {
@@ -200,7 +204,7 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
             send(connection, Message.invalidationOfAllKeys());
         }
         Set<Key> declared = new LinkedHashSet<>();
-        ScriptCall.of(script).keys().forEach(name -> declared.add(keyOf(database, name)));
+        script.call().keys().forEach(name -> declared.add(keyOf(database, name)));
         Map<String, List<ReadKeys.Read>> byPrimary = new TreeMap<>();
         for (ReadKeys.Read read : reads) {
             Key key = keyOf(database, read.key());

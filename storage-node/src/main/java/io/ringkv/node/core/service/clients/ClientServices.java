@@ -15,6 +15,9 @@ import io.ringkv.node.core.execution.script.ReadKeys;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.request.codec.RequestParser;
+import io.ringkv.node.core.request.model.BatchAction;
+import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.service.blocking.BlockedClients;
 import io.ringkv.node.core.service.blocking.WaitQueues;
@@ -151,21 +154,25 @@ public final class ClientServices implements StatsSource {
         }
     }
 
-    /** Takes a client's request that has succeeded. */
-    public void executed(Request request) {
-        if (Flushes.isFlush(request)) {
-            caches.announceFlush();
+    private void executed(BatchAction batch) {
+        if (Flushes.isFlush(batch)) {
+            flushed();
         }
     }
 
+    /** A client of this node has deleted all keys of a database. */
+    public void flushed() {
+        caches.announceFlush();
+    }
+
     /** Whether {@link #call} executes a data request, instead of a primary. */
-    public static boolean serves(Request request) {
+    public static boolean serves(Request request, boolean isFromOlderNode) {
         return request.invocation() instanceof Args args
-                && (!args.command().isData() || args.blocks() && !request.has(Option.WAITER));
+                && (!args.command().isData() || args.blocks() && !isFromOlderNode);
     }
 
     /** See {@link ClientCaches#withWriter}. */
-    public Request withWriter(long connection, Request request) {
+    public DataRequest withWriter(long connection, DataRequest request) {
         return caches.withWriter(connection, request);
     }
 
@@ -187,7 +194,12 @@ public final class ClientServices implements StatsSource {
                 } else if (ClientDirectory.changesPause(args)) {
                     directory.request(connection, call, respond);
                 } else if (args.blocks()) {
-                    blocked.add(now, connection, sequence, call);
+                    blocked.add(
+                            now,
+                            connection,
+                            sequence,
+                            RequestParser.commandOf(call),
+                            RequestParser.routeOf(call));
                 } else if (args.name().equals("client|tracking")) {
                     setTracking(connection, call, respond);
                 } else {

@@ -2,11 +2,13 @@ package io.ringkv.node.core.service.scan;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.execution.serving.DataRequests;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.Origin;
+import io.ringkv.node.core.request.model.Route;
+import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
-import io.ringkv.protocol.Verb;
 
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +37,9 @@ final class DeferredExpiries {
 
     void add(long now, int slot, byte[] key) {
         pendingReads++;
-        Request read = Request.builder(Verb.EXISTS).argument(key).build();
-        requests.enqueue(now, read.in(Slots.databaseOf(slot)), reply -> {
+        DataRequest read = new DataRequest(
+                VerbAction.exists(key), Route.in(Slots.databaseOf(slot)), Origin.DEFAULT);
+        requests.enqueue(now, read, reply -> {
             // An operation that began before the expiry may have extended the key's TTL.
             allDeleted &= reply.status() == Status.NOT_FOUND;
             pendingReads--;

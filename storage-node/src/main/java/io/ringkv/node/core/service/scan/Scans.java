@@ -86,18 +86,12 @@ public final class Scans {
         primaries = new Primaries(config, views, peers, local::request);
     }
 
-    /** @param onDeleted takes a client's {@code DELETE_ALL} once it has succeeded */
+    /** @param onFlushed runs once a client's {@code DELETE_ALL} has emptied a database */
     public void request(
-            long now,
-            long connection,
-            long sequence,
-            Request request,
-            Consumer<Request> onDeleted) {
+            long now, long connection, long sequence, Request request, Runnable onFlushed) {
         start(now, connection, request, reply -> {
-            if (request.verb() == Verb.DELETE_ALL
-                    && reply.isOk()
-                    && !request.has(Option.FORWARDED)) {
-                onDeleted.accept(request);
+            if (reply.isOk() && Flushes.isFlush(request)) {
+                onFlushed.run();
             }
             network.sendReply(connection, sequence, reply);
         });

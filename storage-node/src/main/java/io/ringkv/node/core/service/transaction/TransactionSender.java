@@ -11,20 +11,23 @@ import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.serving.DataRequests;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.request.forward.Forwarded;
+import io.ringkv.node.core.request.forward.FrameSender;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.Deduplication;
+import io.ringkv.node.core.request.model.Forwarded;
+import io.ringkv.node.core.request.model.Level;
+import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.OwnRequestIds;
 import io.ringkv.node.core.request.pending.RequestIds;
 import io.ringkv.node.core.request.pending.RetryState;
+import io.ringkv.node.core.request.upgrade.OlderPeers;
 import io.ringkv.node.core.service.transaction.manager.Transaction;
 import io.ringkv.node.core.service.transaction.manager.TransactionManager;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.view.Assignment;
 
 import org.jspecify.annotations.Nullable;
@@ -54,7 +57,7 @@ final class TransactionSender implements Peers.Listener {
 
     private static final class Pending {
         final Operation operation;
-        final Request request;
+        final DataRequest request;
         final RetryState retry;
 
         /** The slot whose later requests wait for this one, if it started there. */
@@ -71,18 +74,25 @@ final class TransactionSender implements Peers.Listener {
 
         Pending(
                 Operation operation,
-                Request request,
+                DataRequest request,
                 RetryState retry,
                 @Nullable PrimaryRole origin) {
             this.operation = operation;
             this.request = request;
             this.retry = retry;
             this.origin = origin;
-            this.storesId = request.writes() && !request.has(Option.ID_OF_NODE);
+            this.storesId = request.action().writes() && !request.hasIdOfNode();
+        }
+
+        DataRequest nextAttempt() {
+            Deduplication id = request.origin().deduplication();
+            return id != null && id.isOfNode() && storesId
+                    ? request.with(id.ofNode(true))
+                    : request;
         }
 
         void markUncertain() {
-            storesId = request.writes();
+            storesId = request.action().writes();
             if (storesId) {
                 retry.markUncertain();
             }
@@ -90,7 +100,7 @@ final class TransactionSender implements Peers.Listener {
 
         /** Returns the client's reply. */
         Reply finishWith(Reply last) {
-            if (last.isError(ErrorCode.DISK_FULL) && request.has(Option.ID_OF_NODE)) {
+            if (last.isError(ErrorCode.DISK_FULL) && request.hasIdOfNode()) {
                 // This refusal of a retry is stored under the id, so it holds for all attempts.
                 retry.finish();
                 return last;
@@ -110,7 +120,9 @@ final class TransactionSender implements Peers.Listener {
 
     private final NodeConfig config;
     private final DurableView views;
+    private final OlderPeers olderPeers;
     private final Peers peers;
+    private final FrameSender frames;
     private final DataRequests data;
     private final RequestIds requestIds;
     private final OwnRequestIds ownIds;
@@ -136,12 +148,15 @@ final class TransactionSender implements Peers.Listener {
             NodeConfig config,
             DurableView views,
             Peers peers,
+            FrameSender frames,
             RequestPath requests,
             OperationReplies replies,
             TransactionManager localManager) {
         this.config = config;
         this.views = views;
+        this.olderPeers = new OlderPeers(views);
         this.peers = peers;
+        this.frames = frames;
         this.data = requests.data;
         this.requestIds = requests.writes.requestIds;
         this.ownIds = requests.ownIds;
@@ -151,27 +166,26 @@ final class TransactionSender implements Peers.Listener {
 
     /** @param origin the slot in which the operation has started and found that it needs others; otherwise null */
     void add(Operation operation, @Nullable PrimaryRole origin) {
-        Request request = operation.request();
-        Reply refusal = request.writes() && operation.level() == Operation.Level.ALL
+        DataRequest request = operation.request();
+        Reply refusal = request.action().writes() && operation.level() == Level.ALL
                 ? LEVEL_ALL
-                : requestIds.refusal(request, RequestIds.of(request), 0);
+                : requestIds.refusal(request, 0);
         if (refusal != null) {
             replies.complete(operation, refusal);
             return;
         }
-        Request.Builder sent =
-                request.toBuilder().tag(null).option(Option.CROSS_SLOT, operation.connection());
+        DataRequest sent = request.with(Route.Scope.CROSS_SLOT);
         RetryState retry = RetryState.withoutId();
-        if (request.writes()
-                && !request.has(Option.REQUEST_ID)
+        if (request.action().writes()
+                && request.id() == null
                 && config.rules().isEnabled(Rule.X9)) {
             retry = ownIds.next(operation.arrivedAt(), operation.slot());
-            retry.addIdTo(sent).option(Option.ID_OF_NODE);
+            sent = sent.with(retry.deduplication().ofNode(false));
         }
         if (origin != null) {
             origin.awaitTransaction(true);
         }
-        Pending transaction = new Pending(operation, sent.build(), retry, origin);
+        Pending transaction = new Pending(operation, sent, retry, origin);
         Pipeline pipeline =
                 pipelines.computeIfAbsent(operation.connection(), any -> new Pipeline());
         pipeline.all.add(transaction);
@@ -198,7 +212,7 @@ final class TransactionSender implements Peers.Listener {
             return;
         }
         Assignment log = views.view().assignment(Slots.TRANSACTION_LOG);
-        if (views.view().formed() && views.view().format() < Formats.TRANSACTIONS) {
+        if (views.view().formed() && !olderPeers.supportTransactions()) {
             pending().toList().forEach(each -> finish(each, OperationReplies.CROSS_SLOT));
         } else if (log != null && log.term() != term) {
             restart();
@@ -223,7 +237,7 @@ final class TransactionSender implements Peers.Listener {
     private void sendInOrder(long now, Pipeline pipeline) {
         while (!pipeline.unsent.isEmpty()) {
             Pending next = pipeline.unsent.iterator().next();
-            boolean writes = next.request.writes();
+            boolean writes = next.request.action().writes();
             if (next.isAbandoned) {
                 finish(next, UNREACHABLE);
                 continue;
@@ -264,15 +278,14 @@ final class TransactionSender implements Peers.Listener {
     }
 
     private void send(long now, Pending transaction) {
-        Request.Builder request = new Forwarded(views.epoch(), deadlineOf(transaction) - now, null)
-                .addTo(transaction.request).toBuilder();
-        if (transaction.storesId) {
-            request.option(Option.STORE_ID);
-        }
-        if (mayQueue(transaction)) {
-            long leftNanos = transaction.operation.arrivedAt() + NodeTiming.REQUEST_NANOS_MAX - now;
-            request.option(Option.QUEUE_TIMEOUT, Math.max(1, leftNanos / 1_000_000) + "ms");
-        }
+        DataRequest request = transaction.nextAttempt();
+        Forwarded header = new Forwarded(
+                views.epoch(),
+                deadlineOf(transaction) - now,
+                queueNanos(now, transaction),
+                transaction.operation.connection(),
+                null,
+                false);
         int attempt = transaction.attempt;
         Consumer<Reply> onReply = reply -> {
             if (transaction.attempt == attempt) {
@@ -283,22 +296,31 @@ final class TransactionSender implements Peers.Listener {
         if (manager.equals(config.id())) {
             localManager.add(new Transaction(
                     OperationReplies.LOCAL,
-                    transaction.operation.with(request.build()),
+                    transaction.operation.with(request),
+                    header,
                     now,
                     deadlineOf(transaction),
                     onReply));
         } else {
-            Peer peer = peers.of(manager);
-            peer.sendRequest(
-                    peer.scripts().prepare(request.build(), views.view().format()),
+            frames.send(
+                    peers.of(manager),
+                    request,
+                    header,
                     new ReplyOrLoss(onReply, TransactionManager.TERM_ENDED));
         }
     }
 
+    private long queueNanos(long now, Pending transaction) {
+        Operation operation = transaction.operation;
+        return olderPeers.supportOrderedTransactions()
+                ? Math.max(0, operation.arrivedAt() + operation.queueNanos() - now)
+                : 0;
+    }
+
     private boolean mayQueue(Pending transaction) {
-        return !transaction.request.has(Option.TIMEOUT)
+        return !transaction.request.route().timeout().isExplicit()
                 && !transaction.operation.isForwarded()
-                && views.view().format() >= Formats.ORDERED_TRANSACTIONS;
+                && olderPeers.supportOrderedTransactions();
     }
 
     /** A transaction that has waited for its turn still has its whole timeout for a failover. */
@@ -348,10 +370,10 @@ final class TransactionSender implements Peers.Listener {
     }
 
     /** A client that has sent {@code DELETE_ALL} gets none of the fields of a transaction. */
-    private static Reply forClient(Request request, Reply reply) {
-        return request.has(Option.FLUSH)
+    private static Reply forClient(DataRequest request, Reply reply) {
+        return request.isFlush()
                 ? Reply.ok().with("deleted", reply.longField("deleted", 0))
-                : reply.with(Option.CROSS_SLOT.wireName(), 1);
+                : reply.with(OperationReplies.CROSS_SLOT_FIELD, 1);
     }
 
     /** The manager times out those in flight, and the rest of their pipelines waits for that. */

@@ -11,6 +11,8 @@ import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.request.forward.FrameSender;
+import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.service.scan.Scans;
@@ -55,6 +57,7 @@ public final class Transactions implements StatsSource {
             NodePorts ports,
             DurableView views,
             Peers peers,
+            FrameSender frames,
             Handshakes handshakes,
             RoleTable roles,
             Rows rows,
@@ -98,16 +101,19 @@ public final class Transactions implements StatsSource {
                         peers,
                         clock),
                 this::isGone);
-        this.sender = new TransactionSender(config, views, peers, requests, replies, manager);
+        this.sender =
+                new TransactionSender(config, views, peers, frames, requests, replies, manager);
         peers.listen(sender);
         requests.onTransaction(this::accept, sender::add);
     }
 
     private void accept(Operation operation) {
-        if (operation.isForwarded() && handshakes.inboundPeer(operation.connection()) != null) {
+        Forwarded header = operation.forwarded();
+        if (header != null && handshakes.inboundPeer(operation.connection()) != null) {
             manager.add(new Transaction(
                     operation.connection(),
                     operation,
+                    header,
                     operation.arrivedAt(),
                     operation.deadline(),
                     reply -> replies.complete(operation, reply)));

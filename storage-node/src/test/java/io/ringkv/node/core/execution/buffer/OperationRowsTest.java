@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.request.codec.RequestParser;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
@@ -56,7 +57,8 @@ class OperationRowsTest {
         Request.Builder request = Request.builder(verb).argument("key");
         boolean hasValue = verb != Verb.DELETE;
         VerbExecutor.execute(
-                (hasValue ? request.value("new".getBytes(UTF_8)) : request).build(),
+                RequestParser.verbOf(
+                        (hasValue ? request.value("new".getBytes(UTF_8)) : request).build()),
                 new RowKeyStore(rows, () -> false, 1));
         rows.loadReplacedRows();
         Row before = Objects.requireNonNull(rows.written().get(0).before());

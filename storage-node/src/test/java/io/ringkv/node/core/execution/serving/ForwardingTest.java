@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.node.core.ScriptedNode;
-import io.ringkv.node.core.cluster.peer.PeerScripts;
+import io.ringkv.node.core.request.codec.PermissionCache;
+import io.ringkv.node.core.request.codec.RequestFrame;
+import io.ringkv.node.core.request.forward.PeerScripts;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
@@ -20,7 +22,10 @@ import io.ringkv.redis.command.ScriptCall;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** How requests are forwarded to the primary, and what their clients are told when the connection to it breaks. */
 class ForwardingTest {
@@ -36,8 +41,12 @@ class ForwardingTest {
     }
 
     private static Request.Builder script() {
+        return script("return 1");
+    }
+
+    private static Request.Builder script(String source) {
         ScriptCall call = new ScriptCall(
-                false, "return 1".getBytes(UTF_8), List.of(KEY.getBytes(UTF_8)), List.of());
+                false, source.getBytes(UTF_8), List.of(KEY.getBytes(UTF_8)), List.of());
         return Request.builder(Verb.EVAL).argument(KEY).value(call.encode());
     }
 
@@ -95,15 +104,60 @@ class ForwardingTest {
 
     @Test
     void the_requests_of_a_turn_share_one_frame() {
-        ScriptedNode node = sendInOneTurn(Formats.NEWEST, get(), call("INCR"), put("a"));
+        ScriptedNode node = sendInOneTurn(
+                Formats.NEWEST,
+                script(),
+                get(),
+                call("INCR"),
+                batch(get()),
+                put("a").option(Option.TIMEOUT, "1s"));
         assertThat(node.sentTo("n2", Verb.FORWARD)).hasSize(1);
-        assertThat(new String(node.newestTo("n2", Verb.FORWARD).requiredValue(), UTF_8))
-                .contains("*2\r\n$4\r\nINCR\r\n$10\r\n" + KEY + "\r\n");
+        assertThat(RequestFrame.of(node.newestTo("n2", Verb.FORWARD), new PermissionCache())
+                        .entries())
+                .map(entry -> entry.request().action().verb())
+                .containsExactly(Verb.EVAL, Verb.GET, Verb.CALL, Verb.BATCH, Verb.PUT);
+    }
+
+    @Test
+    void script_commands_do_not_overtake_a_script() {
+        for (String subcommand : List.of("FLUSH", "KILL")) {
+            ScriptedNode node = sendInOneTurn(
+                    Formats.NEWEST, script(), Request.builder(Verb.SCRIPT).argument(subcommand));
+            assertThat(node.network.requestsOn(node.to("n2")))
+                    .map(Request::verb)
+                    .containsSubsequence(Verb.FORWARD, Verb.SCRIPT);
+        }
+    }
+
+    @Test
+    void a_frame_has_few_scripts_because_the_primary_runs_it_without_a_pause() {
+        ScriptedNode node = sendInOneTurn(
+                Formats.NEWEST, Collections.nCopies(24, script()).toArray(Request.Builder[]::new));
+        assertThat(node.sentTo("n2", Verb.FORWARD)).hasSize(3);
+    }
+
+    @Test
+    void the_release_of_pinned_scripts_does_not_overtake_their_calls() {
+        Stream<Request.Builder> scripts =
+                IntStream.range(0, 256).mapToObj(i -> script("--" + "x".repeat(1_024) + i));
+        ScriptedNode node = sendInOneTurn(
+                Formats.NEWEST,
+                Stream.of(Stream.of(script()), scripts, Stream.of(script()))
+                        .flatMap(each -> each)
+                        .toArray(Request.Builder[]::new));
+        assertThat(node.network.requestsOn(node.to("n2")).stream()
+                        .takeWhile(sent -> !PeerScripts.isPinRequest(sent))
+                        .filter(sent -> sent.verb() == Verb.FORWARD)
+                        .mapToInt(sent -> RequestFrame.of(sent, new PermissionCache())
+                                .entries()
+                                .size())
+                        .sum())
+                .isEqualTo(257);
     }
 
     @Test
     void a_request_in_the_text_protocol_does_not_overtake_a_frame() {
-        ScriptedNode node = sendInOneTurn(Formats.NEWEST, put("a"), script(), get());
+        ScriptedNode node = sendInOneTurn(4, put("a"), script(), get());
         assertThat(node.sentTo("n2", Verb.FORWARD)).hasSize(2);
     }
 
@@ -125,12 +179,12 @@ class ForwardingTest {
                         List.of(),
                         List.of()));
         ScriptedNode node = sendInOneTurn(Formats.NEWEST, eval, eval, eval);
-        assertThat(node.newestTo("n2", Verb.EVAL).requiredValue()).hasSizeGreaterThan(20_000);
+        assertThat(node.newestTo("n2", Verb.FORWARD).requiredValue()).hasSizeGreaterThan(20_000);
 
         node.replies("n2", node.newestTo("n2", Verb.SCRIPT), Reply.ok());
         node.client(eval);
 
-        assertThat(node.newestTo("n2", Verb.EVAL).requiredValue()).hasSizeLessThan(100);
+        assertThat(node.newestTo("n2", Verb.FORWARD).requiredValue()).hasSizeLessThan(200);
         assertThat(sendInOneTurn(3, eval, eval, eval).sentTo("n2", Verb.SCRIPT))
                 .noneMatch(PeerScripts::isPinRequest);
     }

@@ -8,6 +8,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.ScriptedPrimary;
+import io.ringkv.node.core.request.codec.PermissionCache;
+import io.ringkv.node.core.request.codec.RequestFrame;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
@@ -22,6 +24,7 @@ import io.ringkv.redis.command.ScriptCall;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Scripts that exceed their time slice of an event loop turn, on keys such as {@code {user:alice}a}. */
 class LongOperationsTest {
@@ -229,13 +232,13 @@ class LongOperationsTest {
         node.push(view(6, 6, "n2", "n1").withFormat(Formats.NEWEST));
         node.background.notifyFinished(node.now());
         assertThat(primary.records()).isEmpty();
-        assertThat(node.newestTo("n2", Verb.EVAL).has(Option.FORWARDED)).isTrue();
-        assertThat(node.sentTo("n2", Verb.INCR)).hasSize(1);
-        List<Verb> order = node.network.requestsOn(node.to("n2")).stream()
-                .map(Request::verb)
-                .filter(verb -> verb == Verb.EVAL || verb == Verb.INCR)
-                .toList();
-        assertThat(order).containsExactly(Verb.EVAL, Verb.INCR);
+        assertThat(forwardedVerbs()).containsExactly(Verb.EVAL, Verb.INCR);
+    }
+
+    private Stream<Verb> forwardedVerbs() {
+        return node.sentTo("n2", Verb.FORWARD).stream()
+                .flatMap(frame -> RequestFrame.of(frame, new PermissionCache()).entries().stream())
+                .map(entry -> entry.request().action().verb());
     }
 
     @Test
@@ -245,7 +248,7 @@ class LongOperationsTest {
         node.seconds(0.1);
         assertThat(node.toCoordinator(Verb.HAND_OVER)).isNotNull();
         node.push(view(6, 6, "n2", "n1").withFormat(Formats.NEWEST));
-        assertThat(node.sentTo("n2", Verb.EVAL)).hasSize(1);
+        assertThat(forwardedVerbs()).containsExactly(Verb.EVAL);
         assertThat(node.clientReplies()).isEmpty();
     }
 

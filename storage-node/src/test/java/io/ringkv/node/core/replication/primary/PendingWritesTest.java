@@ -2,11 +2,15 @@ package io.ringkv.node.core.replication.primary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.Level;
+import io.ringkv.node.core.request.model.Origin;
+import io.ringkv.node.core.request.model.Route;
+import io.ringkv.node.core.request.model.VerbAction;
+import io.ringkv.node.core.request.model.VerbOptions;
 import io.ringkv.node.core.request.pending.Operation;
-import io.ringkv.node.core.request.pending.Operation.Level;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
 
@@ -20,10 +24,12 @@ class PendingWritesTest {
         Operation operation = new Operation(
                 1,
                 1,
-                Request.of(Verb.PUT, key, key),
+                new DataRequest(
+                        new VerbAction(Verb.PUT, key, key, VerbOptions.NONE),
+                        new Route(0, level, Route.Scope.SLOT, false),
+                        Origin.DEFAULT),
                 0,
                 new Key(0, key),
-                level,
                 0,
                 0,
                 null,

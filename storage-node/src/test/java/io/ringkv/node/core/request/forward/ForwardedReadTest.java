@@ -7,11 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.ScriptedPrimary;
+import io.ringkv.node.core.request.codec.ParsedLines;
+import io.ringkv.node.core.request.codec.PermissionCache;
+import io.ringkv.node.core.request.codec.RequestFrame;
+import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
@@ -32,7 +33,7 @@ class ForwardedReadTest {
     private final ScriptedPrimary primary = ScriptedPrimary.create();
     private final ScriptedNode node = primary.node;
     private long connection = ScriptedNode.from("n2");
-    private String mode = Frames.CONFIRMS;
+    private boolean confirms = true;
     private long requests;
 
     /** Returns whether the reply came in the same turn. */
@@ -41,14 +42,12 @@ class ForwardedReadTest {
     }
 
     private boolean forward(Request read, long epoch, @Nullable Attempt attempt) {
-        ByteBuf frame = Unpooled.buffer();
-        Frames.writeRequest(read, new Forwarded(epoch, ScriptedNode.SECOND, attempt), frame);
-        Request forward = Request.builder(Verb.FORWARD)
-                .option(Option.EPOCH, epoch)
-                .option(Option.POS, ++requests)
-                .option(Option.MODE, mode)
-                .value(ByteBufUtil.getBytes(frame))
-                .build();
+        Forwarded header = new Forwarded(epoch, ScriptedNode.SECOND, 0, 0, attempt, confirms);
+        Request forward = new RequestFrame(
+                        ++requests,
+                        List.of(new RequestFrame.Entry(ParsedLines.typed(read), header)),
+                        0)
+                .toRequest();
         int before = node.network.pushes().size();
         node.turn(() -> node.core.request(node.now(), connection, requests, forward));
         return node.network.pushes().size() > before;
@@ -100,7 +99,7 @@ class ForwardedReadTest {
 
     @Test
     void a_frame_confirms_only_if_it_says_so() {
-        mode = "other";
+        confirms = false;
 
         assertThat(forwardGet(5, null)).isFalse();
     }
@@ -114,7 +113,11 @@ class ForwardedReadTest {
         sender.client(Request.builder(Verb.GET).argument(KEY));
 
         assertThat(sender.sentTo("n2", Verb.FORWARD))
-                .extracting(frame -> frame.has(Option.MODE))
+                .extracting(frame -> RequestFrame.of(frame, new PermissionCache())
+                        .entries()
+                        .get(0)
+                        .header()
+                        .confirms())
                 .containsExactly(true, false);
     }
 

@@ -10,6 +10,7 @@ import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.execution.buffer.WholeStrings;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.request.codec.PermissionCache;
 import io.ringkv.node.core.request.forward.FrameReceiver;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.Traces;
@@ -49,7 +50,7 @@ class ChangeScanTest {
             voters.get(0),
             new OperationReplies(
                     new ScriptedNetwork(),
-                    new FrameReceiver(new ScriptedNetwork()),
+                    new FrameReceiver(new ScriptedNetwork(), new PermissionCache()),
                     new Traces(what -> {}),
                     new MemoryBudget(1 << 20).openAccount(),
                     () -> MessageLimit.NONE),

@@ -34,7 +34,7 @@ import java.util.Locale;
         footer = {
             "",
             "Each server's option --slow-after sets the threshold (default: 100ms).",
-            "A forwarded request appears twice, at both servers that handled it."
+            "A forwarded script or traced request appears at both servers."
         })
 public final class SlowlogCommand extends InspectCommand {
     /** More entries than any cluster retains. */

@@ -10,7 +10,6 @@ import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.record.PageKeys;
@@ -64,7 +63,7 @@ final class BackgroundEvaluation extends BackgroundRunner.Job implements Evaluat
             LockedSlots slots,
             Evaluator evaluator,
             Transaction transaction) {
-        super(services.background(), transaction.request);
+        super(services.background(), transaction.request.action());
         this.services = services;
         this.logRole = logRole;
         this.slots = slots;
@@ -135,7 +134,7 @@ final class BackgroundEvaluation extends BackgroundRunner.Job implements Evaluat
             return;
         }
         if (isKilled) {
-            transaction.reply = ScriptKill.replyTo(transaction.request);
+            transaction.reply = ScriptKill.replyTo(transaction.request.action());
         } else if (outcome == Evaluator.Outcome.BLOCKED) {
             transaction.waitFor(usedSlots, services.participants()::isLate);
             transaction.retryLater(now);
@@ -147,7 +146,7 @@ final class BackgroundEvaluation extends BackgroundRunner.Job implements Evaluat
             services.memory().budget().countWait();
             transaction.retryLater(now);
         } else {
-            transaction.reply = transaction.request.has(Option.FLUSH) ? FLUSH_TIMED_OUT : TOO_LONG;
+            transaction.reply = transaction.request.isFlush() ? FLUSH_TIMED_OUT : TOO_LONG;
         }
     }
 

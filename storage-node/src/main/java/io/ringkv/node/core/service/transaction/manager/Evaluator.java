@@ -4,10 +4,10 @@ import io.ringkv.node.core.cluster.peer.MessageLimit;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.write.CommandEvaluator;
+import io.ringkv.node.core.request.model.BatchAction;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.RequestIds;
 import io.ringkv.node.port.Background;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
@@ -110,7 +110,7 @@ final class Evaluator {
                         .findResult(transaction.firstKey, transaction.id);
         return stored == null
                 ? transaction.earlierReply
-                : RequestIds.replayStoredReply(transaction.request, stored);
+                : RequestIds.replayStoredReply(transaction.request.action(), stored);
     }
 
     /** Returns null if the transaction was stopped. */
@@ -121,13 +121,11 @@ final class Evaluator {
             if (earlier != null || run.slots.get(transaction.firstSlot).isUnavailable) {
                 return earlier;
             }
-            if (transaction.request.has(Option.FLUSH)) {
+            if (transaction.request.action() instanceof BatchAction batch && batch.isFlush()) {
                 return Reply.ok()
-                        .with(
-                                "deleted",
-                                store.flush(transaction.request.has(Option.ALL_DATABASES)));
+                        .with("deleted", store.flush(batch.mode() == BatchAction.Mode.FLUSH_ALL));
             }
-            if (transaction.request.hasScript()) {
+            if (transaction.request.action().hasScript()) {
                 // A script with random keys would otherwise miss new ones in every pass.
                 services.engine().scripts().seedRandom(transaction.seed);
             }

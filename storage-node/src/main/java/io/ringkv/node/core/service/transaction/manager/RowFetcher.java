@@ -5,7 +5,6 @@ import io.ringkv.node.core.service.transaction.wire.LockReply;
 import io.ringkv.node.core.service.transaction.wire.LockRequest;
 import io.ringkv.node.core.service.transaction.wire.LockResult;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.StoredRequestId;
@@ -126,7 +125,7 @@ public final class RowFetcher {
             ids.add(new LockRequest.IdQuery(
                     each.firstKey.bytes(),
                     Objects.requireNonNull(each.id),
-                    each.request.longOption(Option.SETTLED, 0)));
+                    Math.max(0, each.request.settled())));
         }
         return new LockRequest(slot.number, slot.firstWanted(KEYS_MAX), ids);
     }
@@ -152,12 +151,12 @@ public final class RowFetcher {
             Transaction each = transactions.get(i);
             RequestId id = Objects.requireNonNull(each.id);
             byte[] stored = reply.results().get(i);
-            Reply refusal = requestIds.refusal(each.request, id, reply.floorMs());
+            Reply refusal = requestIds.refusal(each.request, reply.floorMs());
             each.earlierReply = refusal != null
                     ? refusal
                     : stored.length > 0
                             ? RequestIds.replayStoredReply(
-                                    each.request, StoredRequestId.decode(stored))
+                                    each.request.action(), StoredRequestId.decode(stored))
                             : requestIds.validateNew(now, id);
         }
     }

@@ -2,19 +2,18 @@ package io.ringkv.node.core.service.transaction.manager;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.execution.buffer.ReplyVersions;
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.Deduplication;
+import io.ringkv.node.core.request.model.Forwarded;
+import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
-import io.ringkv.node.core.request.pending.RequestIds;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.redis.command.Args;
-import io.ringkv.redis.command.ScriptCall;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +27,7 @@ import java.util.function.IntPredicate;
 /** A request in the manager's queue. It stays there until it has its reply, through any number of batches. */
 public final class Transaction {
     /** The transactions of one client connection, which take effect in order. */
-    record Stream(long connection, @Nullable String client) {}
+    record Stream(long connection, long client) {}
 
     /** Why a transaction has not committed yet. */
     enum Wait {
@@ -42,7 +41,7 @@ public final class Transaction {
 
     private static final long RETRY_NANOS = 20_000_000L;
 
-    final Request request;
+    final DataRequest request;
     final int firstSlot;
     final Key firstKey;
     final @Nullable RequestId id;
@@ -67,6 +66,7 @@ public final class Transaction {
 
     long deadline;
     private final long timeoutNanos;
+    private final Forwarded header;
     boolean isInBatch;
 
     /** Whether its batch has joined the commit group, and waits for the replicas. */
@@ -90,23 +90,25 @@ public final class Transaction {
     public Transaction(
             long connection,
             Operation operation,
+            Forwarded header,
             long arrivedAt,
             long deadline,
             Consumer<Reply> respond) {
         this.request = operation.request();
         this.firstSlot = operation.slot();
         this.firstKey = operation.key();
-        this.id = RequestIds.of(request);
-        this.stream = new Stream(connection, request.option(Option.CROSS_SLOT));
+        this.id = request.id();
+        this.header = header;
+        this.stream = new Stream(connection, header.client());
         this.arrivedAt = arrivedAt;
         this.deadline = deadline;
         this.timeoutNanos = deadline - arrivedAt;
         this.seed = operation.seed();
         this.respond = respond;
-        this.isLong = request.isLarge()
-                || request.has(Option.FLUSH)
-                || request.verb() == Verb.EVAL
-                        && ScriptCall.of(request).keys().size() > Limits.OPERATION_KEYS_MAX;
+        this.isLong = request.action().isLarge()
+                || request.isFlush()
+                || request.action() instanceof ScriptAction script
+                        && script.call().keys().size() > Limits.OPERATION_KEYS_MAX;
     }
 
     /** Restarts the timeout of a transaction that only waits for its turn. */
@@ -116,7 +118,7 @@ public final class Transaction {
 
     /** Extends it at most as far as the sender allows. */
     void extendDeadline(long nanos) {
-        long latest = arrivedAt + request.nanosOption(Option.QUEUE_TIMEOUT, 0);
+        long latest = arrivedAt + header.queueNanos();
         deadline = Math.max(deadline, Math.min(latest, deadline + nanos));
     }
 
@@ -154,24 +156,25 @@ public final class Transaction {
 
     /** Whether it must not read the intents of a commit group, whose rows have no versions yet and cannot be scanned. */
     boolean mustAwaitGroup() {
-        return isLong || ReplyVersions.areUsedBy(request);
+        return isLong || ReplyVersions.areUsedBy(request.action());
     }
 
     boolean hasIdOfThisNode() {
-        return stream.connection() == OperationReplies.LOCAL && request.has(Option.ID_OF_NODE);
+        return stream.connection() == OperationReplies.LOCAL && request.hasIdOfNode();
     }
 
     /** Returns the epoch of the sender's view. */
     long epoch() {
-        return request.longOption(Option.EPOCH, 0);
+        return header.epoch();
     }
 
     /** Has the keys that the request names in some slots fetched. It may use others. */
     void wantDeclaredKeys(LockedSlots slots, IntPredicate isWanted) {
         int database = request.database();
-        for (Request part : request.parts().isEmpty() ? List.of(request) : request.parts()) {
-            database = Args.databaseAfter(part, database);
-            for (byte[] key : part.verb() == Verb.EVAL ? ScriptCall.of(part).keys() : part.keys()) {
+        for (Action part : request.action().parts()) {
+            database = part.databaseAfter(database);
+            for (byte[] key :
+                    part instanceof ScriptAction script ? script.call().keys() : part.keys()) {
                 int slot = Slots.of(database, key);
                 if (!PageKeys.isReserved(key) && isWanted.test(slot)) {
                     slots.want(slots.get(slot), new Key(slot, key));
@@ -182,6 +185,7 @@ public final class Transaction {
 
     /** Whether the request id is stored even if nothing else is written. For the ids of a node, the sender decides. */
     boolean mustStoreId() {
-        return id != null && (!request.has(Option.ID_OF_NODE) || request.has(Option.STORE_ID));
+        Deduplication deduplication = request.origin().deduplication();
+        return deduplication != null && deduplication.storesWithoutWrite();
     }
 }

@@ -291,7 +291,7 @@ public final class TransactionManager implements StatsSource {
                 blocked.add(each.stream);
                 continue;
             }
-            keys += each.request.keyCount();
+            keys += each.request.action().keyCount();
             if (!next.isEmpty() && (each.isLong || keys > BATCH_KEYS_MAX)) {
                 break;
             }

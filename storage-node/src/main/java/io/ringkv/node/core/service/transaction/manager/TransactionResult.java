@@ -12,7 +12,6 @@ import io.ringkv.node.core.request.pending.StoredReply;
 import io.ringkv.node.core.service.transaction.wire.LockReply;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.PageKeys;
@@ -63,7 +62,7 @@ final class TransactionResult {
         if (refusal != null) {
             // A client retries a refused request under the same id, but a node must get the same
             // reply.
-            boolean isOfNode = transaction.request.has(Option.ID_OF_NODE);
+            boolean isOfNode = transaction.request.hasIdOfNode();
             return isOfNode ? keep(refusal) : refusal;
         }
         Reply reply = ReplyVersions.correct(transaction.request, evaluated, this::unlessInFuture);

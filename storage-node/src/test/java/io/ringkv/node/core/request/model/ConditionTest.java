@@ -1,4 +1,4 @@
-package io.ringkv.node.core.request.pending;
+package io.ringkv.node.core.request.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,26 +14,26 @@ class ConditionTest {
 
     @Test
     void without_a_condition_every_write_is_allowed() {
-        assertThat(Condition.holds(null, null)).isTrue();
-        assertThat(Condition.holds(null, LIVE)).isTrue();
+        assertThat(Condition.parse(null).holds(null)).isTrue();
+        assertThat(Condition.parse(null).holds(LIVE)).isTrue();
     }
 
     @Test
     void a_deleted_key_is_absent() {
-        assertThat(Condition.holds("absent", null)).isTrue();
-        assertThat(Condition.holds("absent", DELETED)).isTrue();
-        assertThat(Condition.holds("ABSENT", LIVE)).isFalse();
-        assertThat(Condition.holds("present", LIVE)).isTrue();
-        assertThat(Condition.holds("present", DELETED)).isFalse();
-        assertThat(Condition.holds("present", null)).isFalse();
+        assertThat(Condition.parse("absent").holds(null)).isTrue();
+        assertThat(Condition.parse("absent").holds(DELETED)).isTrue();
+        assertThat(Condition.parse("absent").holds(LIVE)).isFalse();
+        assertThat(Condition.parse("present").holds(LIVE)).isTrue();
+        assertThat(Condition.parse("present").holds(DELETED)).isFalse();
+        assertThat(Condition.parse("present").holds(null)).isFalse();
     }
 
     @Test
     void a_version_must_match_the_current_one() {
-        assertThat(Condition.holds("3.4", LIVE)).isTrue();
-        assertThat(Condition.holds("3.3", LIVE)).isFalse();
-        assertThat(Condition.holds("3.5", DELETED)).isFalse();
-        assertThat(Condition.holds("3.4", null)).isFalse();
+        assertThat(Condition.parse("3.4").holds(LIVE)).isTrue();
+        assertThat(Condition.parse("3.3").holds(LIVE)).isFalse();
+        assertThat(Condition.parse("3.5").holds(DELETED)).isFalse();
+        assertThat(Condition.parse("3.4").holds(null)).isFalse();
     }
 
     @Test

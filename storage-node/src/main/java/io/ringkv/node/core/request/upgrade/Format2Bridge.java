@@ -1,4 +1,4 @@
-package io.ringkv.redis.upgrade;
+package io.ringkv.node.core.request.upgrade;
 
 import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Item;
@@ -18,9 +18,9 @@ import java.util.List;
  * Lets a primary of format 2 execute a Redis command. Such a node has no {@code CALL}, but it runs scripts, so the command is
  * wrapped into one. Delete this class when rolling upgrades from format 2 are no longer supported.
  */
-public final class Format2Bridge {
+final class Format2Bridge {
     /** The first format whose nodes accept {@code CALL} and {@code FORWARD}. */
-    public static final int FORMAT_OF_CALLS = 3;
+    static final int FORMAT_OF_CALLS = 3;
 
     private static final String EXACT_INTEGER = "ringkv-integer";
 
@@ -41,7 +41,7 @@ public final class Format2Bridge {
     private Format2Bridge() {}
 
     /** Returns the request with every {@code CALL} replaced by an {@code EVAL}. */
-    public static Request wrap(Request request) {
+    static Request wrap(Request request) {
         Invocation command = request.invocation();
         if (command == null) {
             return request.parts().isEmpty()
@@ -61,7 +61,7 @@ public final class Format2Bridge {
     }
 
     /** Returns the reply to the original request, given the reply to the {@linkplain #wrap wrapped} one. */
-    public static Reply unwrap(Request request, Reply reply) {
+    static Reply unwrap(Request request, Reply reply) {
         if (request.invocation() != null) {
             byte[] integer = exactInteger(reply.block());
             return integer == null ? reply : reply.withBlock(integer);

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.execution.serving;
+package io.ringkv.node.core.request.upgrade;
 
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Request;

@@ -1,0 +1,203 @@
+package io.ringkv.node.core.request.codec;
+
+import static io.ringkv.node.core.request.codec.WireFields.flag;
+import static io.ringkv.node.core.request.codec.WireFields.isSet;
+import static io.ringkv.node.core.request.codec.WireFields.readText;
+import static io.ringkv.node.core.request.codec.WireFields.readVersion;
+import static io.ringkv.node.core.request.codec.WireFields.writeText;
+import static io.ringkv.node.core.request.codec.WireFields.writeVersion;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.BatchAction;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.Deduplication;
+import io.ringkv.node.core.request.model.Forwarded;
+import io.ringkv.node.core.request.model.Level;
+import io.ringkv.node.core.request.model.Origin;
+import io.ringkv.node.core.request.model.Route;
+import io.ringkv.node.core.request.model.WaiterAttempt;
+import io.ringkv.node.core.request.retry.Attempt;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.codec.StreamedValue;
+import io.ringkv.protocol.record.RequestId;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The requests that a node forwards to one peer in one turn. Another shard of the process gets this object, and another node its binary
+ * form:
+ *
+ * <pre>
+ *   frame:   epoch 8 | first id 8 | requests
+ *   request: route 4 | timeout ms 4 | queue ms 4 | [client 8] | [{@link Attempt} 41] | [origin] | {@linkplain ActionCodec action}
+ *   route:   flags 1 | database 1 | level 1 | scope 1
+ *   origin:  flags 1 | [request id 24 | settled 8] | [waiter 8 | ticket 8 | since] | trace | writer 8
+ * </pre>
+ *
+ * @param firstId the requests have consecutive ids, which their replies repeat
+ * @param entries at least one, all of the same epoch
+ * @param size the sum of their {@linkplain #sizeOf sizes}
+ */
+public record RequestFrame(long firstId, List<Entry> entries, long size) implements StreamedValue {
+    public record Entry(DataRequest request, Forwarded header) {}
+
+    /** A frame of requests or replies is sent before the end of the turn once it has this size. */
+    public static final int FULL_BYTES = 64 << 10;
+
+    private static final int ENTRY_BYTES = 64;
+    private static final int WORD_BYTES = 8;
+
+    // The indexes in these lists are part of the format.
+    private static final List<Level> LEVELS = List.of(Level.QUORUM, Level.ONE, Level.ALL);
+    private static final List<Route.Scope> SCOPES =
+            List.of(Route.Scope.SLOT, Route.Scope.CROSS_SLOT, Route.Scope.PER_PRIMARY);
+
+    // Flags of a request
+    private static final int REPORTS_LAST_COMMIT = 1 << 24;
+    private static final int CONFIRMS = 2 << 24;
+    private static final int HAS_CLIENT = 4 << 24;
+    private static final int HAS_ATTEMPT = 8 << 24;
+    private static final int HAS_ORIGIN = 16 << 24;
+
+    // Flags of an origin
+    private static final int HAS_ID = 1;
+    private static final int ID_IS_OF_NODE = 2;
+    private static final int STORES_WITHOUT_WRITE = 4;
+    private static final int HAS_WAITER = 8;
+    private static final int TOUCHES_KEYS = 16;
+
+    /** Returns about how many bytes a request takes in a frame. */
+    public static long sizeOf(Action action) {
+        long parts = action instanceof BatchAction batch ? batch.parts().size() : 0;
+        return ENTRY_BYTES * (1 + parts)
+                + action.key().length
+                + action.bytes()
+                + WORD_BYTES * action.wordCount();
+    }
+
+    public long epoch() {
+        return entries.get(0).header.epoch();
+    }
+
+    public Request toRequest() {
+        return Request.builder(Verb.FORWARD).parsedValue(this).build();
+    }
+
+    @Override
+    public void writeTo(ByteBuf out) {
+        ActionCodec actions = new ActionCodec();
+        out.writeLong(epoch()).writeLong(firstId);
+        for (Entry entry : entries) {
+            writeHeader(entry.request, entry.header, out);
+            actions.write(entry.request.action(), out);
+        }
+    }
+
+    private static void writeHeader(DataRequest request, Forwarded header, ByteBuf out) {
+        Route route = request.route();
+        Attempt attempt = header.attempt();
+        int flags = flag(route.reportsLastCommit(), REPORTS_LAST_COMMIT)
+                | flag(header.confirms(), CONFIRMS)
+                | flag(header.client() != 0, HAS_CLIENT)
+                | flag(attempt != null, HAS_ATTEMPT)
+                | flag(!request.origin().isDefault(), HAS_ORIGIN);
+        out.writeInt(flags
+                | route.database() << 16
+                | LEVELS.indexOf(route.level()) << 8
+                | SCOPES.indexOf(route.scope()));
+        out.writeInt(header.timeoutMs()).writeInt(header.queueMs());
+        if (isSet(flags, HAS_CLIENT)) {
+            out.writeLong(header.client());
+        }
+        if (attempt != null) {
+            attempt.write(out);
+        }
+        if (isSet(flags, HAS_ORIGIN)) {
+            writeOrigin(request.origin(), out);
+        }
+    }
+
+    /** Returns the frame of a {@code FORWARD}. Throws IllegalArgumentException or IndexOutOfBoundsException if it is malformed. */
+    public static RequestFrame of(Request forward, PermissionCache permissions) {
+        if (forward.parsedValue() instanceof RequestFrame frame) {
+            return frame;
+        }
+        ByteBuf in = Unpooled.wrappedBuffer(forward.requiredValue());
+        long epoch = in.readLong();
+        long firstId = Objects.checkIndex(in.readLong(), Long.MAX_VALUE / 2);
+        ActionCodec actions = new ActionCodec();
+        List<Entry> entries = new ArrayList<>();
+        do {
+            int route = in.readInt();
+            Forwarded header = new Forwarded(
+                    epoch,
+                    in.readUnsignedInt() * 1_000_000,
+                    in.readUnsignedInt() * 1_000_000,
+                    isSet(route, HAS_CLIENT) ? in.readLong() : 0,
+                    isSet(route, HAS_ATTEMPT) ? Attempt.read(in) : null,
+                    isSet(route, CONFIRMS));
+            Origin origin = isSet(route, HAS_ORIGIN) ? readOrigin(in) : Origin.DEFAULT;
+            entries.add(new Entry(
+                    new DataRequest(actions.read(in, permissions), routeOf(route), origin),
+                    header));
+        } while (in.isReadable());
+        return new RequestFrame(firstId, entries, in.readerIndex());
+    }
+
+    private static Route routeOf(int bits) {
+        if ((bits & (REPORTS_LAST_COMMIT | 0xffffff)) == 0) {
+            return Route.DEFAULT;
+        }
+        return new Route(
+                Objects.checkIndex(bits >> 16 & 0xff, Slots.DATABASES),
+                LEVELS.get(bits >> 8 & 0xff),
+                SCOPES.get(bits & 0xff),
+                isSet(bits, REPORTS_LAST_COMMIT));
+    }
+
+    private static void writeOrigin(Origin origin, ByteBuf out) {
+        Deduplication deduplication = origin.deduplication();
+        WaiterAttempt waiter = origin.waiter();
+        int flags = flag(waiter != null, HAS_WAITER) | flag(origin.touchesKeys(), TOUCHES_KEYS);
+        if (deduplication == null) {
+            out.writeByte(flags);
+        } else {
+            RequestId id = deduplication.id();
+            out.writeByte(flags
+                    | HAS_ID
+                    | flag(deduplication.isOfNode(), ID_IS_OF_NODE)
+                    | flag(deduplication.storesWithoutWrite(), STORES_WITHOUT_WRITE));
+            out.writeLong(id.sessionCreatedMs())
+                    .writeLong(id.sessionRandom())
+                    .writeLong(id.number())
+                    .writeLong(deduplication.settled());
+        }
+        if (waiter != null) {
+            writeVersion(waiter.since(), out.writeLong(waiter.id()).writeLong(waiter.ticket()));
+        }
+        writeText(origin.trace(), out);
+        out.writeLong(origin.writer());
+    }
+
+    private static Origin readOrigin(ByteBuf in) {
+        int flags = in.readByte();
+        Deduplication deduplication = isSet(flags, HAS_ID)
+                ? new Deduplication(
+                        new RequestId(in.readLong(), in.readLong(), in.readLong()),
+                        in.readLong(),
+                        isSet(flags, ID_IS_OF_NODE),
+                        isSet(flags, STORES_WITHOUT_WRITE))
+                : null;
+        WaiterAttempt waiter = isSet(flags, HAS_WAITER)
+                ? new WaiterAttempt(in.readLong(), in.readLong(), readVersion(in))
+                : null;
+        return new Origin(
+                deduplication, waiter, readText(in), in.readLong(), isSet(flags, TOUCHES_KEYS));
+    }
+}

@@ -1,0 +1,31 @@
+package io.ringkv.node.core.request.model;
+
+import io.ringkv.node.core.config.NodeTiming;
+import io.ringkv.node.core.request.retry.Attempt;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node adds to each attempt at a request that it forwards.
+ *
+ * @param epoch that of the sender's view
+ * @param queueNanos how long the request may take if it waits behind others, or is a long script
+ * @param client the connection of a cross-slot transaction's client, whose transactions take effect in order; otherwise 0
+ * @param attempt null unless the request uses the reply cache
+ * @param confirms whether the sender's node had promised no later epoch when it forwarded the request
+ */
+public record Forwarded(
+        long epoch,
+        long timeoutNanos,
+        long queueNanos,
+        long client,
+        @Nullable Attempt attempt,
+        boolean confirms) {
+    public int timeoutMs() {
+        return (int) Math.max(1, timeoutNanos / 1_000_000);
+    }
+
+    public int queueMs() {
+        return (int) Math.max(0, Math.min(queueNanos, NodeTiming.REQUEST_NANOS_MAX) / 1_000_000);
+    }
+}

@@ -1,0 +1,8 @@
+package io.ringkv.node.core.request.model;
+
+/** The consistency level: how many replicas must take part before the reply. */
+public enum Level {
+    ONE,
+    QUORUM,
+    ALL
+}

@@ -1,0 +1,55 @@
+package io.ringkv.node.core.request.model;
+
+/**
+ * Where and how a request is executed. The last three fields count only on the client's node; a primary uses {@link Forwarded} instead.
+ *
+ * @param reportsLastCommit whether the reply to a read names the last cross-slot transaction of its slot (rule X10)
+ * @param followsRedirects whether the client expects a redirect from a node that is not the primary
+ * @param epoch that of the client's view, or {@link #NO_EPOCH}
+ */
+public record Route(
+        int database,
+        Level level,
+        Scope scope,
+        boolean reportsLastCommit,
+        boolean followsRedirects,
+        long epoch,
+        Timeout timeout) {
+    public enum Scope {
+        /** The primary of the first key executes the request. */
+        SLOT,
+        /** The transaction manager executes it. */
+        CROSS_SLOT,
+        /** The client's node splits an {@code MGET} or {@code MSET}. */
+        PER_PRIMARY
+    }
+
+    public static final long NO_EPOCH = Long.MAX_VALUE;
+    public static final Route DEFAULT = in(0);
+
+    public Route(int database, Level level, Scope scope, boolean reportsLastCommit) {
+        this(database, level, scope, reportsLastCommit, false, NO_EPOCH, Timeout.DEFAULT);
+    }
+
+    public static Route in(int database) {
+        return new Route(database, Level.QUORUM, Scope.SLOT, false);
+    }
+
+    public Route with(Scope other) {
+        return new Route(
+                database, level, other, reportsLastCommit, followsRedirects, epoch, timeout);
+    }
+
+    public Route with(Timeout other) {
+        return new Route(database, level, scope, reportsLastCommit, followsRedirects, epoch, other);
+    }
+
+    public Route withLastCommit() {
+        return new Route(database, level, scope, true, followsRedirects, epoch, timeout);
+    }
+
+    /** Whether the client finds the primaries by itself, and so also retries by itself. */
+    public boolean knowsPlacement() {
+        return followsRedirects || epoch != NO_EPOCH;
+    }
+}

@@ -1,0 +1,20 @@
+package io.ringkv.node.core.request.model;
+
+import io.ringkv.redis.session.ScriptReport;
+
+/**
+ * The options of a {@link ScriptAction}.
+ *
+ * @param reportsReadKeys whether the reply lists the keys that were read, for a tracking client
+ * @param checksOom whether a full store refuses the script as Redis does, and not when it has run
+ */
+public record ScriptOptions(
+        boolean resp3,
+        boolean readOnly,
+        boolean reportsReadKeys,
+        boolean checksOom,
+        ScriptReport.Scope report) {
+    ScriptOptions asReadOnly() {
+        return new ScriptOptions(resp3, true, reportsReadKeys, checksOom, report);
+    }
+}

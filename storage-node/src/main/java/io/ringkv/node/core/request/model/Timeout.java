@@ -1,0 +1,30 @@
+package io.ringkv.node.core.request.model;
+
+import io.ringkv.node.core.config.NodeTiming;
+
+/**
+ * How long a request may take.
+ *
+ * @param nanos what the client has set; -1 if nothing
+ * @param factor otherwise, how many default timeouts the request gets
+ */
+public record Timeout(long nanos, long factor) {
+    public static final Timeout DEFAULT = new Timeout(-1, 1);
+
+    public static Timeout of(long nanos) {
+        return new Timeout(nanos, 1);
+    }
+
+    public boolean isExplicit() {
+        return nanos >= 0;
+    }
+
+    public long orDefault(long defaultNanos) {
+        return isExplicit() ? nanos : factor * defaultNanos;
+    }
+
+    /** The default timeout is meant for faults, so a request that waits behind others may take up to this long instead. */
+    public long queueNanos() {
+        return isExplicit() ? 0 : NodeTiming.REQUEST_NANOS_MAX;
+    }
+}

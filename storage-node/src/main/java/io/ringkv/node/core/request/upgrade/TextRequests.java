@@ -1,0 +1,150 @@
+package io.ringkv.node.core.request.upgrade;
+
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.BatchAction;
+import io.ringkv.node.core.request.model.CommandAction;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.Forwarded;
+import io.ringkv.node.core.request.model.Level;
+import io.ringkv.node.core.request.model.Origin;
+import io.ringkv.node.core.request.model.Permissions;
+import io.ringkv.node.core.request.model.Route;
+import io.ringkv.node.core.request.model.ScriptAction;
+import io.ringkv.node.core.request.model.ScriptOptions;
+import io.ringkv.node.core.request.model.VerbAction;
+import io.ringkv.node.core.request.model.VerbOptions;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.redis.session.ScriptReport;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Locale;
+
+/** Writes a typed request in the text protocol again, as its client could have sent it. */
+public final class TextRequests {
+    private final Request.Builder text;
+
+    private TextRequests(Request.Builder text) {
+        this.text = text;
+    }
+
+    /** Returns the request as a peer of this format would get it, without the {@link NodeOptions}. */
+    public static Request of(DataRequest request, Forwarded header, int format) {
+        return builderOf(request, format)
+                .option(Option.FORWARDED)
+                .option(Option.TIMEOUT, header.timeoutMs() + "ms")
+                .option(Option.EPOCH, header.epoch())
+                .build();
+    }
+
+    static Request.Builder builderOf(DataRequest request, int format) {
+        Route route = request.route();
+        Origin origin = request.origin();
+        return of(request.action(), format)
+                .number(Option.DB, route.database() == 0 ? -1 : route.database())
+                .value(
+                        Option.LEVEL,
+                        route.level() == Level.QUORUM
+                                ? null
+                                : route.level().name().toLowerCase(Locale.ROOT))
+                .flag(
+                        Option.LAST_COMMIT,
+                        route.reportsLastCommit() && format >= Formats.TRANSACTIONS)
+                .flag(Option.PER_PRIMARY, request.isPerPrimary())
+                .value(Option.REQUEST_ID, request.id())
+                .number(Option.SETTLED, request.settled())
+                .value(Option.TRACE, origin.trace())
+                .flag(Option.NO_TOUCH, !origin.touchesKeys())
+                .text;
+    }
+
+    private static TextRequests of(Action action, int format) {
+        if (action instanceof VerbAction verb) {
+            return ofVerb(verb);
+        }
+        if (action instanceof CommandAction command) {
+            return new TextRequests(Request.call(command.args()).toBuilder())
+                    .resp3(command.resp3())
+                    .value(Option.CURSOR, command.cursor());
+        }
+        if (action instanceof ScriptAction script) {
+            return ofScript(script, format);
+        }
+        BatchAction batch = (BatchAction) action;
+        List<Request> parts = batch.parts().stream()
+                .map(part -> of(part, format).text.build())
+                .toList();
+        return new TextRequests(Request.builder(Verb.BATCH).parts(parts))
+                .flag(Option.EACH, batch.mode() == BatchAction.Mode.EACH)
+                .flag(Option.FLUSH, batch.isFlush())
+                .flag(Option.ALL_DATABASES, batch.mode() == BatchAction.Mode.FLUSH_ALL);
+    }
+
+    private static TextRequests ofVerb(VerbAction action) {
+        Request.Builder verb = Request.builder(action.verb()).argument(action.key());
+        if (action.verb().hasDestination()) {
+            verb.argument(action.operand());
+        } else if (action.verb().shape().block()) {
+            verb.value(action.operand());
+        }
+        VerbOptions options = action.options();
+        return new TextRequests(verb)
+                .value(Option.IF, options.condition().text())
+                .flag(Option.GET, options.returnsOldValue())
+                .flag(Option.KEEP_TTL, options.keepsTtl())
+                .value(Option.TTL, options.hasTtl() ? options.ttlMs() + "ms" : null)
+                .number(Option.UNTIL, options.untilMs())
+                .number(Option.AT, options.offset())
+                .value(Option.BY, options.increment())
+                .value(Option.HAS, options.expiryConditions())
+                .value(Option.SINCE, options.since());
+    }
+
+    private static TextRequests ofScript(ScriptAction script, int format) {
+        ScriptOptions options = script.options();
+        Permissions permissions = script.permissions();
+        return new TextRequests(Request.builder(Verb.EVAL)
+                        .argument(script.key())
+                        .parsedValue(script.call()))
+                .resp3(options.resp3())
+                .flag(Option.READ_ONLY, options.readOnly())
+                .flag(
+                        Option.READ_KEYS,
+                        options.reportsReadKeys() && format >= Formats.ORDERED_TRANSACTIONS)
+                .flag(Option.CHECK_OOM, options.checksOom())
+                .value(
+                        Option.REPORT,
+                        options.report() == ScriptReport.Scope.NONE
+                                ? null
+                                : options.report().text())
+                .value(Option.RIGHTS, permissions == null ? null : permissions.rules())
+                .value(Option.PINNED, script.pinnedDigest());
+    }
+
+    private TextRequests resp3(boolean isResp3) {
+        return number(Option.RESP, isResp3 ? 3 : -1);
+    }
+
+    private TextRequests flag(Option option, boolean isSet) {
+        if (isSet) {
+            text.option(option);
+        }
+        return this;
+    }
+
+    /** Leaves out a negative number. */
+    private TextRequests number(Option option, long number) {
+        return number < 0 ? this : value(option, number);
+    }
+
+    private TextRequests value(Option option, @Nullable Object value) {
+        if (value != null) {
+            text.option(option, value.toString());
+        }
+        return this;
+    }
+}

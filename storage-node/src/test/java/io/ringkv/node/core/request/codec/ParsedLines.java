@@ -1,0 +1,47 @@
+package io.ringkv.node.core.request.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.upgrade.NodeOptions;
+import io.ringkv.protocol.Inbound;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.codec.RequestDecoder;
+import io.ringkv.protocol.codec.RequestEncoder;
+
+/** Builds requests from lines of the text protocol, as a node does for those of an older peer. */
+public final class ParsedLines {
+    private ParsedLines() {}
+
+    public static Request text(String lines) {
+        return decode(Unpooled.copiedBuffer(lines + "\n", UTF_8));
+    }
+
+    /** Returns the request as its receiver gets it from a socket. */
+    public static Request afterTransit(Request sent) {
+        ByteBuf wire = Unpooled.buffer();
+        RequestEncoder.encode(sent, wire);
+        return decode(wire);
+    }
+
+    private static Request decode(ByteBuf wire) {
+        Inbound found = new RequestDecoder(Limits.DEFAULT).next(wire);
+        assertThat(found).isInstanceOf(Request.class);
+        assertThat(wire.isReadable()).isFalse();
+        return (Request) found;
+    }
+
+    public static DataRequest typed(Request text) {
+        try {
+            return NodeOptions.read(
+                    text, new RequestParser(Limits.DEFAULT, new PermissionCache()).parse(text));
+        } catch (InvalidRequestException e) {
+            throw new AssertionError(e);
+        }
+    }
+}
