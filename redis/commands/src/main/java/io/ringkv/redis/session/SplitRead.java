@@ -5,6 +5,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.actor.RetryQueue;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -22,7 +23,7 @@ import java.util.function.Supplier;
  * <p>The first attempts of a small {@code MGET} leave the splitting and this check to the node, which sends one request per
  * primary. The next ones send one request per slot, and the last is a cross-slot transaction, which cannot conflict.
  */
-final class SplitRead {
+final class SplitRead extends RetryQueue.Entry<SplitRead> {
     enum Progress {
         INCOMPLETE,
         /** The command's reply has been written. */

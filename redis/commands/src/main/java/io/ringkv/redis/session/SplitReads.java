@@ -2,6 +2,7 @@ package io.ringkv.redis.session;
 
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.actor.RetryQueue;
 import io.ringkv.redis.session.SplitRead.Progress;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 
 /**
  * Sends and repeats the {@link SplitRead}s of a connection. Where commands take effect in order, a repetition must not
@@ -23,10 +25,10 @@ final class SplitReads {
 
     private final Deque<Inbound> outbox;
     private final PendingReplies pending;
-    private final Deque<SplitRead> inFlight = new ArrayDeque<>(0);
+    private final RetryQueue<SplitRead> ordered = new RetryQueue<>();
 
-    /** The reads whose replies are still to come, although they will be repeated. */
-    private final Deque<SplitRead> superseded = new ArrayDeque<>(0);
+    /** The oldest read whose replies are still to come, although it will be repeated. */
+    private @Nullable SplitRead superseded;
 
     // The one command that waits: its requests, or itself if it is a split read.
     private final Deque<Inbound> waiting = new ArrayDeque<>(0);
@@ -44,7 +46,7 @@ final class SplitReads {
 
     /** Sends a request or placeholder of any other command. */
     void send(Inbound next) {
-        (inFlight.isEmpty() ? outbox : waiting).add(next);
+        (ordered.isEmpty() ? outbox : waiting).add(next);
     }
 
     void sendInOrder(SplitRead read) {
@@ -73,7 +75,7 @@ final class SplitReads {
 
     private void begin(SplitRead read) {
         if (!isRepeating && waiting.isEmpty()) {
-            inFlight.add(read);
+            ordered.addSent(read);
             outbox.addAll(read.begin());
         } else {
             waitingRead = read;
@@ -81,7 +83,7 @@ final class SplitReads {
     }
 
     boolean hasReadsInFlight() {
-        return !inFlight.isEmpty() || unorderedInFlight > 0;
+        return !ordered.isEmpty() || unorderedInFlight > 0;
     }
 
     boolean hasWaitingCommand() {
@@ -98,10 +100,9 @@ final class SplitReads {
     }
 
     private boolean acceptInOrder(SplitRead oldest, Reply reply, RespWriter out) {
-        if (!superseded.isEmpty()) {
-            if (superseded.getFirst().observe(reply)) {
-                superseded.remove();
-                repeatIfReady();
+        if (superseded != null) {
+            if (superseded.observe(reply)) {
+                supersede(superseded);
             }
             return false;
         }
@@ -111,35 +112,44 @@ final class SplitReads {
         }
         if (progress == Progress.CONFLICT && mayRepeat) {
             isRepeating = true;
-            inFlight.stream().skip(1).forEach(superseded::add);
-            repeatIfReady();
+            supersede(oldest);
             return false;
         }
         if (progress == Progress.CONFLICT) {
             out.error(NOT_REPEATED);
         }
-        completeOldest();
+        complete(oldest);
         return true;
     }
 
-    private void repeatIfReady() {
-        if (superseded.isEmpty()) {
-            boolean mayBeNoTransaction = inFlight.getFirst().isPerPrimary();
-            for (SplitRead read : inFlight) {
-                boolean wasPerPrimary = read.isPerPrimary();
-                if (mayBeNoTransaction && !wasPerPrimary) {
-                    read.forgetAttempt();
-                }
-                outbox.addAll(read.begin());
-                readsPerSlotLeft =
-                        wasPerPrimary && !read.isPerPrimary() ? READS_PER_SLOT : readsPerSlotLeft;
-            }
+    /** A repetition of this read could see newer data than the later ones, so those are repeated too, once they have returned. */
+    private void supersede(SplitRead read) {
+        ordered.markFailed(read);
+        superseded = read.next();
+        if (!ordered.hasInFlight()) {
+            repeatAll();
         }
     }
 
-    private void completeOldest() {
-        inFlight.remove();
-        if (inFlight.isEmpty()) {
+    private void repeatAll() {
+        ordered.retryFailed();
+        boolean mayBeNoTransaction =
+                Objects.requireNonNull(ordered.nextUnsent()).isPerPrimary();
+        for (SplitRead read = ordered.nextUnsent(); read != null; read = ordered.nextUnsent()) {
+            ordered.markSent(read);
+            boolean wasPerPrimary = read.isPerPrimary();
+            if (mayBeNoTransaction && !wasPerPrimary) {
+                read.forgetAttempt();
+            }
+            outbox.addAll(read.begin());
+            readsPerSlotLeft =
+                    wasPerPrimary && !read.isPerPrimary() ? READS_PER_SLOT : readsPerSlotLeft;
+        }
+    }
+
+    private void complete(SplitRead oldest) {
+        ordered.remove(oldest);
+        if (ordered.isEmpty()) {
             isRepeating = false;
             outbox.addAll(waiting);
             waiting.clear();

@@ -116,13 +116,13 @@ final class Forwarder {
     void send(long now, Operation received, Assignment assignment, Peer primary) {
         remoteCount++;
         replies.traces().forwarded(received, primary.id());
-        Sent sent = new Sent(
+        Sent sent = begin(
                 now,
                 needsStoredId(received) ? withStoredId(now, received) : received,
                 assignment,
                 primary);
 
-        frames.send(primary, sent.operation.request(), sent.header, sent);
+        frames.send(primary, sent.operation.request(), sent.header(), sent);
     }
 
     /** Sends a part of a read, and does not retry it. */
@@ -138,8 +138,8 @@ final class Forwarder {
         if (operation.retry() == null && !canFailOver) {
             return operation;
         }
-        Sent sent = new Sent(now, operation, assignment, null);
-        return operation.sentBy(sent, sent.header);
+        Sent sent = begin(now, operation, assignment, null);
+        return operation.sentBy(sent, sent.header());
     }
 
     /** Clients that know the placement retry by themselves, and so do the attempts of blocked clients. */
@@ -232,49 +232,62 @@ final class Forwarder {
         slotsInFlight.clear(forwards.slot);
     }
 
-    /** One attempt in flight. */
-    private final class Sent implements Peer.ReplyHandler {
-        final Operation operation;
-        final Forwarded header;
-        private final SlotForwards forwards;
-        private final SlotForwards.Pipeline pipeline;
-        private final RetryState state;
-        private final long position = ++lastPosition;
-        private final long sentAt;
+    /** @param primary null for this node */
+    private Sent begin(
+            long now, Operation operation, Assignment assignment, @Nullable Peer primary) {
+        SlotForwards forwards = inFlightOf(operation.slot());
+        if (forwards == null) {
+            forwards =
+                    new SlotForwards(operation.slot(), assignment.term(), operation.connection());
+            bySlot[operation.slot()] = forwards;
+            slotsInFlight.set(operation.slot());
+        }
+        SlotForwards.Pipeline pipeline = forwards.openPipeline(operation.connection());
+        RetryState state = operation.retry();
+        if (state == null) {
+            state = usesReplyCache(operation)
+                    ? numbers.next(pipeline.newestNumbered)
+                    : RetryState.withoutId();
+        }
+        if (state.number() != 0) {
+            pipeline.newestNumbered = state;
+        }
+        Sent sent = new Sent(now, operation, state, forwards, pipeline, primary);
+        forwards.add(sent);
+        return sent;
+    }
 
-        /** Null for this node. */
+    /** One attempt in flight. */
+    private final class Sent extends SlotForwards.Forward implements Peer.ReplyHandler {
+        private final SlotForwards forwards;
+        private final long sentAt;
         private final @Nullable Peer primary;
 
-        Sent(long now, Operation operation, Assignment assignment, @Nullable Peer primary) {
+        Sent(
+                long now,
+                Operation operation,
+                RetryState state,
+                SlotForwards forwards,
+                SlotForwards.Pipeline pipeline,
+                @Nullable Peer primary) {
+            super(operation, state, pipeline, ++lastPosition);
             this.sentAt = now;
+            this.forwards = forwards;
             this.primary = primary;
-            SlotForwards existing = inFlightOf(operation.slot());
-            slotsInFlight.set(operation.slot());
-            this.operation = operation;
-            forwards = existing == null
-                    ? new SlotForwards(operation.slot(), assignment.term(), operation.connection())
-                    : existing;
-            bySlot[operation.slot()] = forwards;
-            pipeline = forwards.add(operation.connection());
-            RetryState earlier = operation.retry();
-            state = earlier != null
-                    ? earlier
-                    : usesReplyCache(operation)
-                            ? numbers.next(pipeline.newestNumbered)
-                            : RetryState.withoutId();
-            forwards.isClosed |= state.runsAlone();
-            Attempt attempt = null;
-            if (state.number() != 0) {
-                pipeline.newestNumbered = state;
-                attempt = new Attempt(
-                        numbers.session(),
-                        state.number(),
-                        operation.connection(),
-                        forwards.term,
-                        state.lookupTerm(),
-                        pipeline.inFlight > 1);
-            }
-            header = operation.headerAt(now, views, attempt);
+        }
+
+        /** Call this before the client's next request begins. */
+        Forwarded header() {
+            Attempt attempt = state.number() == 0
+                    ? null
+                    : new Attempt(
+                            numbers.session(),
+                            state.number(),
+                            operation.connection(),
+                            forwards.term,
+                            state.lookupTerm(),
+                            pipeline.inFlight > 1);
+            return operation.headerAt(sentAt, views, attempt);
         }
 
         @Override
@@ -327,23 +340,21 @@ final class Forwarder {
         /** A request that has waited for its turn still has its timeout for a failover. */
         private void retry(Operation next) {
             long waitedNanos = (primary == null ? lastRetryAt : primary.lastReceivedAt()) - sentAt;
-            forwards.addRetry(
-                    waitedNanos > SHORT_WAIT_NANOS ? next.extendedBy(waitedNanos) : next,
-                    state,
-                    pipeline,
-                    position);
+            forwards.retryLater(
+                    this, waitedNanos > SHORT_WAIT_NANOS ? next.extendedBy(waitedNanos) : next);
             leave();
         }
 
         private void complete(Reply reply) {
             pipeline.mayHaveExecuted(position, operation.action().changes(), state.number() != 0);
             numbers.countReply(reply);
+            forwards.remove(this);
             leave();
             replies.complete(operation, state.finishWith(reply));
         }
 
         private void leave() {
-            if (forwards.remove(pipeline)) {
+            if (!forwards.hasInFlight()) {
                 allReturned(forwards);
             }
         }

@@ -2,17 +2,15 @@ package io.ringkv.node.core.execution.serving;
 
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.RetryState;
+import io.ringkv.protocol.actor.RetryQueue;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * The requests of one slot that this node has sent to one primary in one term. Those that must be retried wait here until
@@ -52,9 +50,28 @@ final class SlotForwards {
         }
     }
 
-    private record Retry(Operation operation, RetryState state, Pipeline pipeline, long position) {
-        boolean isTooLate() {
-            boolean usesCache = state.number() != 0 && position != pipeline.leftSlotAt;
+    /** One attempt at a request. */
+    static class Forward extends RetryQueue.Entry<Forward> {
+        final RetryState state;
+        final Pipeline pipeline;
+        final long position;
+
+        /** Once the attempt has failed, the operation of the next one. */
+        Operation operation;
+
+        Forward(Operation operation, RetryState state, Pipeline pipeline, long position) {
+            this.operation = operation;
+            this.state = state;
+            this.pipeline = pipeline;
+            this.position = position;
+        }
+
+        private boolean hasLeftSlot() {
+            return position == pipeline.leftSlotAt;
+        }
+
+        private boolean isTooLate() {
+            boolean usesCache = state.number() != 0 && !hasLeftSlot();
             return pipeline.isAbandoned
                     || (usesCache ? pipeline.lastUnnumberedWrite : pipeline.lastExecuted)
                             > position;
@@ -71,8 +88,7 @@ final class SlotForwards {
     private final Pipeline first;
 
     private @Nullable Map<Long, Pipeline> others;
-    private @Nullable List<Retry> retries;
-    private int inFlight;
+    private final RetryQueue<Forward> queue = new RetryQueue<>();
 
     SlotForwards(int slot, long term, long connection) {
         this.slot = slot;
@@ -80,16 +96,19 @@ final class SlotForwards {
         this.first = new Pipeline(connection);
     }
 
-    /** Counts a new request of this client. */
-    Pipeline add(long connection) {
-        Pipeline pipeline = first;
-        if (connection != first.connection) {
-            others = others == null ? new LinkedHashMap<>() : others;
-            pipeline = others.computeIfAbsent(connection, Pipeline::new);
+    /** Returns the pipeline for a new request of this client. */
+    Pipeline openPipeline(long connection) {
+        if (connection == first.connection) {
+            return first;
         }
-        inFlight++;
-        pipeline.inFlight++;
-        return pipeline;
+        others = others == null ? new LinkedHashMap<>() : others;
+        return others.computeIfAbsent(connection, Pipeline::new);
+    }
+
+    void add(Forward sent) {
+        sent.pipeline.inFlight++;
+        isClosed |= sent.state.runsAlone();
+        queue.addSent(sent);
     }
 
     private @Nullable Pipeline pipelineOf(long connection) {
@@ -103,18 +122,26 @@ final class SlotForwards {
         return pipeline != null && pipeline.inFlight > 0;
     }
 
-    /** Counts a request that has returned. Returns whether it was the last one. */
-    boolean remove(Pipeline pipeline) {
+    void remove(Forward completed) {
+        queue.remove(completed);
+        leave(completed.pipeline);
+    }
+
+    void retryLater(Forward failed, Operation next) {
+        isClosed = true;
+        failed.operation = next.with(failed.state);
+        queue.markFailed(failed);
+        leave(failed.pipeline);
+    }
+
+    private void leave(Pipeline pipeline) {
         if (--pipeline.inFlight == 0 && others != null) {
             others.remove(pipeline.connection);
         }
-        return --inFlight == 0;
     }
 
-    void addRetry(Operation operation, RetryState state, Pipeline pipeline, long position) {
-        isClosed = true;
-        retries = retries == null ? new ArrayList<>() : retries;
-        retries.add(new Retry(operation.with(state), state, pipeline, position));
+    boolean hasInFlight() {
+        return queue.hasInFlight();
     }
 
     void abandon(long connection) {
@@ -122,19 +149,19 @@ final class SlotForwards {
         if (sending != null) {
             sending.isAbandoned = true;
         }
-        if (retries != null) {
-            retries.forEach(
-                    retry -> retry.pipeline.isAbandoned |= retry.pipeline.connection == connection);
+        if (hasRetries()) {
+            queue.toList()
+                    .forEach(retry ->
+                            retry.pipeline.isAbandoned |= retry.pipeline.connection == connection);
         }
     }
 
     boolean hasRetries() {
-        return retries != null;
+        return queue.hasFailures();
     }
 
     boolean hasTransaction() {
-        return retries != null
-                && retries.stream().anyMatch(retry -> retry.position == retry.pipeline.leftSlotAt);
+        return queue.toList().stream().anyMatch(Forward::hasLeftSlot);
     }
 
     /**
@@ -143,19 +170,16 @@ final class SlotForwards {
      * the reply cache prevents that instead.
      */
     List<Operation> removeTooLate() {
-        List<Retry> all = Objects.requireNonNull(retries);
-        List<Operation> tooLate =
-                all.stream().filter(Retry::isTooLate).map(Retry::operation).toList();
-        all.removeIf(Retry::isTooLate);
-        return tooLate;
+        List<Forward> tooLate =
+                queue.toList().stream().filter(Forward::isTooLate).toList();
+        tooLate.forEach(queue::remove);
+        return tooLate.stream().map(each -> each.operation).toList();
     }
 
-    /** Returns the requests to retry, in order. */
+    /** Returns the requests to retry, in order, once none is in flight. They are routed anew, and so leave this queue. */
     Deque<Operation> takeRetries() {
         Deque<Operation> ordered = new ArrayDeque<>();
-        List<Retry> all = Objects.requireNonNull(retries);
-        all.sort(Comparator.comparingLong(Retry::position));
-        for (Retry retry : all) {
+        for (Forward retry : queue.toList()) {
             Pipeline pipeline = retry.pipeline;
             if (pipeline.lastWrite >= retry.position) {
                 retry.state.lookUpSince(term);

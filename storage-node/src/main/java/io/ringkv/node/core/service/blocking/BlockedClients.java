@@ -25,6 +25,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.actor.RetryQueue;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.view.Assignment;
@@ -34,13 +35,9 @@ import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -76,8 +73,9 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
             new TreeSet<>(Comparator.<Waiter>comparingLong(waiter -> waiter.deadline)
                     .thenComparingLong(waiter -> waiter.id));
     private final Set<Waiter> sleeping = new LinkedHashSet<>();
-    private final Deque<Waiter> ready = new ArrayDeque<>();
-    private final List<Waiter> retrying = new ArrayList<>();
+
+    /** All other waiters. A failed attempt is retried at the next tick. */
+    private final RetryQueue<Waiter> attempts = new RetryQueue<>();
 
     /** The number of clients that wait in {@code XREADGROUP}, by stream. */
     private final Map<Key, Integer> groupReaders = new LinkedHashMap<>();
@@ -136,7 +134,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
         byId.put(waiter.id, waiter);
         byConnection.put(connection, waiter);
         byDeadline.add(waiter);
-        ready.add(waiter);
+        attempts.add(waiter);
         countGroupReader(waiter, 1);
     }
 
@@ -192,7 +190,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
 
     private void resume(Waiter waiter) {
         if (sleeping.remove(waiter)) {
-            ready.add(waiter);
+            attempts.add(waiter);
         }
     }
 
@@ -213,8 +211,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     }
 
     public void tick(long at) {
-        ready.addAll(retrying);
-        retrying.clear();
+        attempts.retryFailed();
         while (!byDeadline.isEmpty() && byDeadline.first().deadline <= at) {
             Waiter waiter = byDeadline.first();
             byDeadline.remove(waiter);
@@ -224,14 +221,15 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     }
 
     public boolean hasPendingWork() {
-        return !ready.isEmpty();
+        return attempts.nextUnsent() != null;
     }
 
     /** Sends the next attempts. Replies only queue them, because they arrive in the middle of other work. */
     public void attempt(long at) {
         now = at;
-        for (int left = Math.min(ready.size(), ATTEMPTS_PER_TURN); left > 0; left--) {
-            Waiter waiter = ready.remove();
+        for (int left = Math.min(attempts.unsentCount(), ATTEMPTS_PER_TURN); left > 0; left--) {
+            Waiter waiter = Objects.requireNonNull(attempts.nextUnsent());
+            attempts.markSent(waiter);
             DataRequest attempt = waiter.attempt(at, popIds, config.timing().requestTimeoutNanos());
             if (attempt == null) {
                 finish(waiter);
@@ -246,14 +244,21 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     public void onReply(Reply reply, long id) {
         Waiter waiter = Objects.requireNonNull(byId.get(id));
         switch (waiter.onReply(now, reply, config.rules().isEnabled(Rule.K3))) {
-            case ATTEMPT -> ready.add(waiter);
-            case RETRY -> retrying.add(waiter);
-            case SLEEP -> sleeping.add(waiter);
+            case ATTEMPT -> {
+                attempts.remove(waiter);
+                attempts.add(waiter);
+            }
+            case RETRY -> attempts.markFailed(waiter);
+            case SLEEP -> {
+                attempts.remove(waiter);
+                sleeping.add(waiter);
+            }
             case FINISH -> finish(waiter);
         }
     }
 
     private void finish(Waiter waiter) {
+        attempts.remove(waiter);
         countGroupReader(waiter, -1);
         byId.remove(waiter.id);
         byConnection.remove(waiter.connection);

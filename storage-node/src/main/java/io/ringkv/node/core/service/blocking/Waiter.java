@@ -19,6 +19,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
+import io.ringkv.protocol.actor.RetryQueue;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.RedisCommands;
@@ -40,7 +41,7 @@ import java.util.Objects;
  * One blocking command on its client's node. It tries its slots one after the other, with at most one attempt in flight
  * (rule K1), and sleeps when none has anything. This class decides what follows each reply; {@link BlockedClients} does it.
  */
-final class Waiter {
+final class Waiter extends RetryQueue.Entry<Waiter> {
     enum Next {
         ATTEMPT,
         /** Attempt again after a pause. */

@@ -28,6 +28,7 @@ import io.ringkv.node.core.service.transaction.manager.TransactionManager;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.actor.RetryQueue;
 import io.ringkv.protocol.view.Assignment;
 
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,7 @@ final class TransactionSender implements Peers.Listener {
             ErrorCode.UNAVAILABLE,
             "the transaction manager cannot be reached; nothing was applied. See the nodes with: kv status");
 
-    private static final class Pending {
+    private static final class Pending extends RetryQueue.Entry<Pending> {
         final Operation operation;
         final DataRequest request;
         final RetryState retry;
@@ -66,7 +67,6 @@ final class TransactionSender implements Peers.Listener {
         /** The number of the last attempt; the replies to earlier ones are ignored. */
         int attempt;
 
-        boolean isInFlight;
         boolean isAbandoned;
 
         /** Whether a repetition gets the stored reply even if the transaction has written nothing. */
@@ -111,8 +111,7 @@ final class TransactionSender implements Peers.Listener {
 
     /** The transactions of one connection, in order. */
     private static final class Pipeline {
-        final Set<Pending> all = new LinkedHashSet<>();
-        final Set<Pending> unsent = new LinkedHashSet<>();
+        final RetryQueue<Pending> queue = new RetryQueue<>();
 
         /** Those that were sent, and whose repetition may run again. */
         final Set<Pending> unstored = new LinkedHashSet<>();
@@ -188,8 +187,7 @@ final class TransactionSender implements Peers.Listener {
         Pending transaction = new Pending(operation, sent, retry, origin);
         Pipeline pipeline =
                 pipelines.computeIfAbsent(operation.connection(), any -> new Pipeline());
-        pipeline.all.add(transaction);
-        pipeline.unsent.add(transaction);
+        pipeline.queue.add(transaction);
         ready.add(pipeline);
     }
 
@@ -227,7 +225,7 @@ final class TransactionSender implements Peers.Listener {
     }
 
     private Stream<Pending> pending() {
-        return pipelines.values().stream().flatMap(pipeline -> pipeline.all.stream());
+        return pipelines.values().stream().flatMap(pipeline -> pipeline.queue.toList().stream());
     }
 
     /**
@@ -235,8 +233,9 @@ final class TransactionSender implements Peers.Listener {
      * commit before it has its reply. The writes of a pipeline therefore store their replies, and wait for its reads.
      */
     private void sendInOrder(long now, Pipeline pipeline) {
-        while (!pipeline.unsent.isEmpty()) {
-            Pending next = pipeline.unsent.iterator().next();
+        for (Pending next = pipeline.queue.nextUnsent();
+                next != null;
+                next = pipeline.queue.nextUnsent()) {
             boolean writes = next.request.action().writes();
             if (next.isAbandoned) {
                 finish(next, UNREACHABLE);
@@ -245,8 +244,8 @@ final class TransactionSender implements Peers.Listener {
             if (writes && !pipeline.unstored.isEmpty()) {
                 return;
             }
-            pipeline.unsent.remove(next);
-            next.storesId |= writes && pipeline.all.size() > 1;
+            pipeline.queue.markSent(next);
+            next.storesId |= writes && pipeline.queue.size() > 1;
             if (!next.storesId) {
                 pipeline.unstored.add(next);
             }
@@ -262,17 +261,16 @@ final class TransactionSender implements Peers.Listener {
 
     private void restart() {
         for (Pipeline pipeline : pipelines.values()) {
-            for (Pending each : pipeline.all) {
+            for (Pending each : pipeline.queue.toList()) {
                 each.attempt++;
-                if (each.isInFlight) {
+                if (each.isInFlight()) {
                     restartTimeouts();
-                    each.isInFlight = false;
+                    pipeline.queue.markFailed(each);
                     each.markUncertain();
                 }
             }
             pipeline.unstored.clear();
-            pipeline.unsent.clear();
-            pipeline.unsent.addAll(pipeline.all);
+            pipeline.queue.retryFailed();
             ready.add(pipeline);
         }
     }
@@ -292,7 +290,7 @@ final class TransactionSender implements Peers.Listener {
                 received(transaction, reply);
             }
         };
-        transaction.isInFlight = true;
+
         if (manager.equals(config.id())) {
             localManager.add(new Transaction(
                     OperationReplies.LOCAL,
@@ -337,27 +335,30 @@ final class TransactionSender implements Peers.Listener {
     /** A transaction that has no result waits for the next manager or connection, as all later ones will. */
     private void received(Pending transaction, Reply reply) {
         progressAt = reply.isError() ? progressAt : Math.max(progressAt, lastTickAt);
-        transaction.isInFlight = false;
+
         if (reply.errorClass() == ErrorClass.UNKNOWN) {
             transaction.markUncertain();
         }
         if (reply.isError(ErrorCode.NOT_PRIMARY) || reply.isError(ErrorCode.TERM_ENDED)) {
+            pipelineOf(transaction).queue.markFailed(transaction);
             restartTimeouts();
         } else {
             finish(transaction, reply);
         }
     }
 
+    private Pipeline pipelineOf(Pending transaction) {
+        return Objects.requireNonNull(pipelines.get(transaction.operation.connection()));
+    }
+
     private void finish(Pending transaction, Reply reply) {
-        long connection = transaction.operation.connection();
-        Pipeline pipeline = Objects.requireNonNull(pipelines.get(connection));
-        pipeline.all.remove(transaction);
-        pipeline.unsent.remove(transaction);
+        Pipeline pipeline = pipelineOf(transaction);
+        pipeline.queue.remove(transaction);
         pipeline.unstored.remove(transaction);
-        if (pipeline.all.isEmpty()) {
-            pipelines.remove(connection);
+        if (pipeline.queue.isEmpty()) {
+            pipelines.remove(transaction.operation.connection());
             ready.remove(pipeline);
-        } else if (!pipeline.unsent.isEmpty()) {
+        } else if (pipeline.queue.nextUnsent() != null) {
             ready.add(pipeline);
         }
         transaction.attempt++;
@@ -380,8 +381,8 @@ final class TransactionSender implements Peers.Listener {
     void tick(long now) {
         lastTickAt = now;
         for (Pipeline pipeline : List.copyOf(pipelines.values())) {
-            boolean isRunning = pipeline.all.stream().anyMatch(each -> each.isInFlight);
-            failUnlessInFlight(pipeline.all.stream()
+            boolean isRunning = pipeline.queue.hasInFlight();
+            failUnlessInFlight(pipeline.queue.toList().stream()
                     .filter(each -> deadlineOf(each) <= now && !(isRunning && mayQueue(each))));
         }
     }
@@ -390,14 +391,14 @@ final class TransactionSender implements Peers.Listener {
     void abandon(long connection) {
         Pipeline pipeline = pipelines.get(connection);
         if (pipeline != null) {
-            pipeline.all.forEach(each -> each.isAbandoned = true);
-            failUnlessInFlight(pipeline.all.stream());
+            pipeline.queue.toList().forEach(each -> each.isAbandoned = true);
+            failUnlessInFlight(pipeline.queue.toList().stream());
         }
     }
 
     private void failUnlessInFlight(Stream<Pending> transactions) {
         transactions
-                .filter(each -> !each.isInFlight)
+                .filter(each -> !each.isInFlight())
                 .toList()
                 .forEach(each -> finish(each, UNREACHABLE));
     }
