@@ -101,7 +101,10 @@ public final class MemoryBudget {
                         && (own + bytes <= limit(purpose) || own <= bytes + guaranteedBytes);
     }
 
-    /** Whether work that was stopped when it needed this much would get further now; true for 0. */
+    /**
+     * Whether work that was stopped when it needed this much would get further now; true for 0. Without a margin, it would
+     * start again only to stop at its next allocation.
+     */
     public boolean fitsInSteps(Purpose purpose, long bytes) {
         long withMargin = bytes + guaranteedBytes / 2;
         return bytes == 0

@@ -18,7 +18,7 @@ final class ColocationPolicy {
 
     private static final int DOUBLINGS_MAX = 5;
 
-    /** A client that waits for each spread transaction must reach this rate even on servers that have just started. */
+    /** Transactions per second. It is low, so that one client without pipelining reaches it on a cold cluster. */
     private static final int DOMINANT_RATE = 10;
 
     private static final int DOMINANT_PERCENT = 20;

@@ -15,7 +15,7 @@ import java.util.Objects;
  * @param term the term with which the slot is in sync once the transfer is applied
  * @param chunk null for a record
  * @param record null for a chunk
- * @param isComplete whether the slot has a state of the sender's log after this entry
+ * @param isComplete whether the slot's rows match some position of the sender's log once this entry is applied
  */
 record StagedEntry(
         long term,
