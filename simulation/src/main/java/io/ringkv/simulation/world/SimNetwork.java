@@ -3,7 +3,9 @@ package io.ringkv.simulation.world;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.hashing.Shards;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -56,6 +58,7 @@ public final class SimNetwork {
     private final Map<String, CommandMonitor> monitors = new LinkedHashMap<>();
     private long nextEndpointId = 1;
     private boolean isHealed;
+    private int formatMax = Formats.NEWEST;
 
     public SimNetwork(World world, SimSettings settings, Invariants invariants) {
         this.invariants = invariants;
@@ -63,6 +66,17 @@ public final class SimNetwork {
         this.settings = settings;
         this.cuts = new Partitions(action ->
                 world.after(world.network().nextLong(settings.network().delayNanosMax()), action));
+    }
+
+    /** Makes the nodes' heartbeats report this format at most, which keeps a new cluster in the first format. */
+    public void limitFormat(int format) {
+        formatMax = format;
+    }
+
+    private Request withLimitedFormat(Request request) {
+        return request.verb() == Verb.HEARTBEAT && request.longOption(Option.FORMAT, 0) > formatMax
+                ? request.toBuilder().option(Option.FORMAT, formatMax).build()
+                : request;
     }
 
     public Partitions cuts() {
@@ -277,7 +291,7 @@ public final class SimNetwork {
             ConnectionEnd end = endpoints.get(connection);
             if (end != null && end.other != end) {
                 ByteBuf bytes = Unpooled.buffer();
-                RequestEncoder.encode(request, bytes);
+                RequestEncoder.encode(withLimitedFormat(request), bytes);
                 end.send(bytes);
             }
         }

@@ -3,6 +3,7 @@ package io.ringkv.simulation.scenario;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.protocol.ErrorClass;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
@@ -89,9 +90,15 @@ public final class Script {
     }
 
     public Script(SimSettings settings) {
+        this(settings, Formats.NEWEST);
+    }
+
+    /** Starts a cluster whose nodes report this format until {@link #upgrade}. */
+    public Script(SimSettings settings, int format) {
         Invariants invariants = new Invariants(settings.cluster().bounds(), false, broken::add);
         network = new SimNetwork(world, settings, invariants);
         cluster = new SimCluster(world, settings, network, invariants, logged::add);
+        network.limitFormat(format);
         cluster.startAll();
         waitFor(
                 "the cluster to serve",
@@ -101,6 +108,10 @@ public final class Script {
                                         && cluster.core(node).epoch()
                                                 == cluster.view().epoch()));
         seconds(1);
+    }
+
+    public void upgrade() {
+        network.limitFormat(Formats.NEWEST);
     }
 
     /** Returns the messages that the processes have logged. */
