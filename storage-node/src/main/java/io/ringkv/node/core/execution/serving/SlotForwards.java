@@ -176,7 +176,7 @@ final class SlotForwards {
         return tooLate.stream().map(each -> each.operation).toList();
     }
 
-    /** Returns the requests to retry, in order, once none is in flight. They are routed anew, and so leave this queue. */
+    /** Returns the requests to retry, in order, once none is in flight. They are routed again, and so leave this queue. */
     Deque<Operation> takeRetries() {
         Deque<Operation> ordered = new ArrayDeque<>();
         for (Forward retry : queue.toList()) {
