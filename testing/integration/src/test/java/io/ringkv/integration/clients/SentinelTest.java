@@ -33,6 +33,7 @@ import java.util.stream.Collectors;
 
 /** The Sentinel port, and what Redis clients see of a node that stops or is isolated. */
 @Tag("process")
+@Tag("full")
 class SentinelTest {
 
     private static final String OK = "+OK\r\n";

@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 
 /** Settings and administrative commands, on a server with two shards. */
 @Tag("process")
+@Tag("full")
 class AdministrationTest {
     private static final String OK = "+OK\r\n";
 

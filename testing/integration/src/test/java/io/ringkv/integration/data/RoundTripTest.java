@@ -39,6 +39,7 @@ import java.util.TreeSet;
 /** Whatever commands can store comes back from a backup, an export and a {@code DUMP}, in about the space that it took. */
 @Tag("process")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class RoundTripTest {
     private static final int DATABASE = 1;
     private static final long SEED = Long.getLong("ringkv.seed", 1);

@@ -19,6 +19,7 @@ import java.util.List;
 
 /** Runs the programs of {@code docs/applications/connecting.md} as they stand there, except for the port. */
 @Tag("machine")
+@Tag("full")
 class ConnectionExamplesTest {
     private static final Page PAGE = new Page("applications/connecting.md");
     private static final String PORT_IN_PAGE = "6379";

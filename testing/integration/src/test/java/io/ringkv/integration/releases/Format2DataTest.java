@@ -20,6 +20,7 @@ import java.nio.file.Path;
  * written. n1 and n2 have log stores and n3 RocksDB; n1 was stopped before the last write, and the others were killed.
  */
 @Tag("process")
+@Tag("full")
 class Format2DataTest {
 
     @Test
