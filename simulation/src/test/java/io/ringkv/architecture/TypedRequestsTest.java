@@ -26,6 +26,7 @@ class TypedRequestsTest {
                 .belongToAnyOf(Option.class)
                 .check(new ClassFileImporter()
                         .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                        .importPackages(CORE + "request", CORE + "execution"));
+                        .importPackages(
+                                CORE + "request", CORE + "execution", CORE + "service.scan"));
     }
 }

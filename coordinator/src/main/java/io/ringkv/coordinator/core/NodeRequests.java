@@ -13,6 +13,8 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.NodesOnly;
+import io.ringkv.protocol.request.Heartbeat;
+import io.ringkv.protocol.request.NodeRegistration;
 
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +64,8 @@ final class NodeRequests {
         }
         switch (request.verb()) {
             case REGISTER_NODE -> register(connection, sequence, request);
-            case HEARTBEAT -> heartbeats.heartbeat(now, connection, sequence, request);
+            case HEARTBEAT ->
+                heartbeats.heartbeat(now, connection, sequence, Heartbeat.of(request));
             case HAND_OVER -> registration.handOff(connection, sequence, request);
             case ACTIVE -> registration.active(connection, sequence, request);
             case PROMOTE -> registration.promote(connection, sequence, request);
@@ -88,7 +91,7 @@ final class NodeRequests {
         } else if (!metadata.created()) {
             network.sendReply(connection, sequence, clusterStartingError());
         } else {
-            registration.register(connection, sequence, request);
+            registration.register(connection, sequence, NodeRegistration.of(request));
         }
     }
 }

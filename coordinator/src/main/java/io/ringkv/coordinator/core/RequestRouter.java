@@ -7,6 +7,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.UserReplies;
+import io.ringkv.protocol.request.Hello;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewReplies;
 
@@ -37,7 +38,7 @@ final class RequestRouter {
     private void handleLocally(long connection, long sequence, Request request) {
         switch (request.verb()) {
             case HELLO -> {
-                parts.handshakes.hello(connection, sequence, request);
+                parts.handshakes.hello(connection, sequence, Hello.of(request));
                 if (parts.handshakes.isCoordinator(connection)) {
                     parts.waitingCoordinators.onHello(request);
                 }

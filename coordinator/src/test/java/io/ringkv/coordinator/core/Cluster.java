@@ -15,6 +15,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.request.NodeRegistration;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
@@ -95,7 +96,7 @@ public final class Cluster {
         if (known != null && !request.has(Option.PREVIOUS)) {
             full.option(Option.PREVIOUS, known.incarnation());
         }
-        Decision decision = membership.register(full.build(), anotherIsAlive);
+        Decision decision = membership.register(NodeRegistration.of(full.build()), anotherIsAlive);
         if (!decision.records().isEmpty()) {
             apply(decision.records());
         }

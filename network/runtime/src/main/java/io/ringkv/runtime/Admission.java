@@ -5,7 +5,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.actor.ClusterSecret;
+import io.ringkv.protocol.request.Hello;
 import io.ringkv.redis.VerbPermissions;
 
 import org.jspecify.annotations.Nullable;
@@ -64,7 +64,7 @@ final class Admission {
     }
 
     static boolean isServerHello(Request request) {
-        return request.verb() == Verb.HELLO && ClusterSecret.isFromServer(request);
+        return request.verb() == Verb.HELLO && Hello.of(request).isFromServer();
     }
 
     boolean admitsServersOnly() {

@@ -1,10 +1,9 @@
 package io.ringkv.runtime;
 
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.request.Hello;
 import io.ringkv.runtime.tls.ServerTls;
 
 import org.jspecify.annotations.Nullable;
@@ -49,11 +48,7 @@ public final class MemberClient implements AutoCloseable {
 
     /** Takes the role of a coordinator, because a second connection of a node would replace that for replication. */
     private Request hello(String cluster) {
-        Request.Builder hello = Request.builder(Verb.HELLO)
-                .argument("1")
-                .option(Option.ROLE, "coordinator")
-                .option(Option.CLUSTER, cluster);
-        return (secret.isEmpty() ? hello : hello.option(Option.TOKEN, secret)).build();
+        return Hello.ofCoordinator(secret).in(cluster).toBuilder().build();
     }
 
     /** The reply is an error if the server cannot be reached; its class tells whether the request was sent. */

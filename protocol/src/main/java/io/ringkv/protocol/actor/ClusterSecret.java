@@ -1,9 +1,7 @@
 package io.ringkv.protocol.actor;
 
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,11 +15,6 @@ import java.security.MessageDigest;
  * @param text empty if no secret is configured
  */
 public record ClusterSecret(String text) {
-    /** True if this HELLO declares any role other than client. Such a connection must present the secret. */
-    public static boolean isFromServer(Request hello) {
-        String role = hello.option(Option.ROLE);
-        return role != null && !role.equals("client");
-    }
 
     /** Checks the token in constant time. */
     public boolean admits(@Nullable String token, boolean fromLoopback) {

@@ -6,7 +6,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.actor.ClusterSecret;
+import io.ringkv.protocol.request.Hello;
 import io.ringkv.redis.VerbPermissions;
 
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ final class SimAccessControl {
     /** Returns the reply if the request is handled or rejected here; null if it is passed on to the process. */
     @Nullable
     Reply intercept(Request request) {
-        if (request.verb() == Verb.HELLO && ClusterSecret.isFromServer(request)) {
+        if (request.verb() == Verb.HELLO && Hello.of(request).isFromServer()) {
             isServerConnection = true;
             login = Login.ofServer();
         }

@@ -28,7 +28,6 @@ import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.StartPhase;
 import io.ringkv.protocol.view.View;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -186,14 +185,12 @@ final class NodeInfo {
 
     HeartbeatContent.Health health() {
         SlotSet lagging = laggingSlots.includingRefused(views.view());
-        byte[] laggingText = lagging.isEmpty()
-                ? new byte[0]
-                : lagging.toString().getBytes(StandardCharsets.US_ASCII);
+
         return new HeartbeatContent.Health(
                 requests.writes.committer.count(),
                 suspectSlots.storeState(),
                 requests.writes.admission.full(),
-                laggingText,
+                lagging,
                 requests.load.lastSecond());
     }
 }

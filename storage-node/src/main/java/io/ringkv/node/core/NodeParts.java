@@ -67,7 +67,6 @@ import io.ringkv.node.core.storage.transfer.MoveThrottle;
 import io.ringkv.node.core.storage.transfer.StagedTransfers;
 import io.ringkv.node.core.storage.transfer.TransferInstaller;
 import io.ringkv.node.core.storage.transfer.TransferWriter;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.memory.MemoryAccount;
@@ -363,8 +362,7 @@ final class NodeParts {
         status = new NodeStatus(config, views, peers, coordinator);
         coordinator.whenAdmitted(suspectSlots::admitted);
         coordinator.whenRegistered(this::registered);
-        heartbeat.addOption(Option.SUSPECTS, gossip::suspects);
-        heartbeat.addOption(Option.UNCONNECTED, peers::unconnected);
+        heartbeat.reportUnreachable(gossip::suspects, peers::unconnected);
         handoff = new PrimaryHandoff(
                 config,
                 primaryRoles,

@@ -17,6 +17,8 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.access.UserReplies;
 import io.ringkv.protocol.actor.NodesOnly;
+import io.ringkv.protocol.request.Hello;
+import io.ringkv.protocol.request.ScanRequest;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewReplies;
 
@@ -69,14 +71,8 @@ final class RequestRouter {
                         .request(
                                 request,
                                 reply -> parts.network.sendReply(connection, sequence, reply));
-            case SCAN, COUNT, DELETE_ALL, WAIT_SYNC -> {
-                if (Flushes.needsTransaction(request, parts.views.view().format())) {
-                    parts.data.admit(
-                            now, connection, sequence, Flushes.transactionOf(request), null);
-                } else {
-                    parts.scans.request(now, connection, sequence, request, parts.clients::flushed);
-                }
-            }
+            case SCAN, COUNT, DELETE_ALL, WAIT_SYNC ->
+                scan(now, connection, sequence, ScanRequest.of(request));
             case TRANSACTION -> parts.transactions.request(now, connection, sequence, request);
             case BACKUP -> {
                 if (ScheduleRequests.serves(request)) {
@@ -90,7 +86,7 @@ final class RequestRouter {
             }
             case FOLLOW -> parts.subscriptions.request(now, connection, sequence, request);
             case HELLO -> {
-                parts.handshakes.hello(now, connection, sequence, request);
+                parts.handshakes.hello(now, connection, sequence, Hello.of(request));
                 if (parts.handshakes.inboundPeer(connection) != null) {
                     parts.clients.inboundPeersChanged();
                 }
@@ -125,6 +121,14 @@ final class RequestRouter {
                                 .with("node", parts.config.node())
                                 .with("cluster-port", parts.config.clusterPort()));
             default -> parts.network.sendReply(connection, sequence, simpleReply(now, request));
+        }
+    }
+
+    private void scan(long now, long connection, long sequence, ScanRequest request) {
+        if (Flushes.needsTransaction(request, parts.views.view().format())) {
+            parts.data.admit(now, connection, sequence, Flushes.transactionOf(request), null);
+        } else {
+            parts.scans.request(now, connection, sequence, request, parts.clients::flushed);
         }
     }
 

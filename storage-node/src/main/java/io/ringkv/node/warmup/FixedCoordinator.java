@@ -1,6 +1,5 @@
 package io.ringkv.node.warmup;
 
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -8,6 +7,7 @@ import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.ClusterSecret;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.request.Hello;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewReplies;
 
@@ -34,7 +34,7 @@ final class FixedCoordinator implements Actor {
     public void request(long now, long connection, long sequence, Request request) {
         Reply reply = switch (request.verb()) {
             case HELLO ->
-                secret.admits(request.option(Option.TOKEN), false) ? Reply.ok() : secret.refusal();
+                secret.admits(Hello.of(request).token(), false) ? Reply.ok() : secret.refusal();
             case SUBSCRIBE_VIEW, GET_VIEW -> ViewReplies.view(view, 0);
             default -> Reply.ok().with("epoch", view.epoch()).with("format", view.format());
         };

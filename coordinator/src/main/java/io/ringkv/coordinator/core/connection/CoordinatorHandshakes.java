@@ -7,11 +7,10 @@ import io.ringkv.coordinator.port.MetadataLog;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.ClusterSecret;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.request.Hello;
 
 import org.jspecify.annotations.Nullable;
 
@@ -71,16 +70,16 @@ public final class CoordinatorHandshakes {
         return coordinators.contains(connection);
     }
 
-    public void hello(long connection, long sequence, Request request) {
+    public void hello(long connection, long sequence, Hello request) {
         Reply refusal = refusal(connection, request);
         if (refusal != null) {
             network.sendReply(connection, sequence, refusal);
             return;
         }
-        if ("node".equals(request.option(Option.ROLE))) {
+        if (request.role() == Hello.Role.NODE) {
             nodes.add(connection);
             network.allowOutOfOrderReplies(connection);
-        } else if ("coordinator".equals(request.option(Option.ROLE))) {
+        } else if (request.role() == Hello.Role.COORDINATOR) {
             coordinators.add(connection);
             network.allowOutOfOrderReplies(connection);
         }
@@ -110,18 +109,18 @@ public final class CoordinatorHandshakes {
                 .with("key", Limits.DEFAULT.keyBytesMax());
     }
 
-    private @Nullable Reply refusal(long connection, Request request) {
-        String cluster = request.option(Option.CLUSTER);
+    private @Nullable Reply refusal(long connection, Hello request) {
+        String cluster = request.cluster();
         if (cluster != null && !cluster().isEmpty() && !cluster.equals(cluster())) {
             return Reply.error(
                     ErrorCode.WRONG_CLUSTER,
                     "this coordinator serves cluster " + cluster() + "; check the address");
         }
-        if (!ClusterSecret.isFromServer(request)) {
+        if (!request.isFromServer()) {
             return null;
         }
         ClusterSecret secret = new ClusterSecret(config.secret());
-        return secret.admits(request.option(Option.TOKEN), loopback.contains(connection))
+        return secret.admits(request.token(), loopback.contains(connection))
                 ? null
                 : secret.refusal();
     }

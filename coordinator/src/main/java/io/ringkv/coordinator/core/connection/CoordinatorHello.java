@@ -4,7 +4,7 @@ import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.request.Hello;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,12 +16,7 @@ public final class CoordinatorHello {
 
     /** @param secret the cluster's secret; empty for none */
     public static Request.Builder with(String secret) {
-        Request.Builder hello =
-                Request.builder(Verb.HELLO).option(Option.ROLE, "coordinator").argument("1");
-        if (!secret.isEmpty()) {
-            hello.option(Option.TOKEN, secret);
-        }
-        return hello;
+        return with(secret, "");
     }
 
     /**
@@ -30,11 +25,8 @@ public final class CoordinatorHello {
      * @param cluster the id of this coordinator's cluster; empty while it belongs to none
      */
     public static Request.Builder with(String secret, String cluster) {
-        Request.Builder hello = with(secret);
-        if (!cluster.isEmpty()) {
-            hello.option(Option.CLUSTER, cluster);
-        }
-        return hello;
+        Hello hello = Hello.ofCoordinator(secret);
+        return (cluster.isEmpty() ? hello : hello.in(cluster)).toBuilder();
     }
 
     public static Request.Builder with(String secret, Metadata metadata) {

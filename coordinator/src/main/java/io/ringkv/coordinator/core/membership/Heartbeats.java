@@ -10,11 +10,10 @@ import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.WallClock;
+import io.ringkv.protocol.request.Heartbeat;
 import io.ringkv.protocol.view.Member;
 
 /** Handles {@code HEARTBEAT}: records a node's report, and admits a node that is not UP yet. */
@@ -50,14 +49,13 @@ public final class Heartbeats {
         this.nodeTimeoutNanos = nodeTimeoutNanos;
     }
 
-    public void heartbeat(long now, long connection, long sequence, Request request) {
-        String id = request.option(Option.NODE);
-        Member member = id == null ? null : metadata.view().member(id);
-        NodeStates.Node node = nodeStates.of(id == null ? "" : id);
-        boolean isPulse = request.has(Option.TURN_AGE);
+    public void heartbeat(long now, long connection, long sequence, Heartbeat heartbeat) {
+        Member member = metadata.view().member(heartbeat.node());
+        NodeStates.Node node = nodeStates.of(heartbeat.node());
+        boolean isPulse = heartbeat instanceof Heartbeat.Pulse;
         if (member == null
                 || (isPulse ? node.connection < 0 : node.connection != connection)
-                || member.incarnation() != request.longOption(Option.INCARNATION, 0)) {
+                || member.incarnation() != heartbeat.incarnation()) {
             network.sendReply(
                     connection,
                     sequence,
@@ -67,16 +65,17 @@ public final class Heartbeats {
             return;
         }
         node.lastHeartbeatAt = now;
-        if (isPulse) {
+        if (heartbeat instanceof Heartbeat.Pulse pulse) {
             // A slow sync or a garbage collection gets as much time as a silent process does.
-            node.stalled = request.nanosOption(Option.TURN_AGE, 0) > nodeTimeoutNanos;
+            node.stalled = pulse.turnAgeNanos() > nodeTimeoutNanos;
             network.sendReply(connection, sequence, Reply.ok());
             return;
         }
-        HeartbeatReader.read(request, node);
+        Heartbeat.Report report = (Heartbeat.Report) heartbeat;
+        HeartbeatReader.read(report, node);
         if (Membership.isCurrentProcess(metadata.view(), member.id(), member.incarnation())) {
             nodeStates.of(member.node()).shards =
-                    (int) Math.min(Shards.MAX, request.longOption(Option.SHARDS, 1));
+                    (int) Math.min(Shards.MAX, report.setup().shards());
         }
         Target target = metadata.target();
         Reply reply = Reply.ok()

@@ -14,6 +14,7 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.request.NodeRegistration;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
@@ -53,15 +54,15 @@ public final class Membership {
      *
      * @param anotherIsAlive another incarnation with this id has sent a heartbeat within the node timeout
      */
-    public Decision register(Request request, boolean anotherIsAlive) {
+    public Decision register(NodeRegistration request, boolean anotherIsAlive) {
         View view = metadata.view();
-        String id = request.argument(0);
+        String id = request.id();
         Reply refusal = refusal(view, request, id, anotherIsAlive);
         if (refusal != null) {
             return Decision.replyOnly(refusal);
         }
         Member known = view.member(id);
-        long incarnation = request.longOption(Option.INCARNATION, 0);
+        long incarnation = request.incarnation();
         Reply reply = Reply.ok().with("cluster", view.clusterId());
         if (known != null && known.incarnation() == incarnation) {
             return Decision.replyOnly(withStoreState(reply, known));
@@ -95,8 +96,8 @@ public final class Membership {
     /**
      * Whether the disk has no record of the node's last incarnation. It is then an old copy, even if it seems intact.
      */
-    private static boolean isOldCopy(@Nullable Member known, Request request) {
-        return known != null && request.longOption(Option.PREVIOUS, 0) != known.incarnation();
+    private static boolean isOldCopy(@Nullable Member known, NodeRegistration request) {
+        return known != null && request.directory().previousIncarnation() != known.incarnation();
     }
 
     /** Adds the state of the store to the reply. Only the cluster can tell a node that its disk is an old copy. */
@@ -105,8 +106,8 @@ public final class Membership {
     }
 
     private static @Nullable Reply refusal(
-            View view, Request request, String id, boolean anotherIsAlive) {
-        String cluster = request.option(Option.CLUSTER);
+            View view, NodeRegistration request, String id, boolean anotherIsAlive) {
+        String cluster = request.directory().cluster();
         if (cluster != null && !cluster.equals(view.clusterId())) {
             return Reply.error(
                     ErrorCode.WRONG_CLUSTER,
@@ -115,10 +116,10 @@ public final class Membership {
                             + "; start the node with the coordinator of its cluster. If that has lost its data"
                             + " directory, start it in an empty one with --rebuild");
         }
-        if (view.lacksEpoch(request.longOption(Option.EPOCH, 0))) {
+        if (view.lacksEpoch(request.directory().epoch())) {
             return Reply.error(
                     ErrorCode.WRONG_CLUSTER,
-                    id + " has seen epoch " + request.option(Option.EPOCH)
+                    id + " has seen epoch " + request.directory().epoch()
                             + ", of which this coordinator, at " + view.epoch()
                             + ", knows nothing: the coordinator's data directory is an older copy, or "
                             + id
@@ -129,8 +130,7 @@ public final class Membership {
         boolean isFirstShard = Shards.indexOf(id) == 0;
         if (!isFirstShard
                 && (view.format() < Formats.SHARDS
-                        || !isCurrentProcess(
-                                view, id, request.longOption(Option.INCARNATION, 0)))) {
+                        || !isCurrentProcess(view, id, request.incarnation()))) {
             return Reply.error(
                     ErrorCode.STARTING,
                     id + " waits until the first shard of its process is admitted");
@@ -139,13 +139,13 @@ public final class Membership {
         if (known != null
                 && isFirstShard
                 && known.state() == MemberState.REMOVED
-                && known.dataId().equals(request.option(Option.DATA_ID))) {
+                && known.dataId().equals(request.directory().dataId())) {
             return Reply.error(
                     ErrorCode.WRONG_CLUSTER,
                     id + " was removed from the cluster, and its data is out of date;"
                             + " start it with an empty data directory to have it join again");
         }
-        String dataId = request.option(Option.DATA_ID);
+        String dataId = request.directory().dataId();
         if (known != null && dataId != null && known.hasLostDisk(dataId)) {
             return Reply.error(
                     ErrorCode.WRONG_CLUSTER,
@@ -162,23 +162,22 @@ public final class Membership {
                 : null;
     }
 
-    private static Member member(Request request, String id, @Nullable Member known) {
-        String zone = request.option(Option.ZONE);
-        String dataId = request.option(Option.DATA_ID);
-        boolean isSuspect = SuspectScope.of(request.option(Option.STORE)) != SuspectScope.NONE;
-        String host = request.argument(1);
-        int port = Integer.parseInt(request.argument(2));
+    private static Member member(NodeRegistration request, String id, @Nullable Member known) {
+
+        String dataId = request.directory().dataId();
+        boolean isSuspect = request.directory().suspectScope() != SuspectScope.NONE;
+
         boolean keepsState =
-                known != null && known.address().equals(host + ":" + port) && known.isUp();
+                known != null && known.address().equals(request.address()) && known.isUp();
         MemberState state = known != null && keepsState ? known.state() : MemberState.JOINING;
         return new Member(
                 id,
                 dataId == null ? "" : dataId,
-                request.longOption(Option.INCARNATION, 0),
-                host,
-                port,
-                zone == null ? "" : zone,
-                (int) request.longOption(Option.WEIGHT, 1),
+                request.incarnation(),
+                request.host(),
+                request.port(),
+                request.zone(),
+                request.weight(),
                 state,
                 known == null ? 0 : known.lostEpoch(),
                 isSuspect,

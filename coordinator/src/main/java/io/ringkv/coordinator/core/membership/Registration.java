@@ -14,10 +14,10 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.WallClock;
+import io.ringkv.protocol.request.NodeRegistration;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.SlotSizes;
 import io.ringkv.protocol.view.SlotTerms;
-import io.ringkv.protocol.view.SuspectScope;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -70,7 +70,7 @@ public final class Registration {
         this.journal = journal;
     }
 
-    public void register(long connection, long sequence, Request request) {
+    public void register(long connection, long sequence, NodeRegistration request) {
         proposals.submit(() -> membership.register(request, anotherIsAlive(request)), reply -> {
             if (!reply.isOk()) {
                 network.sendReply(connection, sequence, reply);
@@ -90,18 +90,18 @@ public final class Registration {
         });
     }
 
-    private boolean anotherIsAlive(Request request) {
-        NodeStates.Node known = nodeStates.of(request.argument(0));
+    private boolean anotherIsAlive(NodeRegistration request) {
+        NodeStates.Node known = nodeStates.of(request.id());
         return known.connection >= 0
-                && known.incarnation != request.longOption(Option.INCARNATION, 0)
+                && known.incarnation != request.incarnation()
                 && now.getAsLong() - known.lastHeartbeatAt < config.nodeTimeoutNanos();
     }
 
-    private void registered(long connection, Request request) {
-        String id = request.argument(0);
+    private void registered(long connection, NodeRegistration request) {
+        String id = request.id();
         NodeStates.Node node = nodeStates.of(id);
         node.connection = connection;
-        node.incarnation = request.longOption(Option.INCARNATION, 0);
+        node.incarnation = request.incarnation();
         node.lastHeartbeatAt = now.getAsLong();
         node.epoch = 0;
         node.pingInFlight = false;
@@ -111,9 +111,9 @@ public final class Registration {
         node.failedPings = 0;
         node.stalled = false;
         node.unconnectedPeers.forget();
-        node.storeState = SuspectScope.of(request.option(Option.STORE));
+        node.storeState = request.directory().suspectScope();
         maintenance.registered(now.getAsLong());
-        journal.accept(id + " registered from " + request.argument(1) + ":" + request.argument(2));
+        journal.accept(id + " registered from " + request.address());
     }
 
     /** Handles {@code ACTIVE}: the primaries have finished the recovery of these terms. */

@@ -15,6 +15,7 @@ import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.request.Heartbeat;
 import io.ringkv.protocol.scripted.ScriptedNetwork;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
@@ -63,7 +64,7 @@ class HeartbeatsTest {
     }
 
     private Reply sendHeartbeat(long now, Request.Builder heartbeat) {
-        heartbeats.heartbeat(now, 9, 0, heartbeat.build());
+        heartbeats.heartbeat(now, 9, 0, Heartbeat.of(heartbeat.build()));
         return network.lastReplyOn(9);
     }
 
@@ -112,7 +113,10 @@ class HeartbeatsTest {
     void a_pulse_reports_how_long_the_event_loop_is_stalled_and_changes_nothing_else() {
         sendHeartbeat(77, heartbeat(9).option(Option.SICK, "disk-full"));
         heartbeats.heartbeat(
-                99, 10, 0, heartbeat(9).option(Option.TURN_AGE, "3500ms").build());
+                99,
+                10,
+                0,
+                Heartbeat.of(heartbeat(9).option(Option.TURN_AGE, "3500ms").build()));
         Reply reply = network.lastReplyOn(10);
         assertThat(reply.isOk()).isTrue();
         NodeStates.Node node = cluster.nodeStates.of("n9");

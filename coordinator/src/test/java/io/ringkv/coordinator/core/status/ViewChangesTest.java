@@ -8,6 +8,7 @@ import io.ringkv.coordinator.core.metadata.LogEntry;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.MetadataRecord.PrimariesChanged;
 import io.ringkv.protocol.Option;
+import io.ringkv.protocol.request.NodeRegistration;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
@@ -38,7 +39,10 @@ class ViewChangesTest {
     @Test
     void aQuickRestartIsNoFailover() {
         Decision restart = cluster.membership.register(
-                Cluster.registration("n1", 9, "d1").option(Option.PREVIOUS, 1).build(), false);
+                NodeRegistration.of(Cluster.registration("n1", 9, "d1")
+                        .option(Option.PREVIOUS, 1)
+                        .build()),
+                false);
         assertThat(describe(restart.records().toArray(MetadataRecord[]::new)))
                 .isEqualTo("n1 has restarted; new term for " + ofN1.size() + " slots");
     }

@@ -15,6 +15,10 @@ import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.request.ScanRequest;
+import io.ringkv.protocol.request.ScanRequest.Filter;
+import io.ringkv.protocol.request.ScanRequest.Output;
+import io.ringkv.protocol.request.ScanRequest.Scope;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Flag;
@@ -23,8 +27,6 @@ import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +61,7 @@ public final class ScanCommands {
     private static final long BULK_HEADER_BYTES = 10;
 
     /** Listing or deleting all keys may take long, and Redis clients expect to wait. */
-    private static final String LONG_TIMEOUT = "60s";
+    private static final long LONG_TIMEOUT_NANOS = 60_000_000_000L;
 
     private ScanCommands() {}
 
@@ -70,27 +72,20 @@ public final class ScanCommands {
             call.reply(out -> writePage("0", List.of(), out));
             return;
         }
-        Request.Builder scan = scanRequest(call, options.pattern())
-                .option(Option.CURSOR, KeyText.NUMERIC_CURSOR_PREFIX + options.cursor())
-                .option(Option.LIMIT, Math.min(Math.max(options.count(), COUNT_MIN), COUNT_MAX));
-        if (type != null) {
-            scan.option(Option.TYPE, type);
-        }
-        call.send(scan, ReplyHandlers.single((reply, out) -> {
+        ScanRequest scan = request(Verb.SCAN, Output.PACKED, call)
+                .with(Filter.of(options.pattern(), type))
+                .withCursor(KeyText.NUMERIC_CURSOR_PREFIX + options.cursor())
+                .withLimit(Math.min(Math.max(options.count(), COUNT_MIN), COUNT_MAX));
+        call.send(scan.toBuilder(), ReplyHandlers.single((reply, out) -> {
             String next = reply.field("cursor");
             writePage(next == null ? "0" : next.substring(1), keys(reply), out);
         }));
     }
 
     /** A client in cluster mode sends the command to every node, so each covers only the keys that it is the primary of. */
-    private static Request.Builder request(Verb verb, Call call) {
-        Request.Builder request = Request.builder(verb);
-        return call.client().clusterMode() ? request.option(Option.OWN) : request;
-    }
-
-    private static Request.Builder scanRequest(Call call, byte @Nullable [] pattern) {
-        Request.Builder scan = request(Verb.SCAN, call).option(Option.PACKED);
-        return pattern == null ? scan : scan.option(Option.MATCH, KeyText.of(pattern));
+    private static ScanRequest request(Verb verb, Output output, Call call) {
+        ScanRequest request = ScanRequest.of(verb, output);
+        return call.client().clusterMode() ? request.with(Scope.THIS_NODE) : request;
     }
 
     private static List<ListedKey> keys(Reply reply) {
@@ -113,10 +108,11 @@ public final class ScanCommands {
     }
 
     private static void keys(Call call) throws RespException {
-        Request.Builder all = scanRequest(call, call.bytes(1))
-                .option(Option.LIMIT, Integer.MAX_VALUE)
-                .option(Option.TIMEOUT, LONG_TIMEOUT);
-        call.send(all, ReplyHandlers.single((reply, out) -> {
+        ScanRequest all = request(Verb.SCAN, Output.PACKED, call)
+                .with(Filter.of(call.bytes(1), null))
+                .withLimit(Integer.MAX_VALUE)
+                .withTimeout(LONG_TIMEOUT_NANOS);
+        call.send(all.toBuilder(), ReplyHandlers.single((reply, out) -> {
             if (reply.field("cursor") == null) {
                 writeKeys(keys(reply), out);
             } else {
@@ -126,11 +122,12 @@ public final class ScanCommands {
     }
 
     private static void dbsize(Call call) throws RespException {
-        call.send(request(Verb.COUNT, call), ReplyHandlers.integer("keys"));
+        call.send(
+                request(Verb.COUNT, Output.PLAIN, call).toBuilder(), ReplyHandlers.integer("keys"));
     }
 
     private static void randomkey(Call call) throws RespException {
-        call.send(request(Verb.COUNT, call).option(Option.SAMPLE), ReplyHandlers.VALUE);
+        call.send(request(Verb.COUNT, Output.SAMPLE, call).toBuilder(), ReplyHandlers.VALUE);
     }
 
     /** With ASYNC and with SYNC, the keys are gone at the reply, and their space is freed later. */
@@ -141,19 +138,21 @@ public final class ScanCommands {
                         && !call.option(1).equals("sync")) {
             throw RespException.syntax();
         }
-        Request.Builder flush = request(Verb.DELETE_ALL, call).option(Option.TIMEOUT, LONG_TIMEOUT);
+        ScanRequest flush =
+                request(Verb.DELETE_ALL, Output.PLAIN, call).withTimeout(LONG_TIMEOUT_NANOS);
         if (!allDatabases || call.client().clusterMode()) {
-            call.send(flush, ReplyHandlers.OK);
+            call.send(flush.toBuilder(), ReplyHandlers.OK);
             return;
         }
         if (call.client().isInServer()) {
-            call.send(flush.option(Option.ALL_DATABASES), ReplyHandlers.OK);
+            call.send(flush.with(Scope.ALL_DATABASES).toBuilder(), ReplyHandlers.OK);
             return;
         }
         // The server of a client's own session may be too old for that option.
         List<Request> all = new ArrayList<>();
         for (int database = 0; database < Slots.DATABASES; database++) {
-            all.add(flush.option(Option.DB, database).build());
+            // Database 0 must be named too, or the selected one would take its place.
+            all.add(flush.toBuilder().option(Option.DB, database).build());
         }
         call.send(all, call.gather(all, (replies, out) -> out.ok()));
     }
@@ -161,7 +160,7 @@ public final class ScanCommands {
     /** {@code CLUSTER COUNTKEYSINSLOT}. */
     static void countInSlot(Call call) throws RespException {
         call.send(
-                Request.builder(Verb.COUNT).option(Option.SLOT, slot(call)),
+                ScanRequest.of(Verb.COUNT, Output.PLAIN).with(Scope.ofSlot(slot(call))).toBuilder(),
                 ReplyHandlers.integer("keys"));
     }
 
@@ -176,11 +175,12 @@ public final class ScanCommands {
             call.reply(out -> out.array(0));
             return;
         }
-        Request.Builder keys = Request.builder(Verb.SCAN)
-                .option(Option.PACKED)
-                .option(Option.SLOT, slot)
-                .option(Option.LIMIT, Math.min(count, COUNT_MAX));
-        call.send(keys, ReplyHandlers.single((reply, out) -> writeKeys(keys(reply), out)));
+        ScanRequest keys = ScanRequest.of(Verb.SCAN, Output.PACKED)
+                .with(Scope.ofSlot(slot))
+                .withLimit(Math.min(count, COUNT_MAX));
+        call.send(
+                keys.toBuilder(),
+                ReplyHandlers.single((reply, out) -> writeKeys(keys(reply), out)));
     }
 
     private static long slot(Call call) throws RespException {

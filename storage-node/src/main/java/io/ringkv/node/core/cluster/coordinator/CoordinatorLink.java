@@ -18,6 +18,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.RepeatedLogFilter;
+import io.ringkv.protocol.request.NodeRegistration;
 
 import org.jspecify.annotations.Nullable;
 
@@ -167,10 +168,10 @@ public final class CoordinatorLink {
         registrationInFlight = !admitted;
         network.request(
                 connection,
-                Peers.hello(config, CoordinatorRedirect.ANY_COORDINATOR)
+                Peers.hello(config, CoordinatorRedirect.ANY_COORDINATOR).toBuilder()
                         .tag(Peers.HELLO_TAG)
                         .build());
-        send(register(), this::onRegistrationReply);
+        send(registration().toBuilder(), this::onRegistrationReply);
         send(Request.builder(Verb.SUBSCRIBE_VIEW), this::onViewReply);
     }
 
@@ -191,20 +192,21 @@ public final class CoordinatorLink {
         return fromThisNode(verb).option(Option.INCARNATION, config.incarnation());
     }
 
-    private Request.Builder register() {
-        Request.Builder register = fromThisIncarnation(Verb.REGISTER_NODE)
-                .option(Option.PREVIOUS, config.previous())
-                .option(Option.DATA_ID, config.dataId())
-                .option(Option.STORE, config.health().wireName())
-                .option(Option.EPOCH, Math.max(config.savedEpoch(), views.epoch()))
-                .option(Option.WEIGHT, config.weight());
-        if (!config.zone().isEmpty()) {
-            register.option(Option.ZONE, config.zone());
-        }
-        if (!views.clusterId().isEmpty()) {
-            register.option(Option.CLUSTER, views.clusterId());
-        }
-        return register.argument(config.host()).argument(Integer.toString(config.port()));
+    private NodeRegistration registration() {
+        NodeRegistration.Directory directory = new NodeRegistration.Directory(
+                config.dataId(),
+                views.clusterId().isEmpty() ? null : views.clusterId(),
+                Math.max(config.savedEpoch(), views.epoch()),
+                config.previous(),
+                config.health().wireName());
+        return new NodeRegistration(
+                config.id(),
+                config.incarnation(),
+                config.host(),
+                config.port(),
+                config.zone(),
+                config.weight(),
+                directory);
     }
 
     public void reply(long now, Reply reply) {

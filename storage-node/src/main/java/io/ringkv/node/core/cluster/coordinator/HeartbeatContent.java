@@ -3,15 +3,14 @@ package io.ringkv.node.core.cluster.coordinator;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.request.Heartbeat;
 import io.ringkv.protocol.view.ShardLoad;
+import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SuspectScope;
 
-import java.util.EnumMap;
-import java.util.Map;
+import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -22,13 +21,14 @@ public final class HeartbeatContent {
             long writes,
             SuspectScope suspectScope,
             boolean diskFull,
-            byte[] laggingSlots,
+            SlotSet laggingSlots,
             ShardLoad load) {}
 
     private final NodeConfig config;
     private final DurableView views;
     private final Supplier<Health> health;
-    private final Map<Option, Supplier<String>> unreachableNodes = new EnumMap<>(Option.class);
+    private Supplier<List<String>> suspects = List::of;
+    private Supplier<List<String>> unconnected = List::of;
     private LongSupplier writes = () -> 0;
     private LongSupplier users = () -> 0;
     private long reportedWrites;
@@ -42,13 +42,11 @@ public final class HeartbeatContent {
         this.health = health;
     }
 
-    /**
-     * Adds an option to every heartbeat with the nodes that this node cannot reach.
-     *
-     * @param ids returns comma-separated ids; empty for none
-     */
-    public void addOption(Option option, Supplier<String> ids) {
-        unreachableNodes.put(option, ids);
+    /** Sets the sources of the nodes that this node cannot reach. */
+    public void reportUnreachable(
+            Supplier<List<String>> byGossip, Supplier<List<String>> withoutConnection) {
+        suspects = byGossip;
+        unconnected = withoutConnection;
     }
 
     /**
@@ -84,45 +82,27 @@ public final class HeartbeatContent {
     Request.Builder next() {
         Health state = health.get();
         reportedWrites = state.writes;
-        Request.Builder heartbeat = Request.builder(Verb.HEARTBEAT)
-                .option(Option.NODE, config.id())
-                .option(Option.INCARNATION, config.incarnation())
-                .option(Option.EPOCH, views.epoch())
-                .option(Option.WRITES, state.writes)
-                .option(Option.STORE, state.suspectScope.word());
-        if (coordinatorFormat > 0) {
-            // A coordinator of version 0.1.0 would refuse the options.
-            heartbeat.option(Option.FORMAT, Formats.NEWEST);
-            heartbeat.option(Option.CLUSTER_PORT, config.clusterPort());
-            heartbeat.option(Option.USERS, Math.max(0, users.getAsLong()));
-        }
-        if (config.shards() > 1 && coordinatorFormat >= Formats.SHARDS) {
-            heartbeat.option(Option.SHARDS, config.shards());
-        }
-        if (config.sentinelPort() != 0 && coordinatorFormat >= Formats.SENTINELS) {
-            heartbeat.option(Option.SENTINEL_PORT, config.sentinelPort());
-        }
-        if (config.replicaPort() != 0 && coordinatorFormat >= Formats.REPLICA_PORTS) {
-            heartbeat.option(Option.REPLICA_PORT, config.replicaPort());
-        }
-        if (clientCapacity > 0 && coordinatorFormat >= Formats.CLIENT_CAPACITY) {
-            heartbeat.option(Option.CLIENT_CAPACITY, clientCapacity);
-        }
-        if (coordinatorFormat >= Formats.COLOCATION) {
-            state.load.addTo(heartbeat);
-        }
-        if (leaving || state.diskFull) {
-            heartbeat.option(Option.SICK, leaving ? "leaving" : "disk-full");
-        }
-        unreachableNodes.forEach((option, ids) -> {
-            String all = ids.get();
-            if (!all.isEmpty()) {
-                heartbeat.option(option, all);
-            }
-        });
-        if (state.laggingSlots.length > 0) {
-            heartbeat.value(state.laggingSlots);
-        }
-        return heartbeat;
+        String unhealthyReason = leaving ? "leaving" : state.diskFull ? "disk-full" : null;
+        Heartbeat.Report report = new Heartbeat.Report(
+                config.id(),
+                config.incarnation(),
+                views.epoch(),
+                state.writes,
+                Math.max(0, users.getAsLong()),
+                new Heartbeat.Setup(
+                        Formats.NEWEST,
+                        config.shards(),
+                        config.clusterPort(),
+                        config.sentinelPort(),
+                        config.replicaPort(),
+                        clientCapacity),
+                new Heartbeat.Health(
+                        state.suspectScope,
+                        unhealthyReason,
+                        suspects.get(),
+                        unconnected.get(),
+                        state.laggingSlots),
+                state.load);
+        return report.toBuilder(coordinatorFormat);
     }
 }

@@ -5,12 +5,10 @@ import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.cluster.peer.SilenceTimeout;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.ClientActor;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.request.Heartbeat;
 import io.ringkv.protocol.view.View;
 
 import java.util.function.LongSupplier;
@@ -81,18 +79,16 @@ public final class Pulse implements ClientActor {
         lastReceivedAt = now;
         network.request(
                 connection,
-                Peers.hello(config, CoordinatorRedirect.ANY_COORDINATOR).build());
+                Peers.hello(config, CoordinatorRedirect.ANY_COORDINATOR).toBuilder()
+                        .build());
     }
 
     private void beat(long now) {
         lastBeat = now;
         network.request(
                 connection,
-                Request.builder(Verb.HEARTBEAT)
-                        .option(Option.NODE, config.id())
-                        .option(Option.INCARNATION, config.incarnation())
-                        .option(Option.TURN_AGE, turnAgeNanos.getAsLong() / 1_000_000 + "ms")
-                        .build());
+                new Heartbeat.Pulse(config.id(), config.incarnation(), turnAgeNanos.getAsLong())
+                        .toRequest());
     }
 
     /** Errors other than NOT_LEADER are ignored, because a node that is not registered yet keeps sending heartbeats. */

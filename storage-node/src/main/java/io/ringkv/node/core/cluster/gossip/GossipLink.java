@@ -92,10 +92,10 @@ public final class GossipLink implements Gossip.Transport, DurableView.Listener,
         }
     }
 
-    /** Returns the suspects for a heartbeat, as comma-separated ids; empty for none. */
-    public String suspects() {
+    /** Returns the suspects for a heartbeat. */
+    public List<String> suspects() {
         List<String> all = gossip.suspects();
-        return String.join(",", all.subList(0, Math.min(all.size(), SUSPECTS_MAX)));
+        return all.subList(0, Math.min(all.size(), SUSPECTS_MAX));
     }
 
     /** Whether some node could reach this one neither directly nor through others. */

@@ -2,9 +2,8 @@ package io.ringkv.node.core.cluster.peer;
 
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
+import io.ringkv.protocol.request.Hello;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +30,8 @@ public final class CoordinatorRedirect {
         this.coordinator = coordinator;
     }
 
-    boolean isForCoordinator(Request hello) {
-        return ANY_COORDINATOR.equals(hello.option(Option.TO))
-                && !ANY_COORDINATOR.equals(config.id());
+    boolean isForCoordinator(Hello hello) {
+        return ANY_COORDINATOR.equals(hello.to()) && !ANY_COORDINATOR.equals(config.id());
     }
 
     Reply redirect() {

@@ -4,11 +4,10 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.ClusterSecret;
 import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.request.Hello;
 import io.ringkv.protocol.view.Member;
 
 import org.jspecify.annotations.Nullable;
@@ -92,8 +91,8 @@ public final class Handshakes {
         return coordinators.contains(connection);
     }
 
-    public void hello(long now, long connection, long sequence, Request request) {
-        if (!ClusterSecret.isFromServer(request)) {
+    public void hello(long now, long connection, long sequence, Hello request) {
+        if (!request.isFromServer()) {
             network.sendReply(connection, sequence, clientReply(now, connection, request));
             return;
         }
@@ -105,8 +104,8 @@ public final class Handshakes {
             network.sendReply(connection, sequence, refusal);
             return;
         }
-        if ("node".equals(request.option(Option.ROLE))) {
-            node(connection, request);
+        if (request.node() != null) {
+            node(connection, request.node());
         } else {
             coordinators.add(connection);
         }
@@ -122,15 +121,15 @@ public final class Handshakes {
                         .with("epoch", views.epoch()));
     }
 
-    private Reply clientReply(long now, long connection, Request request) {
-        String cluster = request.option(Option.CLUSTER);
+    private Reply clientReply(long now, long connection, Hello request) {
+        String cluster = request.cluster();
         if (cluster != null && !cluster.equals(views.view().clusterId()) && views.epoch() > 0) {
             return Reply.error(
                     ErrorCode.WRONG_CLUSTER,
                     "this node belongs to cluster " + views.view().clusterId()
                             + "; check the address");
         }
-        if (request.has(Option.OOO)) {
+        if (request.outOfOrder()) {
             network.allowOutOfOrderReplies(connection);
         }
         Limits limits = config.bounds().limits();
@@ -150,14 +149,14 @@ public final class Handshakes {
                 .with("string", config.bounds().strings(views.view().format()).lengthMax());
     }
 
-    private @Nullable Reply refusal(long connection, Request request) {
-        String cluster = request.option(Option.CLUSTER);
+    private @Nullable Reply refusal(long connection, Hello request) {
+        String cluster = request.cluster();
         String ownCluster = views.epoch() > 0 ? views.view().clusterId() : config.clusterId();
         if (cluster != null && !ownCluster.isEmpty() && !cluster.equals(ownCluster)) {
             return Reply.error(
                     ErrorCode.WRONG_CLUSTER, "this node belongs to cluster " + ownCluster);
         }
-        String to = request.option(Option.TO);
+        String to = request.to();
         if (to != null && !to.equals(config.id()) && !redirect.isForCoordinator(request)) {
             return Reply.error(
                     ErrorCode.WRONG_CLUSTER,
@@ -166,7 +165,7 @@ public final class Handshakes {
                             + " advertises");
         }
         ClusterSecret secret = new ClusterSecret(config.secret());
-        return secret.admits(request.option(Option.TOKEN), loopback.contains(connection))
+        return secret.admits(request.token(), loopback.contains(connection))
                 ? rejectDuplicateNode(request)
                 : secret.refusal();
     }
@@ -177,25 +176,22 @@ public final class Handshakes {
      * coordinator's directory was copied. A normal restart is rejected only briefly, because the cluster soon learns of
      * it or the earlier incarnation stops responding.
      */
-    private @Nullable Reply rejectDuplicateNode(Request request) {
-        String id = request.option(Option.NODE);
-        Member other = id == null
-                ? null
-                : peers.otherIncarnationOf(id, request.longOption(Option.INCARNATION, 0));
+    private @Nullable Reply rejectDuplicateNode(Hello request) {
+        Hello.Sender node = request.node();
+        Member other =
+                node == null ? null : peers.otherIncarnationOf(node.id(), node.incarnation());
         return other == null
                 ? null
                 : Reply.error(
                         ErrorCode.STARTING,
-                        id + " runs at " + other.address()
+                        other.id() + " runs at " + other.address()
                                 + ", and this is a second process with its id: a copy of its data directory may"
                                 + " not join. Stop one of the two; a restart is admitted within"
                                 + " seconds");
     }
 
-    private void node(long connection, Request request) {
-        String id = request.option(Option.NODE);
-        InboundPeer inboundPeer = new InboundPeer(
-                id == null ? "" : id, request.longOption(Option.INCARNATION, 0), connection);
+    private void node(long connection, Hello.Sender node) {
+        InboundPeer inboundPeer = new InboundPeer(node.id(), node.incarnation(), connection);
         InboundPeer older = newestByNode.put(inboundPeer.node(), inboundPeer);
         if (older != null) {
             older.supersede();

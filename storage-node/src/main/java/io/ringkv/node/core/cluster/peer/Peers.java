@@ -5,14 +5,12 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.port.Journal;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.RepeatedLogFilter;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.protocol.request.Hello;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
@@ -25,7 +23,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /**
@@ -112,11 +109,11 @@ public final class Peers implements DurableView.Listener, StatsSource {
     }
 
     /**
-     * Returns the comma-separated ids of the members that are UP but unreachable; {@code *} if the list is too long
+     * Returns the ids of the members that are UP but unreachable; {@code *} if the list is too long
      * for a line.
      */
-    public String unconnected() {
-        StringJoiner ids = new StringJoiner(",");
+    public List<String> unconnected() {
+        List<String> ids = new ArrayList<>();
         for (Member member : views.view().members()) {
             boolean isMissing = member.isUp()
                     && !member.id().equals(config.id())
@@ -125,7 +122,7 @@ public final class Peers implements DurableView.Listener, StatsSource {
                 ids.add(member.id());
             }
         }
-        return ids.length() > UNCONNECTED_CHARS_MAX ? "*" : ids.toString();
+        return String.join(",", ids).length() > UNCONNECTED_CHARS_MAX ? List.of("*") : ids;
     }
 
     /** Returns the lowest limit of all peers. Any of them may have to take a message, as the client's node or after a failover. */
@@ -194,8 +191,7 @@ public final class Peers implements DurableView.Listener, StatsSource {
     public void connected(long connection) {
         Peer peer = byConnection.get(connection);
         if (peer != null) {
-            peer.sendOneWay(hello(config, peer.id())
-                    .option(Option.CLUSTER, views.view().clusterId())
+            peer.sendOneWay(hello(config, peer.id()).in(views.view().clusterId()).toBuilder()
                     .tag(HELLO_TAG)
                     .build());
         }
@@ -203,16 +199,10 @@ public final class Peers implements DurableView.Listener, StatsSource {
 
     public static final String HELLO_TAG = "h";
 
-    /** Builds a node's HELLO. It carries both node ids and this node's incarnation, once for the whole connection. */
-    public static Request.Builder hello(NodeConfig config, String to) {
-        Request.Builder hello = Request.builder(Verb.HELLO)
-                .option(Option.ROLE, "node")
-                .option(Option.NODE, config.id())
-                .option(Option.TO, to)
-                .option(Option.INCARNATION, config.incarnation())
-                .option(Option.DATA_ID, config.dataId())
-                .argument("1");
-        return config.secret().isEmpty() ? hello : hello.option(Option.TOKEN, config.secret());
+    /** Returns the HELLO of this node to another server. */
+    public static Hello hello(NodeConfig config, String to) {
+        Hello.Sender self = new Hello.Sender(config.id(), config.incarnation(), config.dataId());
+        return Hello.ofNode(self, config.secret()).to(to);
     }
 
     public void onHelloReply(long now, Peer peer, Reply reply) {

@@ -17,20 +17,16 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.request.OptionWriter;
 import io.ringkv.redis.session.ScriptReport;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Locale;
 
 /** Writes a typed request in the text protocol again, as its client could have sent it. */
 public final class TextRequests {
-    private final Request.Builder text;
 
-    private TextRequests(Request.Builder text) {
-        this.text = text;
-    }
+    private TextRequests() {}
 
     /** Returns the request as a peer of this format would get it, without the {@link NodeOptions}. */
     public static Request of(DataRequest request, Forwarded header, int format) {
@@ -45,7 +41,7 @@ public final class TextRequests {
         Route route = request.route();
         Origin origin = request.origin();
         return of(request.action(), format)
-                .number(Option.DB, route.database() == 0 ? -1 : route.database())
+                .positive(Option.DB, route.database())
                 .value(
                         Option.LEVEL,
                         route.level() == Level.QUORUM
@@ -59,16 +55,16 @@ public final class TextRequests {
                 .number(Option.SETTLED, request.settled())
                 .value(Option.TRACE, origin.trace())
                 .flag(Option.NO_TOUCH, !origin.touchesKeys())
-                .text;
+                .builder();
     }
 
-    private static TextRequests of(Action action, int format) {
+    private static OptionWriter of(Action action, int format) {
         if (action instanceof VerbAction verb) {
             return ofVerb(verb);
         }
         if (action instanceof CommandAction command) {
-            return new TextRequests(Request.call(command.args()).toBuilder())
-                    .resp3(command.resp3())
+            return new OptionWriter(Request.call(command.args()).toBuilder())
+                    .number(Option.RESP, command.resp3() ? 3 : -1)
                     .value(Option.CURSOR, command.cursor());
         }
         if (action instanceof ScriptAction script) {
@@ -76,15 +72,15 @@ public final class TextRequests {
         }
         BatchAction batch = (BatchAction) action;
         List<Request> parts = batch.parts().stream()
-                .map(part -> of(part, format).text.build())
+                .map(part -> of(part, format).builder().build())
                 .toList();
-        return new TextRequests(Request.builder(Verb.BATCH).parts(parts))
+        return new OptionWriter(Request.builder(Verb.BATCH).parts(parts))
                 .flag(Option.EACH, batch.mode() == BatchAction.Mode.EACH)
                 .flag(Option.FLUSH, batch.isFlush())
                 .flag(Option.ALL_DATABASES, batch.mode() == BatchAction.Mode.FLUSH_ALL);
     }
 
-    private static TextRequests ofVerb(VerbAction action) {
+    private static OptionWriter ofVerb(VerbAction action) {
         Request.Builder verb = Request.builder(action.verb()).argument(action.key());
         if (action.verb().hasDestination()) {
             verb.argument(action.operand());
@@ -92,7 +88,7 @@ public final class TextRequests {
             verb.value(action.operand());
         }
         VerbOptions options = action.options();
-        return new TextRequests(verb)
+        return new OptionWriter(verb)
                 .value(Option.IF, options.condition().text())
                 .flag(Option.GET, options.returnsOldValue())
                 .flag(Option.KEEP_TTL, options.keepsTtl())
@@ -104,13 +100,13 @@ public final class TextRequests {
                 .value(Option.SINCE, options.since());
     }
 
-    private static TextRequests ofScript(ScriptAction script, int format) {
+    private static OptionWriter ofScript(ScriptAction script, int format) {
         ScriptOptions options = script.options();
         Permissions permissions = script.permissions();
-        return new TextRequests(Request.builder(Verb.EVAL)
+        return new OptionWriter(Request.builder(Verb.EVAL)
                         .argument(script.key())
                         .parsedValue(script.call()))
-                .resp3(options.resp3())
+                .number(Option.RESP, options.resp3() ? 3 : -1)
                 .flag(Option.READ_ONLY, options.readOnly())
                 .flag(
                         Option.READ_KEYS,
@@ -123,28 +119,5 @@ public final class TextRequests {
                                 : options.report().text())
                 .value(Option.RIGHTS, permissions == null ? null : permissions.rules())
                 .value(Option.PINNED, script.pinnedDigest());
-    }
-
-    private TextRequests resp3(boolean isResp3) {
-        return number(Option.RESP, isResp3 ? 3 : -1);
-    }
-
-    private TextRequests flag(Option option, boolean isSet) {
-        if (isSet) {
-            text.option(option);
-        }
-        return this;
-    }
-
-    /** Leaves out a negative number. */
-    private TextRequests number(Option option, long number) {
-        return number < 0 ? this : value(option, number);
-    }
-
-    private TextRequests value(Option option, @Nullable Object value) {
-        if (value != null) {
-            text.option(option, value.toString());
-        }
-        return this;
     }
 }

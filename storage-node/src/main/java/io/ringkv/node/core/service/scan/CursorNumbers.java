@@ -2,9 +2,8 @@ package io.ringkv.node.core.service.scan;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.storage.rows.ScanCursor;
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.keys.KeyText;
+import io.ringkv.protocol.request.ScanRequest;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,16 +22,16 @@ final class CursorNumbers {
     private final Map<Long, byte[]> keys = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
 
-    static boolean hasNumericCursor(Request request) {
-        String cursor = request.option(Option.CURSOR);
+    static boolean hasNumericCursor(ScanRequest request) {
+        String cursor = request.page().cursor();
         return cursor != null
                 && !cursor.isEmpty()
                 && cursor.charAt(0) == KeyText.NUMERIC_CURSOR_PREFIX;
     }
 
     /** Returns 0 for the start of a scan, and for a request whose cursor is not numeric. */
-    static long numberIn(Request request) {
-        String cursor = request.option(Option.CURSOR);
+    static long numberIn(ScanRequest request) {
+        String cursor = request.page().cursor();
         if (cursor == null || !hasNumericCursor(request)) {
             return 0;
         }
@@ -58,8 +57,8 @@ final class CursorNumbers {
     }
 
     /** Returns the key after which the search for the number resumes; null to start at the first key. */
-    static byte @Nullable [] resumeKeyIn(Request request) {
-        String cursor = String.valueOf(request.option(Option.CURSOR));
+    static byte @Nullable [] resumeKeyIn(ScanRequest request) {
+        String cursor = String.valueOf(request.page().cursor());
         int end = cursor.indexOf(KeyText.NUMERIC_CURSOR_PREFIX, 1);
         return end < 0 ? null : KeyText.parse(cursor.substring(end + 1));
     }

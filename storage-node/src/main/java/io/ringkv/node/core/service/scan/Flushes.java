@@ -1,17 +1,16 @@
 package io.ringkv.node.core.service.scan;
 
-import io.ringkv.node.core.request.codec.RequestParser;
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.BatchAction;
 import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Origin;
 import io.ringkv.node.core.request.model.Route;
+import io.ringkv.node.core.request.model.Timeout;
 import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.request.ScanRequest;
 
 import java.util.List;
 
@@ -25,12 +24,12 @@ public final class Flushes {
     private Flushes() {}
 
     /** Whether a client's request deletes all keys of a database. */
-    static boolean isFlush(Request request) {
+    static boolean isFlush(ScanRequest request) {
         return request.verb() == Verb.DELETE_ALL
-                && !request.has(Option.SLOT)
-                && !request.has(Option.CURSOR)
-                && !request.has(Option.FORWARDED)
-                && request.arguments().stream().allMatch(prefix -> prefix.length == 0);
+                && !request.scope().hasSlot()
+                && request.page().cursor() == null
+                && !request.header().isForwarded()
+                && request.filter().bounds().stream().allMatch(prefix -> prefix.length == 0);
     }
 
     /** Whether the batch, or one of its commands, deletes all keys of a database. */
@@ -40,20 +39,20 @@ public final class Flushes {
                         && COMMANDS.contains(command.args().name()));
     }
 
-    public static boolean needsTransaction(Request request, int format) {
+    public static boolean needsTransaction(ScanRequest request, int format) {
         return isFlush(request)
                 && format >= Formats.FLUSH_MARKS
-                && (request.database() == 0 || request.has(Option.ALL_DATABASES))
-                && !request.has(Option.OWN);
+                && (request.database() == 0 || request.scope().allDatabases())
+                && !request.scope().onlyThisNode();
     }
 
-    public static DataRequest transactionOf(Request request) {
-        BatchAction.Mode mode = request.has(Option.ALL_DATABASES)
+    public static DataRequest transactionOf(ScanRequest request) {
+        BatchAction.Mode mode = request.scope().allDatabases()
                 ? BatchAction.Mode.FLUSH_ALL
                 : BatchAction.Mode.FLUSH_DATABASE;
         Route route = Route.DEFAULT
                 .with(Route.Scope.CROSS_SLOT)
-                .with(RequestParser.routeOf(request).timeout());
+                .with(Timeout.of(request.header().timeoutNanos()));
         return new DataRequest(new BatchAction(List.of(FIRST_KEY), mode), route, Origin.DEFAULT);
     }
 }

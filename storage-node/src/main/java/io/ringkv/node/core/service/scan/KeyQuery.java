@@ -2,13 +2,12 @@ package io.ringkv.node.core.service.scan;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.Glob;
 import io.ringkv.protocol.keys.KeyRange;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.request.ScanRequest;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +37,9 @@ record KeyQuery(
     private static final byte[] NO_PREFIX = {};
 
     /** @throws IllegalArgumentException with the error message for the client */
-    static KeyQuery of(Request request) {
-        List<byte[]> arguments = request.arguments();
-        boolean isRange = request.has(Option.RANGE);
+    static KeyQuery of(ScanRequest request) {
+        List<byte[]> arguments = request.filter().bounds();
+        boolean isRange = request.filter().isRange();
         if (isRange != (arguments.size() == 2)) {
             throw new IllegalArgumentException(
                     isRange
@@ -48,7 +47,7 @@ record KeyQuery(
                             : "two keys need --range; a prefix is one word");
         }
         Glob match = null;
-        String pattern = request.option(Option.MATCH);
+        String pattern = request.filter().pattern();
         byte[] prefix = isRange || arguments.isEmpty() ? NO_PREFIX : arguments.get(0);
         if (pattern != null) {
             byte[] text = KeyText.parse(pattern);
@@ -69,16 +68,16 @@ record KeyQuery(
                 match,
                 typeOf(request),
                 slotOf(request),
-                request.has(Option.REVERSE),
-                request.has(Option.VALUES),
+                request.page().backwards(),
+                request.output().values(),
                 request.verb() == Verb.DELETE_ALL);
         byte[] cursor = cursorOf(request);
         return cursor == null ? query : query.resumeAfter(cursor);
     }
 
     /** Returns the key after which the scan resumes; null at the start of a scan, and for a numeric cursor. */
-    static byte @Nullable [] cursorOf(Request request) {
-        String cursor = request.option(Option.CURSOR);
+    static byte @Nullable [] cursorOf(ScanRequest request) {
+        String cursor = request.page().cursor();
         return cursor == null
                         || cursor.isEmpty()
                         || cursor.charAt(0) == KeyText.NUMERIC_CURSOR_PREFIX
@@ -126,8 +125,8 @@ record KeyQuery(
         return values || deletes || type != null;
     }
 
-    private static @Nullable ValueType typeOf(Request request) {
-        String name = request.option(Option.TYPE);
+    private static @Nullable ValueType typeOf(ScanRequest request) {
+        String name = request.filter().type();
         return name == null ? null : ValueType.named(name);
     }
 
@@ -140,14 +139,14 @@ record KeyQuery(
     }
 
     /** Returns the slot that the request names, or that of its database; -1 for all slots of database 0. */
-    static int slotOf(Request request) {
+    static int slotOf(ScanRequest request) {
         if (request.database() > 0) {
-            if (request.has(Option.SLOT)) {
+            if (request.scope().hasSlot()) {
                 throw new IllegalArgumentException("only database 0 has several slots");
             }
             return Slots.ofDatabase(request.database());
         }
-        long slot = request.longOption(Option.SLOT, -1);
+        long slot = request.scope().slot();
         if (slot >= Slots.COUNT) {
             throw new IllegalArgumentException("slots are 0 to " + (Slots.COUNT - 1));
         }

@@ -9,10 +9,9 @@ import io.ringkv.node.core.replication.recovery.PrimaryRoles;
 import io.ringkv.node.core.storage.rows.ScanCursor;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.request.ScanRequest;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -59,15 +58,15 @@ final class LocalScanHandler {
     }
 
     /** The keys of a committed transaction may still be in its intents. */
-    void request(long now, Request request, Consumer<Reply> onReply) {
-        long deadline = now + request.nanosOption(Option.TIMEOUT, 1_000_000_000L);
+    void request(long now, ScanRequest request, Consumer<Reply> onReply) {
+        long deadline = now + request.header().timeoutOr(1_000_000_000L);
         requests.intents.whenNone(
                 now, deadline, at -> execute(at, deadline, request, onReply), onReply);
     }
 
     /** Both nodes must have the same view. Otherwise a slot might be covered by no node, or by two. */
-    private void execute(long now, long deadline, Request request, Consumer<Reply> onReply) {
-        long epoch = request.longOption(Option.EPOCH, -1);
+    private void execute(long now, long deadline, ScanRequest request, Consumer<Reply> onReply) {
+        long epoch = request.header().epoch();
         if (epoch != views.epoch()) {
             onReply.accept(
                     Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again")
@@ -104,7 +103,7 @@ final class LocalScanHandler {
         readBarrier.add(now, deadline, scan(now, request, deferred).toReply(), deferred::complete);
     }
 
-    private Reply resolve(long cursor, Request request) {
+    private Reply resolve(long cursor, ScanRequest request) {
         byte[] issuedFor = cursorNumbers.keyOf(cursor);
         int slot = ScanCursor.slotOf(cursor, request.database());
         return issuedFor == null && roleTable.of(slot) != null
@@ -113,15 +112,15 @@ final class LocalScanHandler {
     }
 
     private void awaitSyncs(
-            long deadline, Request request, Reply confirmation, Consumer<Reply> onReply) {
+            long deadline, ScanRequest request, Reply confirmation, Consumer<Reply> onReply) {
         if (confirmation.isError()) {
             onReply.accept(confirmation);
         } else {
-            syncWaits.add(roles.all(), request.longOption(Option.COUNT, 0), deadline, onReply);
+            syncWaits.add(roles.all(), request.replicas(), deadline, onReply);
         }
     }
 
-    private PartialScan scan(long now, Request request, DeferredExpiries deferred) {
+    private PartialScan scan(long now, ScanRequest request, DeferredExpiries deferred) {
         KeyQuery query = KeyQuery.of(request);
         Stream<PrimaryRole> withKeys = rolesOf(query.onlySlot()).stream()
                 .filter(role -> Slots.databaseOf(role.slotNumber()) == query.database()
@@ -130,7 +129,7 @@ final class LocalScanHandler {
             return new PartialScan(
                     List.of(), null, requests.writes.internal.flush(withKeys.toList()));
         }
-        long limit = Math.min(LIMIT_MAX, request.longOption(Option.LIMIT, LIMIT_MAX));
+        long limit = Math.min(LIMIT_MAX, request.page().limitOr(LIMIT_MAX));
         // The key list of an empty database may still have millions of flushed keys.
         return withKeys.findFirst().isEmpty()
                 ? new PartialScan(List.of(), null, 0)
@@ -143,7 +142,7 @@ final class LocalScanHandler {
         return slot < 0 ? roles.all() : role == null ? List.of() : List.of(role);
     }
 
-    private Reply count(long now, Request request) {
+    private Reply count(long now, ScanRequest request) {
         int slot = KeyQuery.slotOf(request);
         List<PrimaryRole> selected = rolesOf(slot);
         KeyCounts counts = new KeyCounts();
@@ -153,13 +152,13 @@ final class LocalScanHandler {
             int database = slot < 0 ? Slots.databaseOf(role.slotNumber()) : 0;
             long stored = role.slot().counts().keys();
             counts.add(database, stored);
-            if (stored > 0 && request.has(Option.SAMPLE) && database == 0) {
+            if (stored > 0 && request.output().sample() && database == 0) {
                 ofDatabase0.add(role);
-            } else if (stored > 0 && request.has(Option.SAMPLE)) {
+            } else if (stored > 0 && request.output().sample()) {
                 samples.expiries(now, List.of(role)).addTo(counts, database);
             }
         }
-        if (request.has(Option.PACKED)) {
+        if (request.output().packed()) {
             BitSet withKeys = new BitSet();
             selected.forEach(
                     role -> withKeys.set(role.slotNumber(), role.slot().counts().keys() > 0));

@@ -14,13 +14,12 @@ import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.protocol.request.ScanRequest;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -83,12 +82,16 @@ public final class Scans {
                 syncWaits,
                 requests,
                 cursorNumbers);
-        primaries = new Primaries(config, views, peers, local::request);
+        primaries = new Primaries(
+                config,
+                views,
+                peers,
+                (now, part, onReply) -> local.request(now, ScanRequest.of(part), onReply));
     }
 
     /** @param onFlushed runs once a client's {@code DELETE_ALL} has emptied a database */
     public void request(
-            long now, long connection, long sequence, Request request, Runnable onFlushed) {
+            long now, long connection, long sequence, ScanRequest request, Runnable onFlushed) {
         start(now, connection, request, reply -> {
             if (reply.isOk() && Flushes.isFlush(request)) {
                 onFlushed.run();
@@ -97,16 +100,16 @@ public final class Scans {
         });
     }
 
-    private void start(long now, long connection, Request request, Consumer<Reply> respond) {
-        Reply formatError = requests.formatError(request);
+    private void start(long now, long connection, ScanRequest request, Consumer<Reply> respond) {
+        Reply formatError = requests.formatError(request.toBuilder().build());
         if (formatError != null) {
             respond.accept(formatError);
             return;
         }
         try {
-            if (request.has(Option.FORWARDED)) {
+            if (request.header().isForwarded()) {
                 local.request(now, request, respond);
-            } else if (request.has(Option.ALL_DATABASES)) {
+            } else if (request.scope().allDatabases()) {
                 deleteInEachDatabase(now, connection, request, respond);
             } else if (pending.size() >= PENDING_MAX) {
                 respond.accept(Reply.error(
@@ -122,17 +125,13 @@ public final class Scans {
     }
 
     private void deleteInEachDatabase(
-            long now, long connection, Request request, Consumer<Reply> respond) {
-        if (request.has(Option.SLOT)) {
+            long now, long connection, ScanRequest request, Consumer<Reply> respond) {
+        if (request.scope().hasSlot()) {
             throw new IllegalArgumentException("only database 0 has several slots");
         }
         List<Reply> replies = new ArrayList<>();
         for (int database = 0; database < Slots.DATABASES; database++) {
-            Request part = request.toBuilder()
-                    .without(Option.ALL_DATABASES)
-                    .option(Option.DB, database)
-                    .build();
-            start(now, connection, part, reply -> {
+            start(now, connection, request.in(database), reply -> {
                 replies.add(reply);
                 if (replies.size() == Slots.DATABASES) {
                     respond.accept(ScatterGatherScan.sumOfDeletes(replies));
@@ -142,12 +141,12 @@ public final class Scans {
     }
 
     /** Starts a request of this node itself. */
-    public void start(long now, Request request, Consumer<Reply> respond) {
+    public void start(long now, ScanRequest request, Consumer<Reply> respond) {
         start(now, OperationReplies.LOCAL, request, respond);
     }
 
-    private ScatterGatherRequest newRequest(long now, Request request) {
-        long timeout = request.nanosOption(Option.TIMEOUT, config.timing().requestTimeoutNanos());
+    private ScatterGatherRequest newRequest(long now, ScanRequest request) {
+        long timeout = request.header().timeoutOr(config.timing().requestTimeoutNanos());
         return switch (request.verb()) {
             case COUNT -> new ScatterGatherCount(primaries, random, request, now + timeout);
             case WAIT_SYNC -> new ScatterGatherSync(primaries, request, now + timeout);

@@ -1,8 +1,7 @@
 package io.ringkv.node.core.service.scan;
 
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
+import io.ringkv.protocol.request.ScanRequest;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +15,7 @@ final class ScatterGatherCount extends ScatterGatherRequest {
     private final int slot;
 
     ScatterGatherCount(
-            Primaries primaries, RandomGenerator random, Request request, long deadline) {
+            Primaries primaries, RandomGenerator random, ScanRequest request, long deadline) {
         super(primaries, request, deadline);
         this.random = random;
         this.slot = KeyQuery.slotOf(request);
@@ -27,11 +26,11 @@ final class ScatterGatherCount extends ScatterGatherRequest {
         if (slot >= 0) {
             return primaries.of(slot);
         }
-        return request.has(Option.OWN) ? primaries.ofThisNode() : primaries.all();
+        return request.scope().onlyThisNode() ? primaries.ofThisNode() : primaries.all();
     }
 
     @Override
-    Request.Builder subRequest(Request.Builder part, int nodes) {
+    ScanRequest subRequest(ScanRequest part, int nodes) {
         return part;
     }
 
@@ -44,7 +43,7 @@ final class ScatterGatherCount extends ScatterGatherRequest {
     Reply merge(List<Reply> parts) {
         KeyCounts counts = new KeyCounts();
         parts.forEach(counts::add);
-        if (request.has(Option.PACKED)) {
+        if (request.output().packed()) {
             BitSet withKeys = new BitSet();
             parts.forEach(part -> withKeys.or(KeyCounts.slotsOf(part)));
             return counts.toReply().withBlock(withKeys.toByteArray());

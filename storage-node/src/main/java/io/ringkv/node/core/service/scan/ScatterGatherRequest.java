@@ -3,9 +3,9 @@ package io.ringkv.node.core.service.scan;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.request.ScanRequest;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,7 @@ abstract class ScatterGatherRequest {
     }
 
     final Primaries primaries;
-    final Request request;
+    final ScanRequest request;
     private final long deadline;
     private final List<Reply> replies = new ArrayList<>();
     private State state = State.READY;
@@ -38,7 +38,7 @@ abstract class ScatterGatherRequest {
     private @Nullable Reply error;
     private @Nullable Reply result;
 
-    ScatterGatherRequest(Primaries primaries, Request request, long deadline) {
+    ScatterGatherRequest(Primaries primaries, ScanRequest request, long deadline) {
         this.primaries = primaries;
         this.request = request;
         this.deadline = deadline;
@@ -48,7 +48,7 @@ abstract class ScatterGatherRequest {
     abstract List<String> targets();
 
     /** Completes the request that the next round sends to each node. */
-    abstract Request.Builder subRequest(Request.Builder part, int nodes);
+    abstract ScanRequest subRequest(ScanRequest part, int nodes);
 
     /** Records the effects of one node's successful reply, even if the round fails because of another node. */
     abstract void recordPart(Reply part);
@@ -121,12 +121,8 @@ abstract class ScatterGatherRequest {
         error = null;
         nodesQueried = nodes.size();
         pendingReplies = nodesQueried;
-        Request.Builder part = request.toBuilder()
-                .tag(null)
-                .option(Option.FORWARDED)
-                .option(Option.EPOCH, primaries.epoch())
-                .option(Option.TIMEOUT, Math.max(1, (deadline - now) / 1_000_000) + "ms");
-        Request subRequest = subRequest(part, nodes.size()).build();
+        ScanRequest part = request.forwarded(primaries.epoch(), deadline - now);
+        Request subRequest = subRequest(part, nodes.size()).toBuilder().build();
         for (String node : nodes) {
             primaries.send(now, node, subRequest, this::onReply);
         }

@@ -6,12 +6,11 @@ import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.request.ScanRequest;
 import io.ringkv.redis.command.KeyScan;
 
 import org.jspecify.annotations.Nullable;
@@ -61,7 +60,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
     ScatterGatherScan(
             Primaries primaries,
             CursorNumbers cursorNumbers,
-            Request request,
+            ScanRequest request,
             long now,
             long deadline,
             NodeBounds bounds) {
@@ -70,7 +69,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
         this.startedAt = now;
         this.cursorNumbers = cursorNumbers;
         query = KeyQuery.of(request);
-        limit = Math.max(1, request.longOption(Option.LIMIT, DEFAULT_LIMIT));
+        limit = Math.max(1, request.page().limitOr(DEFAULT_LIMIT));
         long listBytes = query.values() ? Limits.OPERATION_BYTES_MAX : bounds.keyListBytes();
         bytesMax = limit > PAGE_KEYS_MAX ? listBytes : PAGE_BYTES_MAX;
         long number = CursorNumbers.numberIn(request);
@@ -94,31 +93,29 @@ final class ScatterGatherScan extends ScatterGatherRequest {
             // The shard that issued the cursor knows its key even after a purge.
             boolean asksAll = resumeKey == null
                     && ScanCursor.isShort(unresolvedCursor)
-                    && !request.has(Option.OWN);
+                    && !request.scope().onlyThisNode();
             return asksAll
                     ? primaries.all()
                     : primaries.of(ScanCursor.slotOf(unresolvedCursor, request.database()));
         }
-        if (request.has(Option.OWN)) {
+        if (request.scope().onlyThisNode()) {
             return primaries.ofThisNode();
         }
         return query.slot() < 0 ? primaries.all() : primaries.of(query.slot());
     }
 
     @Override
-    Request.Builder subRequest(Request.Builder part, int nodes) {
+    ScanRequest subRequest(ScanRequest forwarded, int nodes) {
         hasOnlyStrings = primaries.format() < Formats.COLLECTIONS;
-        if (hasOnlyStrings) {
-            part.without(Option.TYPE);
-        }
+        ScanRequest part =
+                hasOnlyStrings ? forwarded.with(forwarded.filter().withoutType()) : forwarded;
         if (unresolvedCursor != 0) {
             byte[] lastScannedKey = resumeKey;
             return lastScannedKey == null
                     ? part
-                    : part.option(
-                            Option.CURSOR, CursorNumbers.after(unresolvedCursor, lastScannedKey));
+                    : part.withCursor(CursorNumbers.after(unresolvedCursor, lastScannedKey));
         }
-        part.option(Option.CURSOR, resumeKey == null ? "" : KeyText.of(resumeKey));
+        part = part.withCursor(resumeKey == null ? "" : KeyText.of(resumeKey));
         if (query.deletes()) {
             mayHaveDeleted = true;
             return part;
@@ -127,7 +124,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
         // rare.
         long limitPerNode =
                 nodes == 1 ? limit - found.size() : 2 * (limit - found.size()) / nodes + 10;
-        return part.option(Option.LIMIT, limitPerNode);
+        return part.withLimit(limitPerNode);
     }
 
     @Override
@@ -239,7 +236,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
         }
         // A client that names no type expects a value for each key, and would take a collection for
         // an empty string.
-        for (ListedKey listed : request.has(Option.TYPE) ? List.<ListedKey>of() : found) {
+        for (ListedKey listed : request.filter().type() != null ? List.<ListedKey>of() : found) {
             ValueType type = listed.collectionType();
             if (type == ValueType.STRING) {
                 return Reply.error(
@@ -255,7 +252,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
                                 + " with the version of kv that the servers run");
             }
         }
-        Reply page = KeyPage.reply(found, request.has(Option.PACKED));
+        Reply page = KeyPage.reply(found, request.output().packed());
         if (end == null) {
             return page;
         }
@@ -273,7 +270,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
         return progressed
                 && now - startedAt >= REDIS_PAGE_NANOS
                 && CursorNumbers.hasNumericCursor(request)
-                && !request.has(Option.TIMEOUT)
+                && !request.header().hasTimeout()
                 && !query.deletes()
                 && limit <= PAGE_KEYS_MAX;
     }

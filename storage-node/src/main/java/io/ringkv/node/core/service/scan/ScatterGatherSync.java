@@ -1,7 +1,7 @@
 package io.ringkv.node.core.service.scan;
 
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
+import io.ringkv.protocol.request.ScanRequest;
 
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +9,7 @@ import java.util.List;
 
 /** {@code WAIT_SYNC}. A client's writes may be in any slot, so the result is the lowest that any primary reports. */
 final class ScatterGatherSync extends ScatterGatherRequest {
-    ScatterGatherSync(Primaries primaries, Request request, long deadline) {
+    ScatterGatherSync(Primaries primaries, ScanRequest request, long deadline) {
         super(primaries, request, deadline);
     }
 
@@ -19,7 +19,7 @@ final class ScatterGatherSync extends ScatterGatherRequest {
     }
 
     @Override
-    Request.Builder subRequest(Request.Builder part, int nodes) {
+    ScanRequest subRequest(ScanRequest part, int nodes) {
         return part;
     }
 

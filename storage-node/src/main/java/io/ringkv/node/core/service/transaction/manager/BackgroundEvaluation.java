@@ -11,8 +11,8 @@ import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.request.ScanRequest;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
@@ -211,7 +211,7 @@ final class BackgroundEvaluation extends BackgroundRunner.Job implements Evaluat
         }
 
         @Override
-        Reply scan(Request request) {
+        Reply scan(ScanRequest request) {
             Reply[] reply = new Reply[1];
             core.suspend(continuation -> services.scans().start(advancedAt, request, result -> {
                 reply[0] = result;

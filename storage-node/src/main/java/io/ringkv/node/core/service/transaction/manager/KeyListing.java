@@ -5,14 +5,14 @@ import io.ringkv.node.core.execution.buffer.KeyMerge;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.service.scan.KeyCounts;
 import io.ringkv.node.core.storage.rows.ScanCursor;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.KeyRange;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
+import io.ringkv.protocol.request.ScanRequest;
+import io.ringkv.protocol.request.ScanRequest.Output;
 import io.ringkv.redis.command.KeyFilter;
 
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ final class KeyListing {
     private static final int PAGE_KEYS = 1_000;
 
     /** All other transactions wait meanwhile, so this one rather starts again after a failover. */
-    private static final String TIMEOUT = "1s";
+    private static final long TIMEOUT_NANOS = 1_000_000_000L;
 
     /** If writers still reach new slots after this many counts, a flush locks the empty slots too. */
     private static final int ROUNDS_MAX = 2;
@@ -54,8 +54,8 @@ final class KeyListing {
                 .filter(rows -> Slots.databaseOf(rows.position().slot()) == database);
     }
 
-    private Reply ask(Request.Builder request) {
-        return run.scan(request.option(Option.TIMEOUT, TIMEOUT).build().in(database));
+    private Reply ask(ScanRequest request) {
+        return run.scan(request.withTimeout(TIMEOUT_NANOS).in(database));
     }
 
     /**
@@ -77,7 +77,7 @@ final class KeyListing {
                         .forEach(run.slots::wantLock);
             }
             run.fetchAll();
-            count = ask(Request.builder(Verb.COUNT).option(Option.PACKED));
+            count = ask(ScanRequest.of(Verb.COUNT, Output.PACKED));
             withKeys = KeyCounts.slotsOf(count).stream()
                     .filter(isInDatabases)
                     .mapToObj(run.slots::get)
@@ -96,7 +96,7 @@ final class KeyListing {
                     .count();
         }
         if (storedCount < 0) {
-            storedCount = ask(Request.builder(Verb.COUNT)).longField("keys", 0);
+            storedCount = ask(ScanRequest.of(Verb.COUNT, Output.PLAIN)).longField("keys", 0);
         }
         return Math.max(
                 0,
@@ -106,7 +106,7 @@ final class KeyListing {
     byte @Nullable [] randomKey() {
         byte[] key = run.hasFlushed(database)
                 ? null
-                : ask(Request.builder(Verb.COUNT).option(Option.SAMPLE)).block();
+                : ask(ScanRequest.of(Verb.COUNT, Output.SAMPLE)).block();
         boolean isDeleted = ownRows()
                 .flatMap(rows -> rows.written().stream())
                 .anyMatch(write ->
@@ -116,10 +116,9 @@ final class KeyListing {
 
     /** Returns the first stored key after that of a numeric cursor, or else a bound above all keys. */
     byte[] startOfPage(long cursor) {
-        Reply page = ask(Request.builder(Verb.SCAN)
-                .option(Option.PACKED)
-                .option(Option.LIMIT, 1)
-                .option(Option.CURSOR, KeyText.NUMERIC_CURSOR_PREFIX + Long.toString(cursor)));
+        Reply page = ask(ScanRequest.of(Verb.SCAN, Output.PACKED)
+                .withLimit(1)
+                .withCursor(KeyText.NUMERIC_CURSOR_PREFIX + Long.toString(cursor)));
         List<ListedKey> keys = ListedKeys.decode(Objects.requireNonNull(page.block()));
         String next = page.field("cursor");
         boolean hasRestarted = next != null
@@ -155,22 +154,14 @@ final class KeyListing {
         // The successor of the longest key is no valid argument.
         boolean isSuccessor = from.length > 0 && from[from.length - 1] == 0;
         byte[] first = isSuccessor ? Arrays.copyOf(from, from.length - 1) : from;
-        Request.Builder request = Request.builder(Verb.SCAN)
-                .option(Option.RANGE)
-                .option(Option.PACKED)
-                .option(Option.LIMIT, PAGE_KEYS)
-                .argument(first)
-                .argument(Objects.requireNonNullElse(range.to(), new byte[0]));
-        if (filter.pattern() != null) {
-            request.option(Option.MATCH, KeyText.of(filter.pattern()));
-        }
-        if (filter.type() != null) {
-            request.option(Option.TYPE, filter.type().typeName());
-        }
+        String type = filter.type() == null ? null : filter.type().typeName();
+        ScanRequest request = ScanRequest.of(Verb.SCAN, Output.PACKED)
+                .with(ScanRequest.Filter.of(filter.pattern(), type).between(first, range.to()))
+                .withLimit(PAGE_KEYS);
         List<ListedKey> keys = List.of();
         for (String cursor = isSuccessor ? KeyText.of(first) : "";
                 cursor != null && keys.isEmpty(); ) {
-            Reply page = ask(request.option(Option.CURSOR, cursor));
+            Reply page = ask(request.withCursor(cursor));
             keys = ListedKeys.decode(Objects.requireNonNull(page.block()));
             cursor = page.field("cursor");
         }

@@ -4,8 +4,8 @@ import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.script.TimeSliceBudget;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.request.ScanRequest;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
@@ -182,7 +182,7 @@ final class LoopEvaluation implements Evaluation {
         }
 
         @Override
-        Reply scan(Request request) {
+        Reply scan(ScanRequest request) {
             throw new StoppedException();
         }
 

@@ -12,8 +12,8 @@ import io.ringkv.node.core.execution.script.ExecutionBudget;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.request.ScanRequest;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
@@ -80,7 +80,7 @@ abstract class Run implements ExecutionBudget {
     abstract void fetchAll();
 
     /** Returns the reply of all primaries to {@code SCAN} or {@code COUNT}, or throws {@link StoppedException}. */
-    abstract Reply scan(Request request);
+    abstract Reply scan(ScanRequest request);
 
     /** Accounts for a row that was read. It may throw {@link StoppedException}. */
     abstract void onRead(int bytes);
