@@ -15,7 +15,6 @@ import java.security.MessageDigest;
  * @param text empty if no secret is configured
  */
 public record ClusterSecret(String text) {
-
     /** Checks the token in constant time. */
     public boolean admits(@Nullable String token, boolean fromLoopback) {
         if (text.isEmpty()) {

@@ -25,6 +25,9 @@ public record ScanRequest(
     /** Stands for a number that the request does not give. */
     public static final long ABSENT = -1;
 
+    /** Limits and timeouts are cut to this, so that sums and deadlines do not overflow. */
+    private static final long NUMBER_MAX = Long.MAX_VALUE / 4;
+
     /**
      * The slots that the request covers.
      *
@@ -70,7 +73,7 @@ public record ScanRequest(
     /** @param cursor as the previous page has returned it; null or empty for the first page */
     public record Page(@Nullable String cursor, long limit, boolean backwards) {
         public long limitOr(long orElse) {
-            return limit == ABSENT ? orElse : limit;
+            return limit == ABSENT ? orElse : Math.min(limit, NUMBER_MAX);
         }
     }
 
@@ -95,7 +98,7 @@ public record ScanRequest(
         }
 
         public long timeoutOr(long orElseNanos) {
-            return hasTimeout() ? timeoutNanos : orElseNanos;
+            return hasTimeout() ? Math.min(timeoutNanos, NUMBER_MAX) : orElseNanos;
         }
     }
 

@@ -185,7 +185,6 @@ final class NodeInfo {
 
     HeartbeatContent.Health health() {
         SlotSet lagging = laggingSlots.includingRefused(views.view());
-
         return new HeartbeatContent.Health(
                 requests.writes.committer.count(),
                 suspectSlots.storeState(),

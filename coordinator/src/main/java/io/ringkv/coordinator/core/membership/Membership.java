@@ -163,10 +163,8 @@ public final class Membership {
     }
 
     private static Member member(NodeRegistration request, String id, @Nullable Member known) {
-
         String dataId = request.directory().dataId();
         boolean isSuspect = request.directory().suspectScope() != SuspectScope.NONE;
-
         boolean keepsState =
                 known != null && known.address().equals(request.address()) && known.isUp();
         MemberState state = known != null && keepsState ? known.state() : MemberState.JOINING;

@@ -53,6 +53,20 @@ class RequestTimesTest {
     }
 
     @Test
+    void aRequestOfAFrameIsBuiltOnlyIfItIsSlow() {
+        times.recordForwarded(
+                LONG_AGO + 1,
+                LONG_AGO,
+                () -> {
+                    throw new AssertionError("built a fast request");
+                },
+                Reply.ok());
+        times.recordForwarded(System.nanoTime(), LONG_AGO, () -> get("slow"), Reply.ok());
+
+        assertThat(keys()).containsExactly("slow");
+    }
+
+    @Test
     void anEntryHasTheRequestItsSenderAndItsStatus() {
         Request put = Request.builder(Verb.PUT)
                 .option(Option.TRACE, "t.1")

@@ -25,7 +25,6 @@ import java.util.Locale;
 
 /** Writes a typed request in the text protocol again, as its client could have sent it. */
 public final class TextRequests {
-
     private TextRequests() {}
 
     /** Returns the request as a peer of this format would get it, without the {@link NodeOptions}. */

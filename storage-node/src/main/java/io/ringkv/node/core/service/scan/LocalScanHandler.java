@@ -26,6 +26,9 @@ import java.util.stream.Stream;
 final class LocalScanHandler {
     static final long LIMIT_MAX = 1_000;
 
+    /** @param cursorNumber 0 unless the cursor is numeric */
+    private record ValidScan(ScanRequest request, KeyQuery query, long cursorNumber) {}
+
     private final DurableView views;
     private final PrimaryRoles roles;
     private final RoleTable roleTable;
@@ -57,15 +60,22 @@ final class LocalScanHandler {
         this.requests = requests;
     }
 
-    /** The keys of a committed transaction may still be in its intents. */
+    /**
+     * Waits for the intents of this node, which may have the keys of a committed transaction.
+     *
+     * @throws IllegalArgumentException if the request is invalid. It is checked before it waits, because an exception at the end of a turn would stop the node.
+     */
     void request(long now, ScanRequest request, Consumer<Reply> onReply) {
+        ValidScan scan =
+                new ValidScan(request, KeyQuery.of(request), CursorNumbers.numberIn(request));
         long deadline = now + request.header().timeoutOr(1_000_000_000L);
         requests.intents.whenNone(
-                now, deadline, at -> execute(at, deadline, request, onReply), onReply);
+                now, deadline, at -> execute(at, deadline, scan, onReply), onReply);
     }
 
     /** Both nodes must have the same view. Otherwise a slot might be covered by no node, or by two. */
-    private void execute(long now, long deadline, ScanRequest request, Consumer<Reply> onReply) {
+    private void execute(long now, long deadline, ValidScan scan, Consumer<Reply> onReply) {
+        ScanRequest request = scan.request;
         long epoch = request.header().epoch();
         if (epoch != views.epoch()) {
             onReply.accept(
@@ -91,16 +101,16 @@ final class LocalScanHandler {
             return;
         }
         if (request.verb() == Verb.COUNT) {
-            readBarrier.add(now, deadline, count(now, request), onReply);
+            readBarrier.add(
+                    now, deadline, count(now, scan.query.onlySlot(), request.output()), onReply);
             return;
         }
-        long number = CursorNumbers.numberIn(request);
-        if (number != 0) {
-            readBarrier.add(now, deadline, resolve(number, request), onReply);
+        if (scan.cursorNumber != 0) {
+            readBarrier.add(now, deadline, resolve(scan.cursorNumber, request), onReply);
             return;
         }
         DeferredExpiries deferred = new DeferredExpiries(requests.data, onReply);
-        readBarrier.add(now, deadline, scan(now, request, deferred).toReply(), deferred::complete);
+        readBarrier.add(now, deadline, read(now, scan, deferred).toReply(), deferred::complete);
     }
 
     private Reply resolve(long cursor, ScanRequest request) {
@@ -120,8 +130,8 @@ final class LocalScanHandler {
         }
     }
 
-    private PartialScan scan(long now, ScanRequest request, DeferredExpiries deferred) {
-        KeyQuery query = KeyQuery.of(request);
+    private PartialScan read(long now, ValidScan scan, DeferredExpiries deferred) {
+        KeyQuery query = scan.query;
         Stream<PrimaryRole> withKeys = rolesOf(query.onlySlot()).stream()
                 .filter(role -> Slots.databaseOf(role.slotNumber()) == query.database()
                         && role.slot().counts().keys() > 0);
@@ -129,7 +139,7 @@ final class LocalScanHandler {
             return new PartialScan(
                     List.of(), null, requests.writes.internal.flush(withKeys.toList()));
         }
-        long limit = Math.min(LIMIT_MAX, request.page().limitOr(LIMIT_MAX));
+        long limit = Math.min(LIMIT_MAX, scan.request.page().limitOr(LIMIT_MAX));
         // The key list of an empty database may still have millions of flushed keys.
         return withKeys.findFirst().isEmpty()
                 ? new PartialScan(List.of(), null, 0)
@@ -142,8 +152,7 @@ final class LocalScanHandler {
         return slot < 0 ? roles.all() : role == null ? List.of() : List.of(role);
     }
 
-    private Reply count(long now, ScanRequest request) {
-        int slot = KeyQuery.slotOf(request);
+    private Reply count(long now, int slot, ScanRequest.Output output) {
         List<PrimaryRole> selected = rolesOf(slot);
         KeyCounts counts = new KeyCounts();
         // The keys that the request selects are reported as database 0.
@@ -152,13 +161,13 @@ final class LocalScanHandler {
             int database = slot < 0 ? Slots.databaseOf(role.slotNumber()) : 0;
             long stored = role.slot().counts().keys();
             counts.add(database, stored);
-            if (stored > 0 && request.output().sample() && database == 0) {
+            if (stored > 0 && output.sample() && database == 0) {
                 ofDatabase0.add(role);
-            } else if (stored > 0 && request.output().sample()) {
+            } else if (stored > 0 && output.sample()) {
                 samples.expiries(now, List.of(role)).addTo(counts, database);
             }
         }
-        if (request.output().packed()) {
+        if (output.packed()) {
             BitSet withKeys = new BitSet();
             selected.forEach(
                     role -> withKeys.set(role.slotNumber(), role.slot().counts().keys() > 0));

@@ -102,6 +102,28 @@ class LocalScanHandlerTest {
         assertThat(keys(primary.execute(SCAN))).containsExactly(KEY.strip());
     }
 
+    /** Scans wait while the rows of a large operation are applied, and nobody could report an error then. */
+    @ParameterizedTest
+    @ValueSource(strings = {" --range a", " --slot=99999", " --cursor=#x"})
+    void a_malformed_scan_is_refused_before_it_waits(String options) {
+        byte[] key = KEY.strip().getBytes(StandardCharsets.UTF_8);
+        String script = "for i = 1, 20000 do redis.call('SET', KEYS[1] .. i, 'v') end";
+        ScriptCall call = new ScriptCall(
+                false, script.getBytes(StandardCharsets.UTF_8), List.of(key), List.of());
+        primary.node.client(Request.builder(Verb.EVAL).argument(key).value(call.encode()));
+        primary.node.background.runNext();
+        primary.node.background.notifyFinished(primary.node.now());
+
+        for (int turn = 1; turn <= 100; turn++) {
+            primary.send(SCAN + options);
+            primary.acknowledgeAll();
+        }
+
+        assertThat(primary.node.clientReplies())
+                .filteredOn(reply -> reply.isError(ErrorCode.BAD_ARGUMENT))
+                .hasSize(100);
+    }
+
     @Test
     void a_sample_has_no_expired_key_and_counts_the_keys_with_a_time_to_live() {
         String sample = "COUNT --sample --forwarded --epoch=5";

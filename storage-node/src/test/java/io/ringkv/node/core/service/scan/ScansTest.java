@@ -44,6 +44,18 @@ class ScansTest {
     }
 
     @Test
+    void the_largest_limit_and_timeout_do_not_overflow() {
+        node.client(Request.builder(Verb.SCAN)
+                .option(Option.LIMIT, Long.MAX_VALUE)
+                .option(Option.TIMEOUT, Long.MAX_VALUE / 1_000_000 + "ms"));
+        node.seconds(0.1);
+
+        assertThat(node.clientReplies()).isEmpty();
+        assertThat(node.newestTo("n2", Verb.SCAN).longOption(Option.LIMIT, 0))
+                .isGreaterThanOrEqualTo(LocalScanHandler.LIMIT_MAX);
+    }
+
+    @Test
     void a_cursor_stays_long_while_a_member_may_be_older() {
         ScriptedNode upgraded = ScriptedNode.in(
                 TestViews.viewOfTwoPrimaries(5).withFormat(Formats.SHORT_CURSORS - 1));
