@@ -53,10 +53,10 @@ class RegressionSeedsTest {
      * request ids last, so a retried write was applied again after a partial transfer. 145970521: a write replaced an
      * evicted key's tombstone before any disk had it, so the checker did not know of the eviction. 29: a node that restarted
      * unseen was not told that it had missed messages. 146862316: the check of the stored slot states did not expect a
-     * slot whose rows were still being deleted.
+     * slot whose rows were still being deleted. 258685295: a stream of messages that its receiver had dropped was delivered again.
      */
     @ParameterizedTest
-    @ValueSource(longs = {97112383, 145970521, 29, 146862316})
+    @ValueSource(longs = {97112383, 145970521, 29, 146862316, 258685295})
     @Tag("slow")
     void a_seed_that_once_failed_with_few_slots_passes(long seed) {
         SimSettings drawn = spread(seed);

@@ -72,6 +72,10 @@ final class MessageLinks {
         long inIncarnation;
         long inStream;
         long inFrame;
+
+        /** Whether this node still follows that stream. It drops the stream of a peer that counts as dead. */
+        boolean hasInbound;
+
         boolean hasSubscriptions;
 
         /**
@@ -101,8 +105,8 @@ final class MessageLinks {
 
         /** Returns whether the peer needed invalidations, which this node will no longer create. */
         boolean forgetInbound() {
-            boolean hadAny = inStream != 0 && table.removeMember(peer.id());
-            inStream = 0;
+            boolean hadAny = hasInbound && table.removeMember(peer.id());
+            hasInbound = false;
             hasSubscriptions = false;
             return hadAny;
         }
@@ -201,6 +205,7 @@ final class MessageLinks {
             link.inIncarnation = from.incarnation();
             link.inStream = stream;
             link.inFrame = 0;
+            link.hasInbound = true;
             if (frame.has(Option.GAP)) {
                 receiver.gap("it may have missed messages from " + from.node());
             }
@@ -209,6 +214,9 @@ final class MessageLinks {
             if (frame.has(Option.RESEND) && link.out != null && link.out.hasSent()) {
                 link.out.fail();
             }
+        } else if (!link.hasInbound) {
+            // Starting it again at its first frame would deliver its messages twice.
+            return UNKNOWN_STREAM;
         }
         if (number > link.inFrame || !config.rules().isEnabled(Rule.P3)) {
             link.inFrame = number;
@@ -294,7 +302,7 @@ final class MessageLinks {
 
     private MessageStream start(long now, Link link) {
         MessageStream stream =
-                new MessageStream(link.peer, ++lastStreamId, link.hasGap, link.inStream == 0);
+                new MessageStream(link.peer, ++lastStreamId, link.hasGap, !link.hasInbound);
         link.hasGap = false;
         table.local()
                 .forEach((topic, connections) ->
