@@ -57,6 +57,22 @@ class RetryScenarioTest {
     }
 
     @Test
+    void the_refusal_of_a_full_store_is_replicated_with_the_delete_behind_it() {
+        script.redis(fixture.primary, "SET " + KEY + " 1");
+        script.seconds(0.1);
+        script.cutOneWay(fixture.primary, fixture.third);
+        fixture.cluster().diskFull(fixture.primary, true);
+        RedisClient client = script.redis(fixture.third).send("INCR " + KEY).send("DEL " + KEY);
+        script.seconds(0.05);
+
+        MessagingSchedules.failOver(fixture);
+        awaitReplies(client, 2);
+
+        assertThat(client.received().get(0)).startsWith("OOM");
+        assertThat(client.received().get(1)).isEqualTo("1");
+    }
+
+    @Test
     void a_deposed_primary_retries_the_writes_of_its_own_clients() {
         script.cut(fixture.primary, fixture.cluster().coordinators().first());
         script.seconds(1);

@@ -12,6 +12,8 @@ import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.request.retry.Attempt;
+import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
 import io.ringkv.protocol.ErrorCode;
@@ -41,6 +43,7 @@ public final class WriteAdmission {
     private final StoreCapacity capacity;
     private final ReadConfirmation reads;
     private final OperationReplies replies;
+    private final ReplyCache replyCache;
     private final NodeBounds bounds;
     private final MemoryBudget memory;
     private boolean diskFull;
@@ -50,6 +53,7 @@ public final class WriteAdmission {
             StoreCapacity capacity,
             ReadConfirmation reads,
             OperationReplies replies,
+            ReplyCache replyCache,
             NodeBounds bounds,
             MemoryBudget memory) {
         this.memory = memory;
@@ -57,6 +61,7 @@ public final class WriteAdmission {
         this.capacity = capacity;
         this.reads = reads;
         this.replies = replies;
+        this.replyCache = replyCache;
         this.bounds = bounds;
     }
 
@@ -241,7 +246,12 @@ public final class WriteAdmission {
         return rows.bytesLeft() < reserveBytes && refuseAsFull(operation);
     }
 
+    /** A delete may follow in the same pipeline, after which a retry must get this reply again (rule R3). */
     private boolean refuseAsFull(Operation operation) {
+        Attempt attempt = operation.attempt();
+        if (attempt != null) {
+            replyCache.addUnlogged(attempt, operation.slot(), FULL);
+        }
         replies.complete(operation, FULL);
         return true;
     }

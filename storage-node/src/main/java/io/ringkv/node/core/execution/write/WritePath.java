@@ -48,7 +48,13 @@ public final class WritePath {
             OperationReplies replies) {
         requestIds = new RequestIds(rows, clock);
         admission = new WriteAdmission(
-                rows, capacity, reads, replies, bounds, ports.memory().budget());
+                rows,
+                capacity,
+                reads,
+                replies,
+                replyCache,
+                bounds,
+                ports.memory().budget());
         messages = new UncommittedMessages(broker, replies, ports.memory());
         log = new SlotLog(rows, views, requestIds, bounds.peerBacklogBytes());
         internal = new InternalWrites(rows, log, messages, clock);
