@@ -1,6 +1,7 @@
 package io.ringkv.simulation.check;
 
 import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Disk;
@@ -10,8 +11,10 @@ import io.ringkv.protocol.view.View;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A write is acknowledged only once a majority of the replica set has it, or the whole replica set if the request asked
@@ -23,6 +26,12 @@ final class AcknowledgedByMajority extends Invariant {
     private final Map<String, Map<Disk, Version>> held = new HashMap<>();
 
     private final Map<String, Version> newestTombstone = new HashMap<>();
+
+    private final Map<String, Set<Disk>> disksWithRow = new HashMap<>();
+    private final Map<String, Version> newestPurged = new HashMap<>();
+
+    /** For the request id of a delete, the newest tombstone of its key that was purged when its last attempt arrived. */
+    private final Map<String, Version> purgedBeforeAttempt = new HashMap<>();
 
     /** All replica sets so far, newest first, because a recent one has usually acknowledged the write. */
     private final Deque<View.AssignedSlots> replicaSets = new ArrayDeque<>();
@@ -40,8 +49,35 @@ final class AcknowledgedByMajority extends Invariant {
             held.computeIfAbsent(key, any -> new HashMap<>())
                     .merge(stored.disk(), version, AcknowledgedByMajority::newer);
         }
+        if (!stored.synced()) {
+            disksWithRow(key).add(stored.disk());
+        }
         if (stored.row().isTombstone()) {
             newestTombstone.merge(key, version, AcknowledgedByMajority::newer);
+        }
+    }
+
+    private Set<Disk> disksWithRow(String key) {
+        return disksWithRow.computeIfAbsent(key, any -> new HashSet<>());
+    }
+
+    @Override
+    void removed(Disk disk, String key) {
+        disksWithRow(key).remove(disk);
+        Version tombstone = newestTombstone.get(key);
+        if (tombstone != null && holds(tombstone, disk, held.getOrDefault(key, Map.of()))) {
+            newestPurged.put(key, tombstone);
+        }
+    }
+
+    @Override
+    void requested(Request request) {
+        String id = request.option(Option.REQUEST_ID);
+        if (id != null && request.verb() == Verb.DELETE) {
+            purgedBeforeAttempt.put(
+                    id,
+                    newestPurged.getOrDefault(
+                            StoredRow.nameOf(request.slot(), request.key()), Version.NONE));
         }
     }
 
@@ -58,6 +94,7 @@ final class AcknowledgedByMajority extends Invariant {
      * Checks which disks hold an acknowledged write. A disk with a newer version also counts for an overwritten one. A
      * retried request may get its reply in a later term, whose replica set recovered the write. A value that was
      * deleted since then need not be on all disks: a full store purges its tombstone while a replica is unavailable.
+     * If a delete is retried after that, it is enough that this replica no longer has the key.
      */
     @Override
     void replied(CompletedRequest completed) {
@@ -73,12 +110,17 @@ final class AcknowledgedByMajority extends Invariant {
                 newestTombstone.getOrDefault(completed.key(), Version.NONE).compareTo(version) > 0;
         boolean needsAllReplicas = "all".equals(level) && !isDeletedSince;
         Map<Disk, Version> holders = held.getOrDefault(completed.key(), Map.of());
+        boolean isRetriedAfterPurge = version.equals(
+                purgedBeforeAttempt.get(completed.request().option(Option.REQUEST_ID)));
         for (View.AssignedSlots assignedSlots : replicaSets) {
             boolean couldHaveAcknowledged = assignedSlots.assignment().term() >= version.term()
                     && assignedSlots.slots().contains(completed.slot());
             List<Disk> voters = assignedSlots.assignment().voters();
             boolean enough = needsAllReplicas
-                    ? voters.stream().allMatch(voter -> holds(version, voter, holders))
+                    ? voters.stream()
+                            .allMatch(voter -> holds(version, voter, holders)
+                                    || isRetriedAfterPurge
+                                            && !disksWithRow(completed.key()).contains(voter))
                     : Majority.of(voters, voter -> holds(version, voter, holders));
             if (couldHaveAcknowledged && enough) {
                 return;

@@ -1,6 +1,8 @@
 package io.ringkv.simulation.check;
 
 import io.ringkv.node.core.NodeBacklog;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.View;
 
@@ -14,6 +16,12 @@ public abstract class Invariant {
 
     /** A disk stored a row. */
     void stored(StoredRow row) {}
+
+    /** A disk removed the row of the key with this name. */
+    void removed(Disk disk, String key) {}
+
+    /** A request for a key arrived at a node. */
+    void requested(Request request) {}
 
     /** A node replied to a client's request. */
     void replied(CompletedRequest replied) {}

@@ -5,6 +5,7 @@ import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.View;
@@ -69,8 +70,14 @@ public final class Invariants {
         dispatch(invariant -> invariant.stored(row));
     }
 
+    public void removed(Disk disk, int slot, byte[] key) {
+        String name = StoredRow.nameOf(slot, key);
+        dispatch(invariant -> invariant.removed(disk, name));
+    }
+
     /** Records that a request for a key arrived at a node. */
     public TrackedRequest requested(Request request) {
+        dispatch(invariant -> invariant.requested(request));
         return new TrackedRequest(request, acknowledged.newest(request));
     }
 

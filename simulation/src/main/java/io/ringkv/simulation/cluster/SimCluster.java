@@ -103,14 +103,13 @@ public final class SimCluster {
         SimHost host = shard.host();
         network.add(host);
         host.onTurnEnd(core -> invariants.turnEnded(id, ((NodeCore) core).backlog()));
-        disks.add(
-                host,
-                new SimDisk(
-                        world,
-                        host,
-                        settings,
-                        (slot, key, row, synced) -> invariants.stored(
-                                new StoredRow(disks.voter(host), slot, key, Row.of(row), synced))));
+        disks.add(host, new SimDisk(world, host, settings, (slot, key, row, synced) -> {
+            if (row != null) {
+                invariants.stored(new StoredRow(disks.voter(host), slot, key, Row.of(row), synced));
+            } else if (!synced) {
+                invariants.removed(disks.voter(host), slot, key);
+            }
+        }));
         disks.of(host).onCorruption(why -> exit(host, why.toString()));
         host.whenRefused(why -> exit(host, String.valueOf(why.getMessage())));
         return shard;

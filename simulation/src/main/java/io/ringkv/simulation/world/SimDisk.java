@@ -31,7 +31,8 @@ public final class SimDisk implements NodeDisk {
     /** Receives each key's row that is on the disk. */
     @FunctionalInterface
     public interface Stored {
-        void stored(int slot, byte[] key, byte[] row, boolean synced);
+        /** @param row null if the row was removed */
+        void stored(int slot, byte[] key, byte @Nullable [] row, boolean synced);
     }
 
     private final World world;

@@ -178,7 +178,7 @@ final class SimStore implements KeyValueStore {
         return copy;
     }
 
-    private record KeyRow(int slot, byte[] key, byte[] row) {}
+    private record KeyRow(int slot, byte[] key, byte @Nullable [] row) {}
 
     /** The changes of one batch, with the keys' rows among them. */
     private record Written(StoreBatch changes, List<KeyRow> rows) {}
@@ -197,6 +197,9 @@ final class SimStore implements KeyValueStore {
         @Override
         public void delete(RowSpace space, int slot, byte[] key) {
             written.changes.delete(space, slot, key);
+            if (space == RowSpace.DATA) {
+                written.rows.add(new KeyRow(slot, key, null));
+            }
         }
 
         @Override

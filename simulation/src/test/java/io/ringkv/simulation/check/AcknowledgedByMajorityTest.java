@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
@@ -61,5 +64,33 @@ class AcknowledgedByMajorityTest {
         invariant.stored(Events.synced(Events.stored("n1", 1, "a")));
         invariant.stored(Events.synced(Events.stored("n2", 1, "a")));
         acknowledge(invariant, Events.put());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true"})
+    void only_a_delete_that_is_retried_after_its_purge_may_count_a_disk_without_the_key(
+            boolean isRetried, boolean isKeyRemoved) {
+        AcknowledgedByMajority invariant = withThreeVoters(false);
+        Request.Builder delete = Request.builder(Verb.DELETE)
+                .option(Option.LEVEL, "all")
+                .option(Option.REQUEST_ID, "1700-ab-1")
+                .argument("k");
+        invariant.stored(Events.stored("n3", 0, "a"));
+        invariant.requested(delete.build());
+        invariant.stored(Events.deleted("n1", 1));
+        invariant.stored(Events.deleted("n2", 1));
+        invariant.removed(Events.disk("n1"), "k");
+        if (isRetried) {
+            invariant.requested(delete.build());
+        }
+        if (isKeyRemoved) {
+            invariant.removed(Events.disk("n3"), "k");
+        }
+
+        if (isRetried && isKeyRemoved) {
+            acknowledge(invariant, delete);
+        } else {
+            assertViolated(invariant, delete);
+        }
     }
 }
