@@ -15,7 +15,7 @@ public final class Formats {
      * any Redis command, and forwards Redis commands unchanged to their primary. Format 4 adds ACL rules for databases,
      * the reply cache, log tails, Sentinels, colocation, paged strings, deltas, settings, and the values of Redis 8.
      * Format 5 adds {@code JSON.NUMPOWBY}, forced stream ids, short cursors, flush notices, replica ports, client capacity,
-     * deletes whose request ids have their own rows, and frames for all forwarded requests.
+     * deletes whose request ids have their own rows, frames for all forwarded requests, and consistency groups.
      */
     public static final int NEWEST = 5;
 
@@ -111,6 +111,9 @@ public final class Formats {
 
     /** The first format whose nodes forward every data request in a binary frame. */
     public static final int TYPED_FRAMES = 5;
+
+    /** The first format with the setting {@code cross-slot}, whose nodes execute pipelines in a consistency group. */
+    public static final int CONSISTENCY_GROUPS = 5;
 
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 

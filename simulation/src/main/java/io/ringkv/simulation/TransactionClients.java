@@ -8,6 +8,7 @@ import io.ringkv.simulation.client.LibrarySender;
 import io.ringkv.simulation.client.RandomNodeSender;
 import io.ringkv.simulation.client.RequestSender;
 import io.ringkv.simulation.client.SimMgetClient;
+import io.ringkv.simulation.client.SimStrictClient;
 import io.ringkv.simulation.client.SimTransactionClient;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.settings.SimSettings;
@@ -26,11 +27,13 @@ import java.util.stream.Stream;
 final class TransactionClients {
     private static final int CLIENTS = 4;
     private static final int KEYS_PER_TYPE = 3;
+    private static final long ROUND_NANOS = 300_000_000L;
 
     private final World world;
     private final AppendHistory history = new AppendHistory();
     private final List<String> keys = new ArrayList<>();
     private final List<SimTransactionClient> clients = new ArrayList<>();
+    private final List<SimStrictClient> strictClients = new ArrayList<>();
     private final SimMgetClient mgetClient;
 
     TransactionClients(World world, SimSettings settings, SimNetwork network, SimCluster cluster) {
@@ -63,16 +66,30 @@ final class TransactionClients {
                             random.split());
             clients.add(new SimTransactionClient(world, sender, random, keys, history));
             host.boot(sender);
+            if (settings.isStrict()) {
+                strictClients.add(new SimStrictClient(
+                        "strict" + i, world, network, cluster.nodes(), keys, history));
+            }
         }
     }
 
     void runUntil(long end) {
         clients.forEach(client -> client.runUntil(end));
         mgetClient.runUntil(end);
+        sendPipelines(end);
+    }
+
+    /** Pipelines that do not overlap prove little, so all clients send theirs at once. */
+    private void sendPipelines(long end) {
+        if (world.now() < end && !strictClients.isEmpty()) {
+            strictClients.forEach(SimStrictClient::sendPipeline);
+            world.after(ROUND_NANOS, () -> sendPipelines(end));
+        }
     }
 
     boolean idle() {
-        return clients.stream().allMatch(SimTransactionClient::idle);
+        return clients.stream().allMatch(SimTransactionClient::idle)
+                && strictClients.stream().allMatch(SimStrictClient::idle);
     }
 
     /** A backup must be a transaction that reads all strings. */

@@ -56,7 +56,8 @@ public final class CoordinatorCommand implements ServerCommand {
                         ? new Address(Address.LOOPBACK, Address.FIRST_PORT)
                         : listed.given());
         settings = options.read(
-                problems, new CoordinatorOptions.ProcessIdentity(id, all, where, where, REPLICAS));
+                problems,
+                new CoordinatorOptions.ProcessIdentity(id, all, where, where, REPLICAS, false));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.protocol.Port;
+import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.runtime.process.Address;
@@ -40,6 +41,13 @@ public final class CoordinatorOptions {
             description =
                     "Replicas of each key, for a new cluster (default: 3; for kv server as many as --peers, 3 at most).")
     private @Nullable String replicas;
+
+    @Option(
+            names = "--cross-slot",
+            paramLabel = "strict|relaxed",
+            description =
+                    "For a new cluster: strict behaves like one Redis, and keeps database 0 on one event loop; relaxed spreads it over all shards and nodes (default: relaxed; strict for a kv server without --peers, unless --shards or --replicas is above 1).")
+    private @Nullable String crossSlot;
 
     @Option(
             names = "--virtual-nodes",
@@ -145,9 +153,15 @@ public final class CoordinatorOptions {
      * @param process the address on which the process listens, which {@code --peers} names
      * @param coordinator the address of its coordinator, which may be the same
      * @param replicas the default for a new cluster
+     * @param replacesOneRedis whether it is a server without peers that was not asked to scale out
      */
     public record ProcessIdentity(
-            String id, List<Peer> peers, Listen process, Listen coordinator, int replicas) {
+            String id,
+            List<Peer> peers,
+            Listen process,
+            Listen coordinator,
+            int replicas,
+            boolean replacesOneRedis) {
         boolean bothRoles() {
             return !process.equals(coordinator);
         }
@@ -156,7 +170,8 @@ public final class CoordinatorOptions {
     /** Reads and checks the options. */
     public CoordinatorSettings read(Problems problems, ProcessIdentity identity) {
         Listen where = identity.coordinator();
-        CoordinatorConfig config = config(problems, identity.replicas(), where.secret());
+        CoordinatorConfig config =
+                config(problems, identity.replicas(), identity.replacesOneRedis(), where.secret());
         Peer listed = listed(new Problems(), identity.peers(), identity.id());
         LogMember self = listed == null ? singleMember(problems, identity) : listed.member();
         if (listed != null) {
@@ -175,15 +190,18 @@ public final class CoordinatorOptions {
 
     /** Returns the configuration of a coordinator without options or secret. */
     static CoordinatorConfig defaults(int replicas) {
-        return new CoordinatorOptions().config(new Problems(), replicas, "");
+        return new CoordinatorOptions().config(new Problems(), replicas, true, "");
     }
 
-    private CoordinatorConfig config(Problems problems, int defaultReplicas, String secret) {
+    private CoordinatorConfig config(
+            Problems problems, int defaultReplicas, boolean replacesOneRedis, String secret) {
         String name = problems.name("--cluster", cluster);
+        int replicaCount =
+                replicas == null ? defaultReplicas : problems.number("--replicas", replicas, 1, 7);
         return new CoordinatorConfig(
                 "",
                 name == null ? "" : name,
-                replicas == null ? defaultReplicas : problems.number("--replicas", replicas, 1, 7),
+                replicaCount,
                 problems.number("--virtual-nodes", virtualNodes, 1, 10_000),
                 problems.nanos("--form-after", formAfter),
                 nodeTimeout(problems),
@@ -193,7 +211,21 @@ public final class CoordinatorOptions {
                 secret,
                 0,
                 SlotSet.ALL,
-                Colocation.AUTO);
+                Colocation.AUTO,
+                crossSlot(
+                        problems,
+                        replacesOneRedis && replicaCount == 1
+                                ? CrossSlot.STRICT
+                                : CrossSlot.RELAXED));
+    }
+
+    private CrossSlot crossSlot(Problems problems, CrossSlot byDefault) {
+        try {
+            return crossSlot == null ? byDefault : CrossSlot.parse(crossSlot);
+        } catch (IllegalArgumentException e) {
+            problems.add("--cross-slot=" + crossSlot + " is unknown; give strict or relaxed");
+            return byDefault;
+        }
     }
 
     private LogMember singleMember(Problems problems, ProcessIdentity identity) {

@@ -51,6 +51,7 @@ public record CoordinatorSettings(
                         .nextLong(
                                 CoordinatorConfig.EPOCH_JUMP_MIN, CoordinatorConfig.EPOCH_JUMP_MAX),
                 cluster.slots(),
-                cluster.colocation());
+                cluster.colocation(),
+                cluster.crossSlot());
     }
 }

@@ -7,6 +7,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.scripted.ScriptedNetwork;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
@@ -79,7 +80,8 @@ public final class ScriptedCoordinator {
                 "",
                 0,
                 SlotSet.ALL,
-                Colocation.AUTO);
+                Colocation.AUTO,
+                CrossSlot.RELAXED);
         core = new CoordinatorCore(config, network, log, () -> 1_700_000_000_000L, what -> {});
         prepare.accept(core);
         core.start(now);

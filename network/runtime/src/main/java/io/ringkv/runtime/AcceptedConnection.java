@@ -13,7 +13,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.ClientInfo;
-import io.ringkv.redis.OrderingBarrier;
+import io.ringkv.redis.Sequencer;
 import io.ringkv.redis.VerbPermissions;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.runtime.flow.Pipeline;
@@ -53,7 +53,7 @@ final class AcceptedConnection extends PausableConnection {
     private final String peer;
     private final Limits nodeLimits;
     private final ProtocolNegotiator negotiator;
-    private final OrderingBarrier barrier = new OrderingBarrier();
+    private final Sequencer sequencer = new Sequencer();
     private final Admission admission;
     private final InputBudget.Share inputShare;
     private final Responder responder;
@@ -253,7 +253,7 @@ final class AcceptedConnection extends PausableConnection {
                 && pendingBytes() == 0
                 && bytes.capacity() <= READ_BYTES_MAX;
         return negotiator.codec().heldBytes()
-                + barrier.heldBytes()
+                + sequencer.heldBytes()
                 + (held instanceof Request request ? request.valueBytes() : 0)
                 + (bytes.isReadable() && !onlyDeferred ? bytes.capacity() : 0);
     }
@@ -289,7 +289,10 @@ final class AcceptedConnection extends PausableConnection {
                 yieldLoop();
             }
             if (found instanceof Request request
-                    && barrier.tryStart(request, pipeline.keepsOrder())) {
+                    && sequencer.tryAdmit(
+                            request,
+                            pipeline.keepsOrder(),
+                            !isServer && negotiator.client().isStrict())) {
                 serve(now, actor, request);
             } else if (found instanceof Refusal refusal) {
                 refuse(refusal);
@@ -308,7 +311,7 @@ final class AcceptedConnection extends PausableConnection {
             held = null;
             return released;
         }
-        return barrier.hasWaitingRequest() ? barrier.release() : negotiator.next(bytes);
+        return sequencer.hasWaitingRequest() ? sequencer.release() : negotiator.next(bytes);
     }
 
     private boolean isHeldByPause(Inbound found) {
@@ -324,14 +327,14 @@ final class AcceptedConnection extends PausableConnection {
         if (held != null) {
             return isHeldByPause(held);
         }
-        boolean waits = barrier.hasWaitingRequest()
+        boolean waits = sequencer.hasWaitingRequest()
                 ? !pipeline.isEmpty()
                 : negotiator.codec().isPaused();
         // Queued messages go before the replies to later commands, but after those to the commands
         // that have been read.
         boolean sendsMessages = responder.hasMessages()
                 && negotiator.codec().isBetweenCommands()
-                && !barrier.hasWaitingRequest();
+                && !sequencer.hasWaitingRequest();
         if (isReadBlocked() || waits || sendsMessages) {
             return true;
         }
@@ -361,7 +364,7 @@ final class AcceptedConnection extends PausableConnection {
 
     private boolean hasWaitingRedisCommand() {
         return negotiator.isResp()
-                && (barrier.hasWaitingRequest() || negotiator.codec().hasWaitingCommand());
+                && (sequencer.hasWaitingRequest() || negotiator.codec().hasWaitingCommand());
     }
 
     private void serve(long now, Actor actor, Request request) {
@@ -385,11 +388,8 @@ final class AcceptedConnection extends PausableConnection {
         } else if (request.verb().role() != Verb.Role.NODE) {
             responder.started(sequence, now, request);
         }
-        if (pipeline.keepsOrder() && !barrier.pushes().tryStart(sequence, request)) {
-            return;
-        }
         try {
-            actor.request(now, id(), sequence, request);
+            sequencer.start(now, actor, id(), sequence, request, pipeline.keepsOrder());
         } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
             if (request.verb().role() != Verb.Role.NODE) {
                 throw malformed;
@@ -402,9 +402,7 @@ final class AcceptedConnection extends PausableConnection {
     }
 
     private void startDeferred(Actor actor) {
-        barrier.pushes()
-                .startReady((request, sequence) ->
-                        actor.request(System.nanoTime(), id(), sequence, request));
+        sequencer.startDeferred(System.nanoTime(), actor, id());
         inputShare.setHeld(heldBytes(received()));
     }
 
@@ -429,7 +427,7 @@ final class AcceptedConnection extends PausableConnection {
         turns().input(actor -> {
             if (negotiator.isResp() && responder.longestWaitNanos() > CLIENT_TIMED_OUT_NANOS) {
                 responder.hideAbandoned();
-                barrier.pushes().abandon(sequence -> sendReply(sequence, ABANDONED));
+                sequencer.abandonDeferred(sequence -> sendReply(sequence, ABANDONED));
                 actor.abandoned(id());
                 // The client may have repeated the command elsewhere, and written its keys since.
                 if (hasWaitingRedisCommand()) {
@@ -473,8 +471,8 @@ final class AcceptedConnection extends PausableConnection {
         }
         responder.reply(sequence, reply);
         lastReplyAt = clock.now();
-        barrier.pushes().replied(sequence);
-        if (barrier.pushes().hasReady()) {
+        sequencer.replied(sequence);
+        if (sequencer.canStartDeferred()) {
             scheduleFlush();
         }
         if (sequence == serverHelloSequence && reply.isOk() && !isServer) {
@@ -521,7 +519,7 @@ final class AcceptedConnection extends PausableConnection {
     @Override
     protected void flushed() {
         responder.flushed();
-        if (barrier.pushes().hasReady() && !closing()) {
+        if (sequencer.canStartDeferred() && !closing()) {
             turns().input(this::startDeferred);
         }
         if (draining()) {

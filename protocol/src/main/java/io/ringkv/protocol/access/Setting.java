@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /** A parameter of the cluster that {@code CONFIG SET} changes. Where Redis has it too, names, values and errors are the same. */
 public enum Setting {
     NOTIFY_KEYSPACE_EVENTS("", text -> KeyEvents.parse(text).toString()),
+    CROSS_SLOT("relaxed", text -> CrossSlot.parse(text).toString()),
     MAXMEMORY(null, Setting::bytes),
     MAXMEMORY_POLICY(null, Setting::policy),
     MAXCLIENTS(null, integer(1, Integer.MAX_VALUE)),
@@ -113,7 +114,11 @@ public enum Setting {
 
     /** Returns the first format whose members know the setting. */
     public int format() {
-        return this == NOTIFY_KEYSPACE_EVENTS ? Formats.MESSAGES : Formats.SETTINGS;
+        return switch (this) {
+            case NOTIFY_KEYSPACE_EVENTS -> Formats.MESSAGES;
+            case CROSS_SLOT -> Formats.CONSISTENCY_GROUPS;
+            default -> Formats.SETTINGS;
+        };
     }
 
     /**

@@ -33,6 +33,14 @@ public record Settings(Map<Setting, String> values) {
         return Long.parseLong(Objects.requireNonNull(find(setting)));
     }
 
+    public CrossSlot crossSlot() {
+        return CrossSlot.parse(Objects.requireNonNull(find(Setting.CROSS_SLOT)));
+    }
+
+    public boolean isStrict() {
+        return crossSlot() == CrossSlot.STRICT;
+    }
+
     public BackupSchedule backups() {
         return new BackupSchedule(this);
     }

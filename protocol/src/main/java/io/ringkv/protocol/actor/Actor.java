@@ -19,6 +19,14 @@ public interface Actor {
     /** A request arrived. The actor replies through {@link Network#sendReply}, with the same connection and sequence. */
     void request(long now, long connection, long sequence, Request request);
 
+    /**
+     * Like {@link #request}, for a request on keys of database 0. Those of one connection must take effect in order,
+     * whatever their slots are.
+     */
+    default void orderedRequest(long now, long connection, long sequence, Request request) {
+        request(now, connection, sequence, request);
+    }
+
     /** An outbound connection is established. */
     void connected(long now, long connection);
 

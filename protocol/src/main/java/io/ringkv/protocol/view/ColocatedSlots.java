@@ -30,6 +30,19 @@ public final class ColocatedSlots {
                         slot.voters().equals(log.voters()) && slot.primary().equals(log.primary()));
     }
 
+    /**
+     * Whether database 0 is a consistency group: its writes are stored in one order, and recovered as a prefix of that
+     * order. That holds while one store has the only replica of all its slots, and none of them moves (rule X12).
+     */
+    public static boolean isConsistencyGroup(View view) {
+        return view.format() >= Formats.CONSISTENCY_GROUPS
+                && allMatch(
+                        view,
+                        (slot, log) -> slot.voters().size() == 1
+                                && slot.voters().equals(log.voters())
+                                && slot.next().isEmpty());
+    }
+
     private static boolean allMatch(View view, BiPredicate<Assignment, Assignment> isWithLog) {
         Assignment log = view.assignment(Slots.TRANSACTION_LOG);
         return log != null

@@ -23,7 +23,7 @@ import java.util.function.ObjLongConsumer;
  * Defers a push to a list or stream until the earlier writes of its connection to other slots have their replies, so that a worker finds
  * the data of its job. Later requests for other slots go ahead, so a pipeline of many jobs stays batched.
  */
-public final class PushOrder {
+final class PushOrder {
 
     /** Beyond this, the connection is not read until its requests have their replies. */
     private static final long DEFERRED_BYTES_MAX = 256 << 10;
@@ -123,7 +123,7 @@ public final class PushOrder {
     }
 
     /** Returns whether the request may start. If not, it is kept for {@link #startReady}. */
-    public boolean tryStart(long sequence, Request request) {
+    boolean tryStart(long sequence, Request request) {
         Kind kind = kindOf(request);
         if (kind == Kind.NEUTRAL && deferred.isEmpty()) {
             return true;
@@ -167,7 +167,7 @@ public final class PushOrder {
         return false;
     }
 
-    public void replied(long sequence) {
+    void replied(long sequence) {
         if (sequence < firstSequence || sequence - firstSequence >= open.size()) {
             return;
         }
@@ -186,12 +186,12 @@ public final class PushOrder {
         return deferredBytes;
     }
 
-    public boolean hasReady() {
+    boolean hasReady() {
         return !deferred.isEmpty() && !mustWait(deferred.element());
     }
 
     /** Passes on the deferred requests that may start now, with their sequences. */
-    public void startReady(ObjLongConsumer<Request> start) {
+    void startReady(ObjLongConsumer<Request> start) {
         while (hasReady()) {
             Entry next = remove();
             start.accept(next.request, next.sequence);
@@ -199,7 +199,7 @@ public final class PushOrder {
     }
 
     /** Drops the deferred requests, and passes on their sequences. */
-    public void abandon(LongConsumer dropped) {
+    void abandon(LongConsumer dropped) {
         while (!deferred.isEmpty()) {
             dropped.accept(remove().sequence);
         }

@@ -17,8 +17,7 @@ import java.util.stream.Stream;
 
 class PushOrderTest {
 
-    private final OrderingBarrier barrier = new OrderingBarrier();
-    private final PushOrder order = barrier.pushes();
+    private final PushOrder order = new PushOrder();
 
     private static Request call(String line) {
         List<byte[]> words =
@@ -70,8 +69,8 @@ class PushOrderTest {
         assertThat(order.tryStart(0, call("HSET job f v"))).isTrue();
         assertThat(order.tryStart(1, call("LPUSH {t}queue job"))).isFalse();
 
-        assertThat(barrier.tryStart(wholeMset("a 1 b 2"), true)).isTrue();
-        assertThat(barrier.tryStart(wholeMset("a 1 {t}b 2"), true)).isFalse();
+        assertThat(order.mustPauseFor(wholeMset("a 1 b 2"))).isFalse();
+        assertThat(order.mustPauseFor(wholeMset("a 1 {t}b 2"))).isTrue();
     }
 
     private static Request wholeMset(String pairs) {
@@ -82,7 +81,7 @@ class PushOrderTest {
     void a_blocking_pop_does_not_overtake_a_deferred_push() {
         assertThat(order.tryStart(0, call("HSET job f v"))).isTrue();
         assertThat(order.tryStart(1, call("LPUSH queue job"))).isFalse();
-        assertThat(barrier.tryStart(call("BLPOP queue 1"), true)).isFalse();
+        assertThat(order.mustPauseFor(call("BLPOP queue 1"))).isTrue();
     }
 
     @Test
@@ -115,7 +114,7 @@ class PushOrderTest {
     @Test
     void a_blocking_move_waits_for_earlier_data() {
         assertThat(order.tryStart(0, call("HSET job f v"))).isTrue();
-        assertThat(barrier.tryStart(call("BRPOPLPUSH {t}a {t}b 1"), true)).isFalse();
+        assertThat(order.mustPauseFor(call("BRPOPLPUSH {t}a {t}b 1"))).isTrue();
     }
 
     @Test
@@ -123,7 +122,7 @@ class PushOrderTest {
         assertThat(order.tryStart(0, call("HSET job f v"))).isTrue();
         assertThat(order.tryStart(1, call("LPUSH queue " + "j".repeat(300_000))))
                 .isFalse();
-        assertThat(barrier.heldBytes()).isGreaterThan(300_000);
-        assertThat(barrier.tryStart(call("LPUSH queue job"), true)).isFalse();
+        assertThat(order.deferredBytes()).isGreaterThan(300_000);
+        assertThat(order.mustPauseFor(call("LPUSH queue job"))).isTrue();
     }
 }

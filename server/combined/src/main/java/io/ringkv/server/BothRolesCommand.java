@@ -3,6 +3,7 @@ package io.ringkv.server;
 import io.ringkv.coordinator.server.CoordinatorOptions;
 import io.ringkv.coordinator.server.Peer;
 import io.ringkv.node.server.NodeOptions;
+import io.ringkv.node.server.NodeSettings;
 import io.ringkv.protocol.Port;
 import io.ringkv.runtime.process.Address;
 import io.ringkv.runtime.process.ListenOptions;
@@ -78,17 +79,25 @@ public final class BothRolesCommand implements ServerCommand {
                 self == null ? new Address(Address.LOOPBACK, Address.FIRST_PORT) : self.given(),
                 "ringkv-" + id);
         Listen coordinatorListen = coordinatorListen(problems, process, self);
+        NodeSettings storage = node.read(
+                problems,
+                id,
+                process.forRole("node", process.port(), process.advertise()),
+                CoordinatorOrder.of(coordinatorListen, all, self));
+        boolean replacesOneRedis =
+                all.size() <= 1 && Objects.requireNonNullElse(storage.shards(), 1) == 1;
         settings = new BothSettings(
                 process.dataDir(),
                 coordinator.read(
                         problems,
                         new CoordinatorOptions.ProcessIdentity(
-                                id, all, process, coordinatorListen, replicaCount(all.size()))),
-                node.read(
-                        problems,
-                        id,
-                        process.forRole("node", process.port(), process.advertise()),
-                        CoordinatorOrder.of(coordinatorListen, all, self)));
+                                id,
+                                all,
+                                process,
+                                coordinatorListen,
+                                replicaCount(all.size()),
+                                replacesOneRedis)),
+                storage);
         if (node.needsRedisPort(coordinatorListen.port())) {
             problems.add("--redis-port=" + coordinatorListen.port()
                     + " is also the --coordinator-port; choose another");

@@ -70,6 +70,7 @@ class EmbeddedRingKvTest {
         try (EmbeddedRingKv kv = EmbeddedRingKv.start();
                 Jedis jedis = connect(kv.node(0))) {
             node = kv.node(0);
+            assertThat(jedis.configGet("cross-slot")).containsValue("strict");
             assertThat(jedis.hset("user", "name", "Ada")).isOne();
             assertThat(jedis.msetnx("a", "1", "b", "2")).isOne();
             assertThat(jedis.eval("for i = 1, 1e6 do end return redis.call('get', 'b')"))

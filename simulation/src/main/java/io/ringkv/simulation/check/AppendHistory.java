@@ -1,5 +1,7 @@
 package io.ringkv.simulation.check;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -14,7 +16,7 @@ import java.util.TreeMap;
 /**
  * Checks transactions over several keys for strict serializability. Each appends its own id to some keys, and reads the
  * last id of others. The final values then show the order of the writes of each key, and so all dependencies between the
- * transactions. Together with their order in time these must have no cycle (Kingsbury and Alvaro, "Elle", 2020).
+ * transactions. Together with their order in time and in pipelines, these must have no cycle (Kingsbury and Alvaro, "Elle", 2020).
  */
 public final class AppendHistory {
     /** What a read of a key without a value returns. */
@@ -29,6 +31,7 @@ public final class AppendHistory {
         private final Map<String, String> reads = new TreeMap<>();
         private long returned = Long.MAX_VALUE;
         private boolean hasFailed;
+        private @Nullable Entry predecessor;
 
         private Entry(String id, long called, List<String> appends) {
             this.id = id;
@@ -51,6 +54,11 @@ public final class AppendHistory {
 
         public void succeeded(long at) {
             returned = at;
+        }
+
+        /** Records the last command that has succeeded before this one on the same connection. */
+        public void follows(@Nullable Entry earlier) {
+            predecessor = earlier;
         }
 
         /** Records the promise that nothing was applied. */
@@ -121,6 +129,11 @@ public final class AppendHistory {
         if (violations.isEmpty()) {
             successors.forEach(
                     (earlier, later) -> later.addAll(nextInTime(earlier, successors.keySet())));
+            for (Entry entry : successors.keySet()) {
+                if (entry.predecessor != null) {
+                    precedes(entry.predecessor, entry, successors);
+                }
+            }
             List<Entry> cycle = cycleIn(successors);
             if (!cycle.isEmpty()) {
                 violations.add(

@@ -30,8 +30,8 @@ public final class SimScanner implements RequestSender.Outcome {
     /** The client id in the history; distinct from the ids of the workload clients. */
     private static final int CLIENT = -2;
 
-    /** The keys besides the workload's: three accounts, one lock, two counters and six keys of transactions. */
-    private static final int OTHER_KEYS = 12;
+    /** The keys besides the workload's: three accounts, one lock, two counters, six keys of transactions and three of strict clients. */
+    private static final int OTHER_KEYS = 15;
 
     private static final long PAUSE_NANOS_MAX = 1_500_000_000L;
 

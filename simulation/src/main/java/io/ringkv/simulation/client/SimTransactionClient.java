@@ -32,7 +32,7 @@ public final class SimTransactionClient implements RequestSender.Outcome {
     private static final int ID_LENGTH = 5;
     private static final long PAUSE_NANOS_MAX = 300_000_000L;
 
-    private static final String SCRIPT = """
+    static final String SCRIPT = """
             local replies = {}
             for i, command in ipairs(ARGV) do
               local words = {}
@@ -104,7 +104,7 @@ public final class SimTransactionClient implements RequestSender.Outcome {
     }
 
     /** @param id null for a read */
-    private static String command(String key, @Nullable String id) {
+    static String command(String key, @Nullable String id) {
         if (key.startsWith(LIST_PREFIX)) {
             return id == null ? "LINDEX " + key + " -1" : "RPUSH " + key + " " + id;
         }
@@ -113,8 +113,7 @@ public final class SimTransactionClient implements RequestSender.Outcome {
                 : "APPEND " + key + " " + id;
     }
 
-    private static void record(
-            AppendHistory.Entry entry, String key, boolean isAppend, RespValue value) {
+    static void record(AppendHistory.Entry entry, String key, boolean isAppend, RespValue value) {
         if (isAppend) {
             entry.appended(
                     key,
@@ -138,7 +137,10 @@ public final class SimTransactionClient implements RequestSender.Outcome {
         List<Request> calls = commands.stream().map(SimTransactionClient::call).toList();
         return calls.size() == 1
                 ? calls.get(0)
-                : Request.builder(Verb.BATCH).parts(calls).build();
+                : Request.builder(Verb.BATCH)
+                        .option(Option.CROSS_SLOT)
+                        .parts(calls)
+                        .build();
     }
 
     private static Request call(String command) {

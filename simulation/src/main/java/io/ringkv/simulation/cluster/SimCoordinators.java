@@ -6,6 +6,8 @@ import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.CrossSlot;
+import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
@@ -149,7 +151,10 @@ public final class SimCoordinators {
                 "",
                 epochSkips.getAsLong(),
                 slots,
-                Colocation.OFF);
+                settings.isStrict() && settings.cluster().replicas() == 1
+                        ? Colocation.ON
+                        : Colocation.OFF,
+                settings.crossSlot());
         CoordinatorCore core = new CoordinatorCore(
                 config,
                 network.of(coordinator),
@@ -226,6 +231,13 @@ public final class SimCoordinators {
     public int slotsToMove() {
         CoordinatorCore core = leadingCore();
         return core == null ? SlotSet.SLOTS : core.slotsToMove();
+    }
+
+    public void set(CrossSlot value) {
+        sendAsOperator(Request.builder(Verb.SET_CONFIG)
+                .argument(Setting.CROSS_SLOT.toString())
+                .argument(value.toString())
+                .build());
     }
 
     /** Does what {@code kv rebalance start --colocate=mode} does. */

@@ -106,7 +106,7 @@ public final class FaultInjector {
             case STEER -> membership.interruptRebalance(random);
             case RELOCATE -> membership.relocate(random);
             case RESHARD -> membership.reshard(random);
-            case COLOCATE -> membership.changeColocation(random);
+            case COLOCATE -> membership.changeColocation(random, !settings.isStrict());
             case REMOVE -> membership.remove(random);
             case APPEND ->
                 throw new IllegalStateException(

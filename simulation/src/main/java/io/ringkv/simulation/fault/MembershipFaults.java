@@ -6,6 +6,7 @@ import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.settings.ClusterSettings;
 import io.ringkv.simulation.world.SimHost;
@@ -93,7 +94,13 @@ final class MembershipFaults {
         return happens;
     }
 
-    boolean changeColocation(SplittableRandom random) {
+    /** @param switchesCrossSlot whether that setting may change too, which must keep the guarantees of relaxed */
+    boolean changeColocation(SplittableRandom random, boolean switchesCrossSlot) {
+        if (switchesCrossSlot) {
+            CrossSlot value = random.nextInt(3) == 0 ? CrossSlot.STRICT : CrossSlot.RELAXED;
+            faultState.trace("cross-slot is set to " + value);
+            cluster.coordinators().set(value);
+        }
         colocate(COLOCATION_MODES.get(random.nextInt(COLOCATION_MODES.size())));
         return true;
     }

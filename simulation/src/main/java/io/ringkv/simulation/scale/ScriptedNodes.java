@@ -10,6 +10,7 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.PushEncoder;
 import io.ringkv.protocol.codec.RequestEncoder;
@@ -59,7 +60,8 @@ final class ScriptedNodes implements Network {
                 "",
                 0,
                 SlotSet.ALL,
-                Colocation.OFF);
+                Colocation.OFF,
+                CrossSlot.RELAXED);
         core = new CoordinatorCore(config, this, log, () -> now / 1_000_000, what -> {});
         core.leading(now, true);
         tick();

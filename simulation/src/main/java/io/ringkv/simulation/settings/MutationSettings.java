@@ -54,7 +54,8 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
             // The reply to a committed transaction must be lost.
             case X9 -> overlapping(onThreeNodes(Fault.CONNECTION));
             // The replies to a pipeline must be lost.
-            case R1, R3, R4, R5 -> overlapping(onThreeNodes(Fault.CONNECTION));
+            case O3, O4, O5, O6 -> overlapping(onThreeNodes(Fault.CONNECTION).sized(3, 1));
+            case O1, O2, R1, R3, R4, R5, R6 -> overlapping(onThreeNodes(Fault.CONNECTION));
             // The only replica that has a write must restart before the retry.
             case R2 -> overlapping(overlapping(onThreeNodes(Fault.CRASH, Fault.CUT)));
             // A write would replace the lost value before anyone misses it.

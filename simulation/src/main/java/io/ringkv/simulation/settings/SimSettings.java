@@ -6,6 +6,7 @@ import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.config.StoreLimit;
+import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.access.Eviction;
 
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,10 @@ public record SimSettings(
     public static SimSettings draw(long seed, long seconds, Rules rules) {
         SplittableRandom random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L + 1);
         ClusterSettings cluster = ClusterSettings.draw(random.split());
+        if (rules.disabled() == null && seed % 10 == 9) {
+            // Half of the strict runs have a consistency group.
+            cluster = cluster.sized(cluster.nodes(), 1);
+        }
         NetworkSettings network = NetworkSettings.draw(random.split());
         WorkloadSettings workload = WorkloadSettings.draw(random.split());
         FaultSettings faults =
@@ -191,9 +196,18 @@ public record SimSettings(
         return hunted == null && seed % 9 == 8;
     }
 
-    /** Whether clients run transactions across slots: in the third run of three. */
+    /** Whether clients run transactions across slots: in the third run of three, and in strict runs. */
     public boolean usesTransactions() {
-        return hunted == null ? seed % 3 == 0 : hunted.name().startsWith("X");
+        return isStrict() || (hunted == null ? seed % 3 == 0 : hunted.name().startsWith("X"));
+    }
+
+    /** Whether the cluster must behave like one Redis throughout: in one run of five. */
+    public boolean isStrict() {
+        return hunted == null ? seed % 5 == 4 : hunted.name().startsWith("O");
+    }
+
+    public CrossSlot crossSlot() {
+        return isStrict() ? CrossSlot.STRICT : CrossSlot.RELAXED;
     }
 
     /** Whether a Redis client sends pipelines, and accepts no error without an excuse. */
@@ -208,7 +222,8 @@ public record SimSettings(
 
     @Override
     public String toString() {
-        return "seed " + seed + ", " + seconds + " s of faults, " + rules + "\n  cluster: "
+        return "seed " + seed + ", " + seconds + " s of faults, " + rules
+                + (isStrict() ? ", strict" : "") + "\n  cluster: "
                 + cluster + "\n  network: " + network + "\n  workload: " + workload + "\n  faults: "
                 + faults;
     }

@@ -2,6 +2,8 @@ package io.ringkv.simulation.world;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.config.Rules;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Incoming;
 import io.ringkv.protocol.Push;
@@ -17,11 +19,12 @@ import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.codec.RequestDecoder;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.redis.OrderingBarrier;
 import io.ringkv.redis.RespCodec;
+import io.ringkv.redis.Sequencer;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.LastCommits;
 import io.ringkv.redis.state.CommandMonitor;
+import io.ringkv.redis.state.ServerState;
 import io.ringkv.simulation.check.Invariants;
 
 import org.jspecify.annotations.Nullable;
@@ -67,7 +70,8 @@ final class ConnectionEnd {
     RespCodec resp;
 
     private final Deque<Message> mailbox = new ArrayDeque<>(0);
-    private final OrderingBarrier barrier = new OrderingBarrier();
+    private final Sequencer sequencer = new Sequencer();
+    private final ServerState server;
     private @Nullable ClientState client;
     private boolean isDraining;
     private boolean isSilent;
@@ -79,7 +83,9 @@ final class ConnectionEnd {
             long id,
             SimHost owner,
             boolean initiator,
-            SimAccessControl accessControl) {
+            SimAccessControl accessControl,
+            ServerState server) {
+        this.server = server;
         this.network = network;
         this.world = world;
         this.invariants = invariants;
@@ -90,9 +96,12 @@ final class ConnectionEnd {
     }
 
     /** Makes this the server's end of a Redis client's connection. */
-    void useResp(CommandMonitor monitor) {
+    void useResp(CommandMonitor monitor, Rules rules) {
         client = new ClientState(
                 id, other.owner.name(), "", false, monitor, new LastCommits(), () -> 0);
+        if (rules.isEnabled(Rule.O1)) {
+            client.join(server, () -> false);
+        }
         resp = new RespCodec(
                 client,
                 Login.ofServer(),
@@ -204,7 +213,7 @@ final class ConnectionEnd {
             send(bytes);
         });
         if (resp != null) {
-            barrier.pushes().replied(sequence);
+            sequencer.replied(sequence);
             sendMessages();
             // The reply may allow the codec to resume decoding, or to send the rest of a
             // transaction.
@@ -221,27 +230,23 @@ final class ConnectionEnd {
     }
 
     private void decodeResp(RespCodec codec, Actor actor) {
-        barrier.pushes()
-                .startReady(
-                        (request, sequence) -> actor.request(owner.clock(), id, sequence, request));
+        sequencer.startDeferred(owner.clock(), actor, id);
         while (open && !mustPause(codec)) {
-            Inbound in = barrier.hasWaitingRequest() ? barrier.release() : codec.next(received);
+            Inbound in = sequencer.hasWaitingRequest() ? sequencer.release() : codec.next(received);
             if (in == null) {
                 return;
             }
             if (!(in instanceof Request request)) {
                 answer(order.register(null), Reply.ok());
-            } else if (barrier.tryStart(request, order.pending() > 0)) {
-                long sequence = order.register(null);
-                if (barrier.pushes().tryStart(sequence, request)) {
-                    actor.request(owner.clock(), id, sequence, request);
-                }
+            } else if (sequencer.tryAdmit(
+                    request, order.pending() > 0, server.isStrict() && !isReadOnly())) {
+                sequencer.start(owner.clock(), actor, id, order.register(null), request, true);
             }
         }
     }
 
     private boolean mustPause(RespCodec codec) {
-        return barrier.hasWaitingRequest()
+        return sequencer.hasWaitingRequest()
                 ? order.pending() > 0
                 : codec.isPaused() || !mailbox.isEmpty() && codec.isBetweenCommands();
     }
@@ -273,7 +278,11 @@ final class ConnectionEnd {
                     if (request.verb().isData() && request.hasKey()) {
                         tracked.put(sequence, invariants.requested(request));
                     }
-                    actor.request(owner.clock(), id, sequence, request);
+                    // These clients accept replies out of order, so no request waits for another.
+                    if (sequencer.tryAdmit(
+                            request, false, server.isStrict() && !accessControl.isServer())) {
+                        sequencer.start(owner.clock(), actor, id, sequence, request, false);
+                    }
                 } else if (in instanceof Refusal refusal) {
                     throw new IllegalStateException(
                             "a simulated process sent a malformed request: " + refusal);

@@ -23,6 +23,10 @@ final class SimAccessControl {
         login = new Login(users);
     }
 
+    boolean isServer() {
+        return isServerConnection;
+    }
+
     void updateUsers(Users users) {
         if (!isServerConnection) {
             boolean unused = login.updateUsers(users);

@@ -10,6 +10,8 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.Network;
@@ -18,6 +20,7 @@ import io.ringkv.protocol.codec.RequestEncoder;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.redis.state.CommandMonitor;
+import io.ringkv.redis.state.ServerState;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.settings.NetworkSettings;
 import io.ringkv.simulation.settings.SimSettings;
@@ -49,6 +52,7 @@ public final class SimNetwork {
     /** The user list that each running process enforces, by host name. */
     private final Map<String, Users> users = new TreeMap<>();
 
+    private final Map<String, ServerState> servers = new TreeMap<>();
     private final Partitions cuts;
     private final Map<String, Supplier<List<SimHost>>> servingShards = new TreeMap<>();
 
@@ -209,7 +213,24 @@ public final class SimNetwork {
         SimAccessControl accessControl =
                 new SimAccessControl(users.getOrDefault(owner.name(), Users.NONE));
         return new ConnectionEnd(
-                this, world, invariants, nextEndpointId++, owner, initiator, accessControl);
+                this,
+                world,
+                invariants,
+                nextEndpointId++,
+                owner,
+                initiator,
+                accessControl,
+                serverOf(owner));
+    }
+
+    /** A real node serves no client before it has the settings, so this starts with those of the new cluster. */
+    private ServerState serverOf(SimHost host) {
+        return servers.computeIfAbsent(host.name(), any -> {
+            ServerState server = new ServerState(0);
+            server.use(
+                    Settings.NONE.with(Setting.CROSS_SLOT, settings.crossSlot().toString()));
+            return server;
+        });
     }
 
     private CommandMonitor monitorOf(SimHost host) {
@@ -271,7 +292,7 @@ public final class SimNetwork {
             ConnectionEnd remote = newEnd(to, false);
             remote.other = local;
             if (local.redisClient != null) {
-                remote.useResp(monitorOf(remote.owner));
+                remote.useResp(monitorOf(remote.owner), settings.rules());
             }
             local.other = remote;
             endpoints.put(remote.id, remote);
@@ -390,6 +411,9 @@ public final class SimNetwork {
         @Override
         public void enforceUsers(Users changed) {
             users.put(host.name(), changed);
+            if (changed.version() > 0) {
+                serverOf(host).use(changed.settings());
+            }
             for (ConnectionEnd end : endpoints.values()) {
                 if (end.owner == host) {
                     end.accessControl.updateUsers(changed);

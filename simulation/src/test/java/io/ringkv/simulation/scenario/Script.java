@@ -9,6 +9,7 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Assignment;
@@ -170,6 +171,11 @@ public final class Script {
                         && cluster.members().stream()
                                 .filter(SimHost::running)
                                 .allMatch(this::serves));
+        seconds(1);
+    }
+
+    public void set(CrossSlot value) {
+        cluster.coordinators().set(value);
         seconds(1);
     }
 

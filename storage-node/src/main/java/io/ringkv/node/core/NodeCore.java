@@ -61,6 +61,11 @@ public final class NodeCore implements Actor, DiskEvents {
     }
 
     @Override
+    public void orderedRequest(long now, long connection, long sequence, Request request) {
+        router.data(now, connection, sequence, request, true);
+    }
+
+    @Override
     public void connected(long now, long connection) {
         if (parts.coordinator.owns(connection)) {
             parts.coordinator.connected(now);

@@ -183,7 +183,14 @@ final class NodeParts {
                 config,
                 ports,
                 new LocalSlots(
-                        slots, roleTable, rows, capacity, accessTimes, replyCache, readRepairQueue),
+                        slots,
+                        roleTable,
+                        rows,
+                        durableEffects,
+                        capacity,
+                        accessTimes,
+                        replyCache,
+                        readRepairQueue),
                 new ClusterLinks(views, clock, peers, handshakes, frameSender, broker),
                 replies);
         data = requests.data;

@@ -33,7 +33,7 @@ final class RequestRouter {
 
     void request(long now, long connection, long sequence, Request request) {
         if (request.verb().isData()) {
-            data(now, connection, sequence, request);
+            data(now, connection, sequence, request, false);
             return;
         }
         if (request.verb() == Verb.FORWARD) {
@@ -139,7 +139,7 @@ final class RequestRouter {
         return isServer(connection) ? parts.views.view() : parts.views.view().byNode();
     }
 
-    private void data(long now, long connection, long sequence, Request request) {
+    void data(long now, long connection, long sequence, Request request, boolean isOrdered) {
         Option forNodes = NodeOptions.firstIn(request);
         if (forNodes != null && parts.handshakes.inboundPeer(connection) == null) {
             parts.network.sendReply(
@@ -152,12 +152,17 @@ final class RequestRouter {
             parts.data.routeArrivals(now);
             parts.clients.call(now, connection, sequence, request);
         } else {
-            admit(now, connection, sequence, request, forNodes != null);
+            admit(now, connection, sequence, request, forNodes != null, isOrdered);
         }
     }
 
     private void admit(
-            long now, long connection, long sequence, Request request, boolean hasNodeOptions) {
+            long now,
+            long connection,
+            long sequence,
+            Request request,
+            boolean hasNodeOptions,
+            boolean isOrdered) {
         DataRequest parsed;
         try {
             parsed = parts.parser.parse(request);
@@ -171,7 +176,8 @@ final class RequestRouter {
                 sequence,
                 hasNodeOptions
                         ? NodeOptions.read(request, parsed)
-                        : parts.clients.withWriter(connection, parsed),
+                        : parts.clients.withWriter(
+                                connection, isOrdered ? parsed.withOrder(true) : parsed),
                 NodeOptions.readHeader(
                         request, parsed.route(), parts.config.timing().requestTimeoutNanos()));
     }
@@ -203,7 +209,18 @@ final class RequestRouter {
             case LIST_USERS -> UserReplies.list(parts.users.users(), request);
             case STATS, INFO -> parts.backupSchedule.addStats(parts.info.stats());
             case EXPLAIN -> parts.info.explain(request);
-            case STATUS -> parts.backupSchedule.addedTo(now, parts.status.status());
+            case STATUS ->
+                parts.backupSchedule.addedTo(
+                        now,
+                        parts.status
+                                .status()
+                                .with(
+                                        "cross-slot",
+                                        parts.users
+                                                .users()
+                                                .settings()
+                                                .crossSlot()
+                                                .toString()));
             case LIST_NODES -> ViewReplies.nodes(parts.views.view());
             case GET_NODES_FOR_KEY -> ViewReplies.nodesFor(parts.views.view(), request.slot());
             default -> ViewReplies.coordinatorOnlyError(parts.views.view(), request.verb());

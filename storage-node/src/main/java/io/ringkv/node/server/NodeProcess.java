@@ -104,6 +104,7 @@ public final class NodeProcess implements ServerCommand.Running {
                         settings.bounds(),
                         settings.durability(),
                         settings.leases(),
+                        loop.activity().server()::isStrict,
                         BackgroundThreads::new),
                 shards::currentView,
                 new LoopLoad(loop)::wasBusy);

@@ -1,5 +1,6 @@
 package io.ringkv.node.warmup;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
@@ -12,6 +13,9 @@ import io.ringkv.node.shared.SharedState;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.access.BadRuleException;
+import io.ringkv.protocol.access.CrossSlot;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.ClusterSecret;
@@ -40,7 +44,7 @@ import java.util.function.Consumer;
  * the JIT compiler discards code that meets other classes than it has seen.
  */
 final class ScratchCluster implements AutoCloseable {
-    /** Only the first slots are assigned, because each takes time to start. */
+    /** Only the first slots and the transaction log are assigned, because each takes time to start. */
     static final int SLOTS = 192;
 
     private static final long TERM = 1;
@@ -57,7 +61,10 @@ final class ScratchCluster implements AutoCloseable {
     }
 
     void start(int nodes) throws IOException {
-        Users users = users();
+        CrossSlot crossSlot = nodes == 1 && settings.isStrict().getAsBoolean()
+                ? CrossSlot.STRICT
+                : CrossSlot.RELAXED;
+        Users users = users().with(Settings.NONE.with(Setting.CROSS_SLOT, crossSlot.toString()));
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
             members.add(new Member(
@@ -124,7 +131,8 @@ final class ScratchCluster implements AutoCloseable {
             assigned.add(new View.AssignedSlots(
                     new Assignment(
                             TERM, members.get(i).id(), 1, disks, List.of(), false, List.of()),
-                    SlotSet.parse(i * share + "-" + ((i + 1) * share - 1))));
+                    SlotSet.parse(i * share + "-" + ((i + 1) * share - 1)
+                            + (i == 0 ? "," + Slots.TRANSACTION_LOG : ""))));
         }
         return new View("scratch", "", TERM, members.size(), 1, members, assigned, EpochGaps.NONE)
                 .withFormat(Formats.NEWEST);

@@ -7,6 +7,7 @@ import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.runtime.ServerLoop;
 
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** What scratch nodes take from the real node, so that they run the same code within the same memory budget. */
@@ -16,4 +17,5 @@ public record ScratchSettings(
         NodeBounds bounds,
         Durability durability,
         boolean leases,
+        BooleanSupplier isStrict,
         Function<ServerLoop, Background> background) {}

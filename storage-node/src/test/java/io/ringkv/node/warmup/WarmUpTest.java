@@ -41,6 +41,7 @@ class WarmUpTest {
                 NodeBounds.DEFAULT,
                 Durability.OS,
                 false,
+                () -> true,
                 loop -> new Background() {
                     @Override
                     public int concurrency() {

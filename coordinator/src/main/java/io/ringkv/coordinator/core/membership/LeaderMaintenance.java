@@ -1,9 +1,16 @@
 package io.ringkv.coordinator.core.membership;
 
 import io.ringkv.coordinator.core.liveness.NodeStates;
+import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.coordinator.core.metadata.Target;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.access.CrossSlot;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.access.Settings;
+import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
@@ -94,14 +101,28 @@ public final class LeaderMaintenance {
         }
     }
 
+    /** A strict cluster has its setting before any node registers, so that no request is served without it. Older members cannot join it. */
     private List<MetadataRecord> createIfNew() {
-        return metadata.created()
-                ? List.of()
-                : List.of(new MetadataRecord.ClusterCreated(
-                        config.clusterId(),
-                        config.clusterName(),
-                        config.replicas(),
-                        config.virtualNodes()));
+        if (metadata.created()) {
+            return List.of();
+        }
+        MetadataRecord created = new MetadataRecord.ClusterCreated(
+                config.clusterId(), config.clusterName(), config.replicas(), config.virtualNodes());
+        if (config.crossSlot() == CrossSlot.RELAXED) {
+            return List.of(created);
+        }
+        Colocation colocation = config.colocation();
+        return List.of(
+                created,
+                new MetadataRecord.FormatRaised(Formats.NEWEST),
+                new MetadataRecord.UsersChanged(Users.NONE.with(Settings.NONE.with(
+                        Setting.CROSS_SLOT, config.crossSlot().toString()))),
+                new MetadataRecord.TargetSet(Target.NONE
+                        .withReplicas(config.replicas())
+                        .withColocation(
+                                colocation.isAuto()
+                                        ? colocation.withState(Colocation.State.STRICT)
+                                        : colocation)));
     }
 
     private void failOverStuckNodes() {

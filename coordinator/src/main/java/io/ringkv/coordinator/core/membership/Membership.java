@@ -289,7 +289,8 @@ public final class Membership {
                 ? List.of()
                 : List.of(
                         new MetadataRecord.TargetSet(target),
-                        InitialPlacement.assign(metadata.view(), up, slots));
+                        InitialPlacement.assign(
+                                metadata.view(), up, slots, target.colocation().isColocated()));
     }
 
     /**
@@ -305,7 +306,8 @@ public final class Membership {
                 .toList();
         return missing.isEmpty() || eligible.isEmpty()
                 ? List.of()
-                : List.of(InitialPlacement.assign(view, eligible, missing));
+                : List.of(InitialPlacement.assign(
+                        view, eligible, missing, metadata.target().colocation().isColocated()));
     }
 
     /** Handles {@code ACTIVE}. A repeated report changes nothing. */

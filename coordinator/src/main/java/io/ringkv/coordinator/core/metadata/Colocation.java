@@ -22,6 +22,8 @@ public record Colocation(State state, int reversals) {
         UNDECIDED(false, "cross-slot transactions have not dominated yet"),
         KEPT(true, "colocation was on before it was set to auto"),
         DOMINATED(true, "cross-slot transactions dominated its requests"),
+        STRICT(true, "cross-slot is strict"),
+        RELAXED(false, "cross-slot was set to relaxed"),
         QUIET(false, "cross-slot transactions stopped"),
         SATURATED(false, "other requests saturated its primary"),
         OUTGROWN(false, "the cluster got more nodes than replicas");

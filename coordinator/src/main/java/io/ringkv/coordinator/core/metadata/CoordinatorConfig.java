@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.metadata;
 
+import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.view.SlotSet;
 
 /**
@@ -13,6 +14,7 @@ import io.ringkv.protocol.view.SlotSet;
  * @param epochJump random number for this run of the process, by which its first change raises the epoch; 0 for no jump
  * @param slots the slots of a new cluster: all of them, except in simulations, where each slot costs time
  * @param colocation the setting of a new cluster
+ * @param crossSlot the setting of a new cluster
  */
 public record CoordinatorConfig(
         String clusterId,
@@ -27,7 +29,8 @@ public record CoordinatorConfig(
         String secret,
         long epochJump,
         SlotSet slots,
-        Colocation colocation) {
+        Colocation colocation,
+        CrossSlot crossSlot) {
 
     /** More than the epochs that one run of a coordinator issues, and still a short number. */
     public static final long EPOCH_JUMP_MIN = 1 << 10;

@@ -75,9 +75,18 @@ final class ColocationPolicy {
      * @param isCheap whether a change could start now, and would copy little
      * @param isSmall whether database 0 has so little data that a wrong decision is quickly undone
      */
-    Colocation decide(boolean isFullyReplicated, BooleanSupplier isCheap, BooleanSupplier isSmall) {
+    Colocation decide(
+            boolean isStrict,
+            boolean isFullyReplicated,
+            BooleanSupplier isCheap,
+            BooleanSupplier isSmall) {
         if (!current.isAuto()) {
             return current;
+        }
+        if (!current.isColocated() && isStrict) {
+            return isFullyReplicated && isCheap.getAsBoolean()
+                    ? current.withState(State.STRICT)
+                    : current;
         }
         if (!current.isColocated()) {
             boolean colocates = isFullyReplicated
@@ -92,6 +101,12 @@ final class ColocationPolicy {
         }
         if (!isFullyReplicated) {
             return current.withState(State.OUTGROWN);
+        }
+        if (isStrict) {
+            return current.withState(State.STRICT);
+        }
+        if (current.state() == State.STRICT) {
+            return current.withState(State.RELAXED);
         }
         if (saturatedSeconds >= SATURATED_SECONDS) {
             return current.withState(State.SATURATED);

@@ -91,6 +91,7 @@ public final class Colocator {
         }
         // A node that joins ends the colocation at once, before any data moves to the wrong place.
         Colocation next = policy.decide(
+                metadata.users().settings().isStrict(),
                 isFullyReplicated(),
                 () -> isDue && isSettled(now) && copiesLittle(),
                 this::isSmall);
@@ -104,7 +105,11 @@ public final class Colocator {
         if (metadata.target().members().size() > 1) {
             policy.sample(load());
         }
-        obstacle = !known.isColocated() && policy.transactionsDominate() ? findObstacle() : null;
+        obstacle = !known.isColocated()
+                        && !metadata.users().settings().isStrict()
+                        && policy.transactionsDominate()
+                ? findObstacle()
+                : null;
         if (isMoving && hasArrived()) {
             isMoving = false;
             journal.accept(description());
@@ -229,10 +234,27 @@ public final class Colocator {
             return "cross-slot transactions dominate database 0, but it stays spread, because "
                     + obstacle;
         }
+        if (metadata.users().settings().isStrict()) {
+            return strictNote();
+        }
         return isMoving || known.isColocated() || known.reversals() > 0 ? description() : null;
     }
 
-    public Reply addedTo(Reply status) {
+    /** Says what the guarantees of one Redis cost in this placement. On a single shard they cost nothing. */
+    private @Nullable String strictNote() {
+        if (metadata.target().members().size() <= 1) {
+            return null;
+        }
+        String cost = ColocatedSlots.isConsistencyGroup(metadata.view())
+                ? "it runs on one event loop, as in Redis"
+                : "with cross-slot strict, a pipeline waits for a reply at each change of slot";
+        return description() + "; " + cost
+                + ". To scale out instead: kv config set cross-slot relaxed";
+    }
+
+    public Reply addedTo(Reply health) {
+        Reply status = health.with(
+                "cross-slot", metadata.users().settings().crossSlot().toString());
         String note = note();
         Item item =
                 obstacle == null ? Item.of("NOTE") : Item.of("NOTE").with("colocation", "blocked");

@@ -174,7 +174,8 @@ public final class Rebalance {
                 .with("moves", target.mode().name().toLowerCase(Locale.ROOT))
                 .with("throttle", target.bytesPerSecond())
                 .with("colocate", target.colocation().mode())
-                .with("colocated", ColocatedSlots.isComplete(metadata.view()) ? "yes" : "no");
+                .with("colocated", ColocatedSlots.isComplete(metadata.view()) ? "yes" : "no")
+                .with("cross-slot", metadata.users().settings().crossSlot().toString());
         String note = colocator.note();
         if (note != null) {
             status = status.with("colocation", note);

@@ -24,9 +24,10 @@ public final class InitialPlacement {
     }
 
     /** Assigns these slots to the given nodes. */
-    public static MetadataRecord assign(View view, List<Member> nodes, SlotSet slots) {
+    public static MetadataRecord assign(
+            View view, List<Member> nodes, SlotSet slots, boolean isColocated) {
         PlacedSlots placed = PlacedSlots.compute(
-                Target.ringMembers(nodes), view.replicas(), view.virtualNodes());
+                Target.ringMembers(nodes), view.replicas(), view.virtualNodes(), isColocated);
         Map<String, String> dataIds = new LinkedHashMap<>();
         nodes.forEach(node -> dataIds.put(node.id(), node.dataId()));
         List<MetadataRecord.SlotsAssigned.ReplicaSetSlots> groups = new ArrayList<>();

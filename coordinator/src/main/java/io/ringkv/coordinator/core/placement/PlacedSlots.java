@@ -58,8 +58,9 @@ public final class PlacedSlots {
         this.slotsOf = Collections.unmodifiableMap(grouped(SlotSet.ALL));
     }
 
-    public static PlacedSlots compute(List<RingMember> members, int replicas, int virtualNodes) {
-        return compute(new Inputs(List.copyOf(members), replicas, virtualNodes, "", false));
+    public static PlacedSlots compute(
+            List<RingMember> members, int replicas, int virtualNodes, boolean isColocated) {
+        return compute(new Inputs(List.copyOf(members), replicas, virtualNodes, "", isColocated));
     }
 
     public static PlacedSlots compute(Target target, int virtualNodes) {

@@ -7,6 +7,7 @@ import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.scripted.ScriptedNetwork;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
@@ -41,7 +42,8 @@ class FailureDetectorTest {
                     "",
                     0,
                     SlotSet.ALL,
-                    Colocation.OFF),
+                    Colocation.OFF,
+                    CrossSlot.RELAXED),
             cluster.nodeStates,
             probing,
             cluster::view,

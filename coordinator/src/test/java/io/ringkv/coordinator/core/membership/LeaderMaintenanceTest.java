@@ -8,6 +8,7 @@ import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
+import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotTerms;
@@ -38,7 +39,8 @@ class LeaderMaintenanceTest {
                     "",
                     0,
                     SlotSet.ALL,
-                    Colocation.OFF),
+                    Colocation.OFF,
+                    CrossSlot.RELAXED),
             cluster.metadata,
             cluster.nodeStates,
             cluster.membership,

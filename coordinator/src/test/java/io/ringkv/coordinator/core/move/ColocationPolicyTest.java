@@ -19,6 +19,7 @@ class ColocationPolicyTest {
     private ColocationPolicy policy = new ColocationPolicy(current);
     private boolean isFullyReplicated = true;
     private boolean isCheap = true;
+    private boolean isStrict;
     private boolean isSmall;
 
     private void restart(Colocation colocation) {
@@ -29,7 +30,8 @@ class ColocationPolicyTest {
     private State after(int seconds, ShardLoad load) {
         for (int i = 0; i < seconds; i++) {
             policy.sample(load);
-            Colocation next = policy.decide(isFullyReplicated, () -> isCheap, () -> isSmall);
+            Colocation next =
+                    policy.decide(isStrict, isFullyReplicated, () -> isCheap, () -> isSmall);
             if (!next.equals(current)) {
                 restart(next);
             }
@@ -126,5 +128,15 @@ class ColocationPolicyTest {
         restart(Colocation.ON);
         isFullyReplicated = false;
         assertThat(after(DAY, SATURATING)).isEqualTo(State.ON);
+    }
+
+    @Test
+    void strict_colocates_under_any_load_until_it_is_switched_off() {
+        isStrict = true;
+        assertThat(after(1, ShardLoad.NONE)).isEqualTo(State.STRICT);
+        assertThat(after(1_000, new ShardLoad(0, 100_000, 100))).isEqualTo(State.STRICT);
+        assertThat(current.reversals()).isZero();
+        isStrict = false;
+        assertThat(after(1, ShardLoad.NONE)).isEqualTo(State.RELAXED);
     }
 }

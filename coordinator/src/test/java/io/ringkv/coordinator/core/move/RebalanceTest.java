@@ -148,10 +148,11 @@ class RebalanceTest {
                 new RingMember("n1", 1, "a"),
                 new RingMember("n2", 1, "a"),
                 new RingMember("n3", 1, "b"));
-        Reply two = new PlacementSummary(uneven, PlacedSlots.compute(uneven, 2, 50), node -> false)
+        Reply two = new PlacementSummary(
+                        uneven, PlacedSlots.compute(uneven, 2, 50, false), node -> false)
                 .addedTo(Reply.ok());
         assertThat(two.longField("survives", -1)).isZero();
-        long shared = PlacedSlots.compute(uneven, 2, 50).all().entrySet().stream()
+        long shared = PlacedSlots.compute(uneven, 2, 50, false).all().entrySet().stream()
                 .filter(entry -> !entry.getKey().contains("n3"))
                 .mapToLong(entry -> entry.getValue().size())
                 .sum();

@@ -9,6 +9,7 @@ import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.placement.InitialPlacement;
 import io.ringkv.hashing.RingMember;
+import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
@@ -43,7 +44,8 @@ public class RingMembershipTest {
                 "",
                 0,
                 SlotSet.ALL,
-                Colocation.OFF);
+                Colocation.OFF,
+                CrossSlot.RELAXED);
     }
 
     private List<String> idsOnRing() {
@@ -145,7 +147,8 @@ public class RingMembershipTest {
                 cluster.view().members().stream()
                         .filter(member -> !member.id().equals("n2"))
                         .toList(),
-                SlotSet.ALL)));
+                SlotSet.ALL,
+                false)));
         runRingUpdates(5, 6);
         assertThat(cluster.state("n2"))
                 .as("a term recovery may still need it")

@@ -17,8 +17,8 @@ import java.util.List;
 class InitialPlacementTest {
     private static MetadataRecord.SlotsAssigned assign(int replicas, int nodes) {
         Cluster cluster = Cluster.formed(replicas, nodes);
-        return (MetadataRecord.SlotsAssigned)
-                InitialPlacement.assign(cluster.view(), cluster.view().members(), SlotSet.ALL);
+        return (MetadataRecord.SlotsAssigned) InitialPlacement.assign(
+                cluster.view(), cluster.view().members(), SlotSet.ALL, false);
     }
 
     @ParameterizedTest

@@ -229,6 +229,11 @@ public final class ClientState {
         return lastCommits != null;
     }
 
+    /** Whether {@code cross-slot} is {@code strict}, and this client has not opted out. */
+    public boolean isStrict() {
+        return server.isStrict() && !clusterMode && !readOnly;
+    }
+
     public boolean clusterMode() {
         return clusterMode;
     }

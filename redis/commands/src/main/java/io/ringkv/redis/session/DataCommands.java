@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Objects;
 
-/** Sends a command on keys to the primary of their slot, or splits it if its keys are in several slots. */
+/** Sends a command on keys to the primary of their slot, or to the transaction manager. With {@code relaxed}, some commands are split by slot instead. */
 final class DataCommands {
     private static final Request RESP3_OPTIONS =
             Request.builder(Verb.CALL).option(Option.RESP, 3).build();
@@ -29,7 +29,9 @@ final class DataCommands {
             return;
         }
         Declaration.Merge merge = args.command().merge();
-        if (merge == null
+        // With strict, no command is split (rule O1).
+        boolean staysWhole = merge == null || client.isStrict();
+        if (staysWhole
                 && (!inOneSlot
                         || !client.clusterMode() && args.usesOtherSlots(client.database()))) {
             session.send(KeyRouting.acrossSlots(call(args, session), client), ReplyHandlers.RAW);

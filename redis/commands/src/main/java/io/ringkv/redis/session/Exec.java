@@ -195,6 +195,7 @@ final class Exec implements ReplyHandler {
         first.add(crossesSlots ? KeyRouting.acrossSlots(atomic, client) : atomic);
         mayCrossSlots = !crossesSlots
                 && ScriptRoutes.appliesTo(client)
+                && !client.isStrict()
                 && batch.stream().anyMatch(request -> request.verb() == Verb.EVAL);
         return first;
     }

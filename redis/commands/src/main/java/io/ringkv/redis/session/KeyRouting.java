@@ -16,6 +16,9 @@ final class KeyRouting {
     private static final Request CLUSTER_MODE_OPTIONS =
             Request.builder(Verb.GET).argument("any").option(Option.FORWARDED).build();
 
+    private static final Request CROSS_SLOT_OPTIONS =
+            Request.builder(Verb.CALL).option(Option.CROSS_SLOT).build();
+
     private KeyRouting() {}
 
     /** Returns the request marked as a cross-slot transaction. Cluster clients expect an error instead. */
@@ -25,7 +28,9 @@ final class KeyRouting {
                     + "; give them a common {tag}, as in {user:1}name and {user:1}mail,"
                     + " or connect to the main port");
         }
-        return request.toBuilder().option(Option.CROSS_SLOT).build();
+        return request.optionCount() == 0
+                ? request.withOptionsOf(CROSS_SLOT_OPTIONS)
+                : request.toBuilder().option(Option.CROSS_SLOT).build();
     }
 
     /** @throws RespException if a client in cluster mode names keys of several slots */

@@ -12,7 +12,7 @@ import java.util.Map;
 /**
  * Remembers which scripts of a connection use undeclared keys in other slots. Only a run shows that, and later commands
  * for those keys would overtake it. So a script's first run pauses the pipeline, and if it leaves its slot, all later
- * runs are cross-slot transactions from the start.
+ * runs are cross-slot transactions from the start. With {@code strict} there is no pause, because the node keeps the order.
  */
 final class ScriptRoutes {
     private static final int SCRIPTS_MAX = 128;
@@ -50,7 +50,7 @@ final class ScriptRoutes {
             }
             return handler.accept(reply, out);
         };
-        if (leaves == null) {
+        if (leaves == null && !call.client().isStrict()) {
             call.sendAndPause(List.of(eval), observer);
         } else {
             call.session().send(eval, observer);

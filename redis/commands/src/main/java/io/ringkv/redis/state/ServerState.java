@@ -26,6 +26,7 @@ public final class ServerState {
 
     private volatile NodeReport atReset = NodeReport.EMPTY;
     private volatile BackupSchedule backups = Settings.NONE.backups();
+    private volatile boolean isStrict;
     private volatile int format = Formats.NEWEST;
     private volatile Supplier<View> views = View::none;
     private long slowLogIds;
@@ -37,6 +38,11 @@ public final class ServerState {
     public void use(Settings settings) {
         latency.threshold(settings.number(Setting.LATENCY_MONITOR_THRESHOLD));
         backups = settings.backups();
+        isStrict = settings.isStrict();
+    }
+
+    public boolean isStrict() {
+        return isStrict;
     }
 
     public BackupSchedule backups() {

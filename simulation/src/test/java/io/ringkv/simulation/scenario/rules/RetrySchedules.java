@@ -63,6 +63,21 @@ final class RetrySchedules {
         expect(fixture.script, client, "1", "2", "3");
     }
 
+    /** A primary that is cut off serves a read by its lease, while the write before it waits for the next primary. */
+    static void aReadSucceedsBehindAWriteThatIsRetried(RuleFixture fixture) {
+        Script script = fixture.script;
+        String beside = "{" + KEY + "}beside";
+        script.redis(fixture.primary, "GET " + beside);
+        fixture.cutOff(fixture.primary);
+        RedisClient client =
+                script.redis(fixture.primary).send("INCR " + KEY).send("GET " + beside);
+        fixture.waitForPrimaryOtherThan(fixture.primary);
+        script.redis(fixture.third, "MSET " + KEY + " 10 " + beside + " new");
+        script.heal();
+        script.seconds(3);
+        expect(script, client, "11", "new");
+    }
+
     /** The first attempt is held up in the network until its receiver is the primary again. */
     static void anAttemptArrivesAfterItsRetry(RuleFixture fixture) {
         Script script = fixture.script;

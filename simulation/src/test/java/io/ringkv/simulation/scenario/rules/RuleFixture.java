@@ -27,7 +27,7 @@ public final class RuleFixture {
         script = new Script(settings);
         List<SimHost> replicas = script.replicasOf(KEY);
         primary = replicas.get(0);
-        successor = replicas.get(1);
+        successor = replicas.get(Math.min(1, replicas.size() - 1));
         third = replicas.get(replicas.size() - 1);
     }
 

@@ -3,6 +3,7 @@ package io.ringkv.simulation.scenario.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.TestFactory;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -96,6 +98,12 @@ class RuleScheduleTest {
             case R3 -> RetrySchedules.theRepliesToAPipelineAreLost(fixture);
             case R4 -> RetrySchedules.aPipelinedScriptNeedsAnotherSlot(fixture);
             case R5 -> RetrySchedules.anAttemptArrivesAfterItsRetry(fixture);
+            case R6 -> RetrySchedules.aReadSucceedsBehindAWriteThatIsRetried(fixture);
+            case O1 -> new OrderSchedules(fixture.script).halfOfAnMsetIsDelayed();
+            case O2 -> new OrderSchedules(fixture.script).theFirstWriteOfAPipelineIsDelayed();
+            case O3, O4 -> new OrderSchedules(fixture.script).aLongScriptReturnsFromTheGroup();
+            case O5 -> new OrderSchedules(fixture.script).theReplyToAReadIsLostAfterTheNextWrite();
+            case O6 -> new OrderSchedules(fixture.script).theReplyToATransactionIsLost();
             case P1 -> MessagingSchedules.aSubscriptionIsSlowToReachAnotherNode(fixture);
             case P3 -> MessagingSchedules.theAcknowledgementOfAMessageIsLost(fixture);
             case P4 -> MessagingSchedules.aScriptPublishesAndIsNeverCommitted(fixture);
@@ -131,6 +139,12 @@ class RuleScheduleTest {
         SimSettings quiet = Script.fewSlots(rules);
         if (rule == Rule.E6) {
             return quiet.cluster(quiet.cluster().withLeases(MutationSettings.LONG_LEASE));
+        }
+        if (rule == Rule.R6) {
+            return quiet.cluster(quiet.cluster().withLeases(NodeTiming.DEFAULT.leaseNanos()));
+        }
+        if (EnumSet.range(Rule.O3, Rule.O6).contains(rule)) {
+            return quiet.sized(3, 1);
         }
         if (rule == Rule.G6) {
             return quiet.cluster(MutationSettings.withOneClockBehind(quiet.cluster()));

@@ -36,6 +36,7 @@ public final class DurableView {
     private long refusedEpoch;
     private boolean registered;
     private boolean isColocated;
+    private boolean hasConsistencyGroup;
 
     /** Set while the store must be synced before a view is saved. */
     private @Nullable DurableEffects unsyncedStore;
@@ -69,6 +70,11 @@ public final class DurableView {
     /** Whether all of database 0 has the replica set and the primary of the transaction log. */
     public boolean isColocated() {
         return isColocated;
+    }
+
+    /** See {@link ColocatedSlots#isConsistencyGroup}. */
+    public boolean hasConsistencyGroup() {
+        return hasConsistencyGroup && accepting();
     }
 
     public long epoch() {
@@ -175,6 +181,7 @@ public final class DurableView {
             epochOfNode.raise(next.epoch());
             view = next;
             isColocated = ColocatedSlots.isComplete(next);
+            hasConsistencyGroup = ColocatedSlots.isConsistencyGroup(next);
             for (Listener listener : listeners) {
                 listener.adopted(now, before, next);
             }

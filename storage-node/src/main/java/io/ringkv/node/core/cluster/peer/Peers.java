@@ -11,6 +11,7 @@ import io.ringkv.protocol.actor.RepeatedLogFilter;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.request.Hello;
+import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
@@ -95,6 +96,16 @@ public final class Peers implements DurableView.Listener, StatsSource {
     /** Returns the peer and creates it if necessary, because a role may name a node before it is connected. */
     public Peer of(String id) {
         return peers.computeIfAbsent(id, name -> new Peer(network, name, backlogMemory));
+    }
+
+    /** Returns null unless the primary is connected. A process that has restarted serves none of its old terms. */
+    public @Nullable Peer servingPrimaryOf(Assignment assignment) {
+        Peer primary = get(assignment.primary());
+        return primary != null
+                        && primary.ready()
+                        && primary.incarnation() == assignment.primaryIncarnation()
+                ? primary
+                : null;
     }
 
     /** Returns the member if another incarnation of it responds at its address; otherwise null. */

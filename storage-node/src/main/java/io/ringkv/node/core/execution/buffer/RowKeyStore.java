@@ -89,7 +89,8 @@ public final class RowKeyStore implements OperationStore {
         return null;
     }
 
-    private void leaveSlot() {
+    /** Stops the operation, if it may become a cross-slot transaction. */
+    public void leaveSlot() {
         if (mayLeaveSlot) {
             hasLeftSlot = true;
             throw new StoppedException();

@@ -13,6 +13,7 @@ import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.node.core.request.retry.ReplyCache;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.session.LastCommits;
 
@@ -82,6 +83,9 @@ public final class ReadConfirmation {
     }
 
     private record Round(long number, List<Read> reads) {}
+
+    private static final Reply TERM_ENDED =
+            Reply.error(ErrorCode.TERM_ENDED, "the term ended before the read was confirmed");
 
     private final ConfirmRounds rounds;
     private final ForwardedReads forwarded;
@@ -261,6 +265,12 @@ public final class ReadConfirmation {
         boolean termEnded = checksOwnTerm && read.hasTermEnded();
         if (termEnded && read.operation.request().isPerPrimary()) {
             replies.complete(read.operation, Reply.conflict());
+        } else if (termEnded && read.operation.request().isOrdered()) {
+            // Any later request of its pipeline may have overtaken it, so only its node can retry
+            // it.
+            replies.complete(
+                    read.operation,
+                    read.operation.isForwarded() ? TERM_ENDED : ReplyCache.OVERTAKEN);
         } else if (termEnded && read.overtaken() && read.operation.attempt() == null) {
             replies.complete(
                     read.operation, ReplyCache.OVERTAKEN.with("slot", read.operation.slot()));

@@ -79,7 +79,7 @@ record ScriptNode(
 
     /** Only an operation in one slot knows that in advance. */
     boolean isStoreFull() {
-        return store.allRows().size() == 1 && store.allRows().iterator().next().isFull();
+        return store.allRows().iterator().next().isFull();
     }
 
     @Override

@@ -43,6 +43,7 @@ public final class DataRequests implements LongOperations.Listener {
     private final PrefetchBatch arrivals;
     private final HeldSlots held;
     private final Forwarder forwarder;
+    private final OrderedRequests ordered;
     private final PrimaryExecutor executor;
     private final ReplicaReads replicaReads;
     private final MgetSplitter mgets;
@@ -66,6 +67,7 @@ public final class DataRequests implements LongOperations.Listener {
             OperationReplies replies,
             HeldSlots held,
             Forwarder forwarder,
+            OrderedRequests ordered,
             PrimaryExecutor executor,
             ReplicaReads replicaReads,
             MgetSplitter mgets,
@@ -81,6 +83,7 @@ public final class DataRequests implements LongOperations.Listener {
         this.arrivals = new PrefetchBatch(roles, storage.rows());
         this.held = held;
         this.forwarder = forwarder;
+        this.ordered = ordered;
         this.executor = executor;
         this.replicaReads = replicaReads;
         this.mgets = mgets;
@@ -133,7 +136,7 @@ public final class DataRequests implements LongOperations.Listener {
             return;
         }
         DataRequest request = operation.request();
-        if (request.isCrossSlot()) {
+        if (request.isCrossSlot() && !request.isOrdered()) {
             routeArrivals(now);
             crossSlot.accept(operation);
             return;
@@ -160,13 +163,21 @@ public final class DataRequests implements LongOperations.Listener {
      */
     public void routeArrivals(long now) {
         if (!arrivals.isEmpty()) {
-            arrivals.drainTo(group -> executeGroup(now, group), operation -> {
-                if (held.isHeld(operation.slot())) {
-                    held.add(now, operation);
-                } else {
-                    route(now, operation);
-                }
-            });
+            arrivals.drainTo(
+                    group -> executeGroup(now, group), operation -> dispatch(now, operation));
+        }
+    }
+
+    /** Routes a request behind those that wait for its destination. */
+    void dispatch(long now, Operation operation) {
+        if (operation.request().isOrdered()) {
+            ordered.add(now, operation);
+        } else if (operation.request().isCrossSlot()) {
+            crossSlot.accept(operation);
+        } else if (held.isHeld(operation.slot())) {
+            held.add(now, operation);
+        } else {
+            route(now, operation);
         }
     }
 
@@ -185,9 +196,14 @@ public final class DataRequests implements LongOperations.Listener {
                 || forwarder.mustWait(group.get(0), assignment)) {
             return 0;
         }
-        group.replaceAll(write ->
-                write.isForwarded() ? write : forwarder.sendLocally(now, write, assignment));
-        int executed = executor.executeGroup(now, group, role);
+        int executed;
+        if (group.get(0).request().isOrdered()) {
+            executed = ordered.executeTogether(now, group, role);
+        } else {
+            group.replaceAll(write ->
+                    write.isForwarded() ? write : forwarder.sendLocally(now, write, assignment));
+            executed = executor.executeGroup(now, group, role);
+        }
         load.countRequests(slot, executed);
         return executed;
     }
@@ -226,12 +242,8 @@ public final class DataRequests implements LongOperations.Listener {
         } else if (assignment.primary().equals(self)) {
             serve(now, forwarder.sendLocally(now, operation, assignment), assignment);
         } else {
-            Peer primary = peers.get(assignment.primary());
-            // A process that has restarted serves none of its old terms, and could only lose the
-            // reply.
-            if (primary == null
-                    || !primary.ready()
-                    || primary.incarnation() != assignment.primaryIncarnation()) {
+            Peer primary = peers.servingPrimaryOf(assignment);
+            if (primary == null) {
                 held.addBlocking(now, operation);
             } else if (redirects.canRedirect(operation, assignment)
                     && propagatedTerms.hasPropagated(now, assignment.term())) {
@@ -313,6 +325,7 @@ public final class DataRequests implements LongOperations.Listener {
      * must not be applied twice.
      */
     public void abandon(long connection) {
+        ordered.abandon(connection);
         forwarder.abandon(connection);
         held.remove(connection).forEach(operation -> waitTimeouts.fail(lastRetryAt, operation));
     }

@@ -2,6 +2,8 @@ package io.ringkv.node.core.execution.serving;
 
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.request.forward.FrameSender;
 import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Deduplication;
@@ -40,16 +42,17 @@ final class Forwarder {
     /** A live primary keeps a request for longer only if it is long, or waits behind long work. */
     private static final long SHORT_WAIT_NANOS = 1_000_000_000L;
 
+    private final Rules rules;
     private final DurableView views;
     private final OlderPeers olderPeers;
     private final OperationReplies replies;
     private final FrameSender frames;
     private final RequestNumbers numbers;
     private final OwnRequestIds ownIds;
-    private final @Nullable SlotForwards[] bySlot = new SlotForwards[SlotSet.SLOTS];
+    private final @Nullable Forwards[] bySlot = new Forwards[SlotSet.SLOTS];
 
     /** The slots whose requests have all returned, some of them to be retried. */
-    private final Deque<SlotForwards> returned = new ArrayDeque<>();
+    private final Deque<Forwards> returned = new ArrayDeque<>();
 
     /** The requests that have become cross-slot transactions, by the slot whose later requests wait for them. */
     private final Map<Integer, RetryState> transactions = new LinkedHashMap<>();
@@ -57,17 +60,20 @@ final class Forwarder {
     /** Unlike the array, this stays in the CPU cache. */
     private final BitSet slotsInFlight = new BitSet(SlotSet.SLOTS);
 
+    private final Consumer<Forwards> onSlotReturned = this::allReturned;
     private long lastPosition;
     private long lastRetryAt;
     private long remoteCount;
     private boolean hasReleasedSlots;
 
     Forwarder(
+            Rules rules,
             DurableView views,
             OperationReplies replies,
             FrameSender frames,
             RequestNumbers numbers,
             OwnRequestIds ownIds) {
+        this.rules = rules;
         this.views = views;
         this.olderPeers = new OlderPeers(views);
         this.replies = replies;
@@ -83,7 +89,7 @@ final class Forwarder {
 
     /** Whether a request must wait, because it could overtake an earlier one. The later ones of its slot then wait too. */
     boolean mustWait(Operation operation, Assignment assignment) {
-        SlotForwards forwards = inFlightOf(operation.slot());
+        Forwards forwards = inFlightOf(operation.slot());
         if (forwards == null) {
             return awaitsTransaction(operation.slot());
         }
@@ -93,7 +99,7 @@ final class Forwarder {
 
     /** Whether a request of this client may still be retried, and so take effect after one that is sent now. */
     boolean mayBeOvertaken(int slot, long connection) {
-        SlotForwards forwards = inFlightOf(slot);
+        Forwards forwards = inFlightOf(slot);
         return forwards == null
                 ? awaitsTransaction(slot)
                 : forwards.isClosed || forwards.hasRequestsOf(connection);
@@ -114,15 +120,16 @@ final class Forwarder {
     }
 
     void send(long now, Operation received, Assignment assignment, Peer primary) {
-        remoteCount++;
-        replies.traces().forwarded(received, primary.id());
-        Sent sent = begin(
-                now,
-                needsStoredId(received) ? withStoredId(now, received) : received,
-                assignment,
-                primary);
+        Operation operation = needsStoredId(received) ? withStoredId(now, received) : received;
+        send(now, operation, assignment, primary, forwardsOf(operation, assignment));
+    }
 
-        frames.send(primary, sent.operation.request(), sent.header(), sent);
+    void send(
+            long now, Operation operation, Assignment assignment, Peer primary, Forwards forwards) {
+        remoteCount++;
+        replies.traces().forwarded(operation, primary.id());
+        Sent sent = begin(now, operation, assignment, primary, forwards);
+        frames.send(primary, operation.request(), sent.header(), sent);
     }
 
     /** Sends a part of a read, and does not retry it. */
@@ -138,7 +145,7 @@ final class Forwarder {
         if (operation.retry() == null && !canFailOver) {
             return operation;
         }
-        Sent sent = begin(now, operation, assignment, null);
+        Sent sent = begin(now, operation, assignment, null, forwardsOf(operation, assignment));
         return operation.sentBy(sent, sent.header());
     }
 
@@ -149,12 +156,14 @@ final class Forwarder {
                 && !operation.request().route().knowsPlacement();
     }
 
+    /** The consistency group finds the order of a pipeline in the reply cache, so all of its requests use that. */
     private boolean usesReplyCache(Operation operation) {
         DataRequest request = operation.request();
-        return reliesOnThisNode(operation)
-                && operation.level() == Level.QUORUM
-                && request.id() == null
-                && !request.readsChunk();
+        return request.isOrdered()
+                || reliesOnThisNode(operation)
+                        && operation.level() == Level.QUORUM
+                        && request.id() == null
+                        && !request.readsChunk();
     }
 
     /** Pipelined writes get no stored id, since only the last one could be repeated in order. */
@@ -162,7 +171,7 @@ final class Forwarder {
         if (!olderPeers.needStoredId(operation.request())) {
             return false;
         }
-        SlotForwards forwards = inFlightOf(operation.slot());
+        Forwards forwards = inFlightOf(operation.slot());
         return forwards == null || !forwards.hasRequestsOf(operation.connection());
     }
 
@@ -187,14 +196,18 @@ final class Forwarder {
         hasReleasedSlots = false;
         transactions.values().removeIf(RetryState::isFinished);
         while (!returned.isEmpty()) {
-            SlotForwards forwards = returned.remove();
+            Forwards forwards = returned.remove();
             forget(forwards);
-            failTooLate(forwards);
-            requeue.accept(forwards.takeRetries());
+            requeue.accept(takeRetries(forwards));
         }
     }
 
-    private void allReturned(SlotForwards forwards) {
+    Deque<Operation> takeRetries(Forwards forwards) {
+        failTooLate(forwards);
+        return forwards.takeRetries();
+    }
+
+    private void allReturned(Forwards forwards) {
         if (forwards.hasRetries()) {
             failTooLate(forwards);
             returned.add(forwards);
@@ -208,10 +221,10 @@ final class Forwarder {
         }
     }
 
-    private void failTooLate(SlotForwards forwards) {
+    private void failTooLate(Forwards forwards) {
         forwards.removeTooLate()
                 .forEach(each ->
-                        replies.complete(each, ReplyCache.OVERTAKEN.with("slot", forwards.slot)));
+                        replies.complete(each, ReplyCache.OVERTAKEN.with("slot", each.slot())));
     }
 
     /** Stops retrying the requests of a client that has given up, and may have sent them again elsewhere. */
@@ -223,54 +236,78 @@ final class Forwarder {
         }
     }
 
-    private @Nullable SlotForwards inFlightOf(int slot) {
+    private @Nullable Forwards inFlightOf(int slot) {
         return slotsInFlight.get(slot) ? bySlot[slot] : null;
     }
 
-    private void forget(SlotForwards forwards) {
+    private void forget(Forwards forwards) {
         bySlot[forwards.slot] = null;
         slotsInFlight.clear(forwards.slot);
     }
 
-    /** @param primary null for this node */
-    private Sent begin(
-            long now, Operation operation, Assignment assignment, @Nullable Peer primary) {
-        SlotForwards forwards = inFlightOf(operation.slot());
+    private Forwards forwardsOf(Operation operation, Assignment assignment) {
+        Forwards forwards = inFlightOf(operation.slot());
         if (forwards == null) {
-            forwards =
-                    new SlotForwards(operation.slot(), assignment.term(), operation.connection());
+            forwards = new Forwards(
+                    operation.slot(), assignment.term(), operation.connection(), onSlotReturned);
             bySlot[operation.slot()] = forwards;
             slotsInFlight.set(operation.slot());
         }
-        SlotForwards.Pipeline pipeline = forwards.openPipeline(operation.connection());
+        return forwards;
+    }
+
+    /** @param primary null for this node */
+    private Sent begin(
+            long now,
+            Operation operation,
+            Assignment assignment,
+            @Nullable Peer primary,
+            Forwards forwards) {
+        Forwards.Pipeline pipeline = forwards.openPipeline(operation.connection());
         RetryState state = operation.retry();
         if (state == null) {
             state = usesReplyCache(operation)
                     ? numbers.next(pipeline.newestNumbered)
                     : RetryState.withoutId();
         }
+        Sent sent = new Sent(now, operation, state, forwards, pipeline, assignment.term(), primary);
         if (state.number() != 0) {
+            if (pipeline.newestInFlight instanceof Sent previous) {
+                previous.successor = sent;
+                sent.predecessor = previous.state.number();
+            }
             pipeline.newestNumbered = state;
+            pipeline.newestInFlight = sent;
         }
-        Sent sent = new Sent(now, operation, state, forwards, pipeline, primary);
         forwards.add(sent);
         return sent;
     }
 
     /** One attempt in flight. */
-    private final class Sent extends SlotForwards.Forward implements Peer.ReplyHandler {
-        private final SlotForwards forwards;
+    private final class Sent extends Forwards.Forward implements Peer.ReplyHandler {
+        private final Forwards forwards;
         private final long sentAt;
         private final @Nullable Peer primary;
+
+        /** The number of the client's previous request, until the reply to that has been accepted; otherwise 0. */
+        private long predecessor;
+
+        private @Nullable Sent successor;
+
+        /** The reply that waits for that of the predecessor. */
+        private @Nullable Reply earlyReply;
+
+        private boolean isLost;
 
         Sent(
                 long now,
                 Operation operation,
                 RetryState state,
-                SlotForwards forwards,
-                SlotForwards.Pipeline pipeline,
+                Forwards forwards,
+                Forwards.Pipeline pipeline,
+                long term,
                 @Nullable Peer primary) {
-            super(operation, state, pipeline, ++lastPosition);
+            super(operation, state, pipeline, ++lastPosition, term);
             this.sentAt = now;
             this.forwards = forwards;
             this.primary = primary;
@@ -284,18 +321,79 @@ final class Forwarder {
                             numbers.session(),
                             state.number(),
                             operation.connection(),
-                            forwards.term,
+                            term,
                             state.lookupTerm(),
                             pipeline.inFlight > 1);
-            return operation.headerAt(sentAt, views, attempt);
+            Forwarded header = operation.headerAt(sentAt, views, attempt);
+            return predecessor != 0 && operation.request().isOrdered()
+                    ? header.after(predecessor)
+                    : header;
         }
 
+        /** The replies of a pipeline are accepted in the order of its requests (rule R6). */
         @Override
         public void reply(Reply reply) {
-            if (!reply.isError()) {
-                complete(reply);
+            if (predecessor != 0) {
+                earlyReply = reply;
+                if (isFinalFailure(reply)) {
+                    acceptError(reply);
+                } else {
+                    replies.hold(reply);
+                }
                 return;
             }
+            Sent next = unlink();
+            accept(reply);
+            while (next != null && next.earlyReply != null) {
+                Reply held = next.earlyReply;
+                Sent current = next;
+                next = current.unlink();
+                if (!current.isFinalFailure(held)) {
+                    replies.release(held);
+                    current.accept(held);
+                }
+            }
+        }
+
+        /** Such a failure shows no data, and a client that takes replies out of order should get it within its timeout. */
+        private boolean isFinalFailure(Reply reply) {
+            return !isLost
+                    && (reply.isError(ErrorCode.TIMEOUT)
+                            || reply.isError(ErrorCode.UNAVAILABLE)
+                            || reply.isError(ErrorCode.OVERLOADED));
+        }
+
+        /** Returns the successor. A link from an old object would keep the whole rest of the pipeline from being collected. */
+        private @Nullable Sent unlink() {
+            Sent next = successor;
+            successor = null;
+            if (next != null) {
+                next.predecessor = 0;
+            } else if (state.number() != 0) {
+                pipeline.newestInFlight = null;
+            }
+            return next;
+        }
+
+        private void accept(Reply reply) {
+            if (isLost || pipeline.hasRetries && wouldOvertakeRetry(reply)) {
+                retryIfSafe(OperationReplies.CONNECTION_BROKE);
+            } else if (reply.isError()) {
+                acceptError(reply);
+            } else {
+                complete(reply);
+            }
+        }
+
+        /** A reply with acknowledgements is logged, and then so are those before it (rule R3). Any other may show an older state than their retries. */
+        private boolean wouldOvertakeRetry(Reply reply) {
+            boolean showsState = reply.isError()
+                    ? !operation.isWrite() && reply.errorClass() == ErrorClass.FATAL
+                    : reply.field("acks") == null;
+            return showsState && state.number() != 0 && rules.isEnabled(Rule.R6);
+        }
+
+        private void acceptError(Reply reply) {
             if (state.number() != 0
                     && (reply.isError(ErrorCode.DISK_FULL)
                             || reply.isError(ErrorCode.CROSS_SLOT))) {
@@ -303,7 +401,7 @@ final class Forwarder {
                 state.markNotApplied();
             }
             if (reply.isError(ErrorCode.NOT_PRIMARY)) {
-                retry(operation);
+                retry(GroupExecutor.withNeededScope(operation, reply));
             } else if (reply.isError(ErrorCode.TERM_ENDED)) {
                 retryIfSafe(reply);
             } else if (reply.isError(ErrorCode.CROSS_SLOT) && state.number() != 0) {
@@ -320,7 +418,8 @@ final class Forwarder {
 
         @Override
         public void lost() {
-            retryIfSafe(OperationReplies.CONNECTION_BROKE);
+            isLost = true;
+            reply(OperationReplies.CONNECTION_BROKE);
         }
 
         private void retryIfSafe(Reply otherwise) {
@@ -355,7 +454,7 @@ final class Forwarder {
 
         private void leave() {
             if (!forwards.hasInFlight()) {
-                allReturned(forwards);
+                forwards.onReturned.accept(forwards);
             }
         }
     }

@@ -57,9 +57,14 @@ final class LocalReads {
         return count;
     }
 
-    /** Returns the number of these reads whose first key existed. */
+    /** Returns the number of these reads that found their key. */
     long hits() {
         return hits;
+    }
+
+    void countRead(boolean isHit) {
+        count++;
+        hits += isHit ? 1 : 0;
     }
 
     long misses() {
@@ -108,8 +113,7 @@ final class LocalReads {
     @Nullable
     Row readRow(long now, PrimaryRole role, Key key) {
         Row row = writes.internal.expireIfDue(now, role, key, rows.find(role.slotNumber(), key));
-        count++;
-        hits += row != null && row.holdsKey() ? 1 : 0;
+        countRead(row != null && row.holdsKey());
         return row;
     }
 

@@ -4,6 +4,7 @@ import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.scrub.ReadRepairQueue;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.node.core.storage.rows.AccessTimes;
+import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
@@ -13,6 +14,7 @@ public record LocalSlots(
         SlotTable slots,
         RoleTable roles,
         Rows rows,
+        DurableEffects effects,
         StoreCapacity capacity,
         AccessTimes accessTimes,
         ReplyCache cache,

@@ -5,6 +5,7 @@ import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.Follower;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.model.Level;
+import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.Key;
@@ -15,6 +16,7 @@ import io.ringkv.protocol.view.Majority;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Objects;
 
 /** Executes the requests for the slots of which this node is the primary, and says when they must wait instead. */
 final class PrimaryExecutor {
@@ -94,6 +96,10 @@ final class PrimaryExecutor {
 
     void execute(long now, Operation operation, PrimaryRole role) {
         if (gate.replyFromCache(operation, role)) {
+            return;
+        }
+        if (operation.request().route().scope() == Route.Scope.LOOKUP) {
+            gate.returnAsTransaction(operation, Objects.requireNonNull(operation.attempt()));
             return;
         }
         if (operation.touchesKeys()) {

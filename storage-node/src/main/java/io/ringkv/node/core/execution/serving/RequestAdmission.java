@@ -69,7 +69,7 @@ final class RequestAdmission {
             long sequence,
             DataRequest received,
             @Nullable Forwarded forwarded,
-            @Nullable Consumer<Reply> whole) {
+            @Nullable Consumer<Reply> onReply) {
         DataRequest request;
         try {
             request = received.action().hasScript()
@@ -99,7 +99,7 @@ final class RequestAdmission {
                 forwarded,
                 null,
                 null,
-                whole);
+                onReply);
         if (!replies.tryAdmit(operation)) {
             return null;
         }
@@ -127,7 +127,9 @@ final class RequestAdmission {
     /** Decides whether the operation runs as a cross-slot transaction. Returns null if it would have to, but may not. */
     private @Nullable Operation withScope(Operation operation) {
         DataRequest request = operation.request();
-        if (request.isPerPrimary() || request.isCrossSlot() && allowsCrossSlot(operation)) {
+        if (request.isPerPrimary()
+                || request.route().scope() == Route.Scope.LOOKUP
+                || request.isCrossSlot() && allowsCrossSlot(operation)) {
             return operation;
         }
         if (request.action().keyCount() == 1 || request.action().isIn(operation.slot())) {

@@ -46,6 +46,7 @@ public final class RequestPath implements StatsSource {
     private final AttemptGate gate;
     private final Handshakes handshakes;
     private final Forwarder forwarder;
+    private final OrderedRequests ordered;
     private final LocalReads localReads;
     private final Redirects redirects;
     private final RequestAdmission admission;
@@ -62,14 +63,16 @@ public final class RequestPath implements StatsSource {
         handshakes = cluster.handshakes();
         load = new LoadMeter(ports.network()::cpuNanos);
         ownIds = new OwnRequestIds(cluster.clock(), ports.random(), config.timing());
-        numbers = new RequestNumbers(ports.random(), peers, cache);
-        forwarder = new Forwarder(views, replies, cluster.frames(), numbers, ownIds);
+        numbers = new RequestNumbers(ports.random(), peers, cluster.frames(), cache);
+        forwarder =
+                new Forwarder(config.rules(), views, replies, cluster.frames(), numbers, ownIds);
         gate = new AttemptGate(config.rules(), cluster.handshakes(), cache, replies);
         reads = new ReadConfirmation(
                 peers, handshakes, replies, cache, config, views::epoch, held::restart);
         writes = new WritePath(
                 config.bounds(),
                 ports,
+                storage.roles(),
                 storage.rows(),
                 storage.capacity(),
                 storage.accessTimes(),
@@ -96,6 +99,12 @@ public final class RequestPath implements StatsSource {
                 storage.rows(), storage.accessTimes(), views, writes, localReads, gate);
         MgetReader mgetReader =
                 new MgetReader(views, storage, held, executor, reads, replies, load);
+        ordered = new OrderedRequests(
+                config,
+                cluster,
+                forwarder,
+                new GroupExecutor(views, storage, held, executor, replies, load),
+                replies);
         data = new DataRequests(
                 config.id(),
                 storage,
@@ -104,6 +113,7 @@ public final class RequestPath implements StatsSource {
                 replies,
                 held,
                 forwarder,
+                ordered,
                 executor,
                 new ReplicaReads(config, storage, localReads, cluster, replies, held::restart),
                 new MgetSplitter(
@@ -111,6 +121,9 @@ public final class RequestPath implements StatsSource {
                 redirects,
                 new WaitTimeouts(views, storage.roles(), writes, intents, reads, replies),
                 load);
+        ordered.routeOutsideGroupWith((operation, now) -> data.dispatch(now, operation));
+        writes.commands.onLeftGroup(ordered::takeBack);
+        writes.consistencyGroup.onRead(localReads::countRead);
         writes.longOperations.setListener(data);
         peers.listen(numbers);
     }
@@ -189,6 +202,7 @@ public final class RequestPath implements StatsSource {
 
     public boolean hasPendingWork() {
         return forwarder.hasReleasedSlots()
+                || ordered.hasPendingWork()
                 || writes.longOperations.hasPendingWork()
                 || writes.deferred.hasPendingWork();
     }
@@ -205,6 +219,7 @@ public final class RequestPath implements StatsSource {
     /** Routes the requests that are ready. Call it before the turn's records are sent. */
     public void beginTurnEnd(long now) {
         data.routeArrivals(now);
+        ordered.sendReady(now);
         if (forwarder.hasReleasedSlots()) {
             data.retryWaiting(now);
         }

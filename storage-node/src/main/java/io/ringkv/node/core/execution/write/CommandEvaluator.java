@@ -61,12 +61,18 @@ public final class CommandEvaluator {
      * @param rows the operation's writes; they are discarded if the reply is not OK
      * @param chunks the reply to a read that is too long for one message; otherwise empty
      * @param staging null if the writes are one log entry
+     * @param others the further slots that an operation of the consistency group has used
      */
     public record Decision(
             OperationRows rows,
             Reply reply,
             List<byte[]> chunks,
-            @Nullable Staging staging) {
+            @Nullable Staging staging,
+            List<SlotBuffer> others) {
+        Decision(OperationRows rows, Reply reply, List<byte[]> chunks, @Nullable Staging staging) {
+            this(rows, reply, chunks, staging, List.of());
+        }
+
         Decision(OperationRows rows, Reply reply) {
             this(rows, reply, List.of(), null);
         }
@@ -93,6 +99,15 @@ public final class CommandEvaluator {
         /** Whether the operation has to run as a cross-slot transaction instead. */
         boolean hasLeftSlot() {
             return reply.isError(ErrorCode.CROSS_SLOT);
+        }
+
+        boolean writesOtherSlots() {
+            for (int i = 0; i < others.size(); i++) {
+                if (others.get(i).rows().count() > 0) {
+                    return true;
+                }
+            }
+            return false;
         }
 
         boolean isRefused() {

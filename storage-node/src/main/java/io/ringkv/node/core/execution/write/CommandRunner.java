@@ -12,6 +12,7 @@ import io.ringkv.node.core.execution.buffer.SlotLogPosition;
 import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.execution.script.TimeSliceBudget;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.upgrade.OlderPeers;
@@ -48,9 +49,11 @@ public final class CommandRunner {
     private final CommandEngine engine;
     private final LongOperations longOperations;
     private final AccessTimes accessTimes;
+    private final GroupEvaluator group;
     private final BulkWrites bulkWrites = new BulkWrites();
     private WaiterGate waiterGate = (now, attempt, role) -> WaiterGate.Admission.RUN;
     private BiConsumer<Operation, PrimaryRole> onLeftSlot = (operation, role) -> {};
+    private BiConsumer<Operation, Route.Scope> onLeftGroup = (operation, scope) -> {};
 
     CommandRunner(
             Rows rows,
@@ -63,7 +66,9 @@ public final class CommandRunner {
             LargeReplies largeReplies,
             CommandEngine engine,
             LongOperations longOperations,
-            AccessTimes accessTimes) {
+            AccessTimes accessTimes,
+            GroupEvaluator group) {
+        this.group = group;
         this.rows = rows;
         this.committer = committer;
         this.audience = audience;
@@ -114,18 +119,34 @@ public final class CommandRunner {
             if (committer.findsStoreFull(operation, role)) {
                 operationRows.markFull();
             }
-            CommandEvaluator.Decision decision = evaluateNow(operation, operationRows);
+            CommandEvaluator.Decision decision = GroupEvaluator.accepts(operation.request())
+                    ? group.evaluate(now, operation, operationRows)
+                    : evaluateNow(operation, operationRows);
             if (decision != null) {
                 finish(now, operation, role, decision);
                 return;
             }
             bulkWrites.wasTooLong(now, operation);
         }
-        longOperations.lock(now, operation, role);
+        if (operation.request().isOrdered()) {
+            onLeftGroup.accept(
+                    operation,
+                    operation.request().isCrossSlot()
+                            ? Route.Scope.CROSS_SLOT
+                            : Route.Scope.BACKGROUND);
+        } else {
+            longOperations.lock(now, operation, role);
+        }
     }
 
     boolean isKnownToBeLong(long now, Operation operation) {
-        return bulkWrites.isTooLong(now, operation);
+        return operation.request().route().scope() == Route.Scope.BACKGROUND
+                || bulkWrites.isTooLong(now, operation);
+    }
+
+    /** Sets the action for an operation that the consistency group cannot finish at once, with the scope that it needs. */
+    public void onLeftGroup(BiConsumer<Operation, Route.Scope> action) {
+        onLeftGroup = action;
     }
 
     /** Sets the action for an operation that turns out to need another slot than that of its first key. */
@@ -202,6 +223,10 @@ public final class CommandRunner {
 
     private void finish(
             long now, Operation operation, PrimaryRole role, CommandEvaluator.Decision decision) {
+        if (decision.hasLeftSlot() && operation.request().isOrdered()) {
+            onLeftGroup.accept(operation, Route.Scope.CROSS_SLOT);
+            return;
+        }
         if (decision.hasLeftSlot()) {
             onLeftSlot.accept(operation, role);
             return;
@@ -216,11 +241,9 @@ public final class CommandRunner {
                         replyBytes + (isLargePop ? COPIES_PER_POP * replies.heldBytes() : 0))) {
             return;
         }
-        for (Key key : decision.rows().keys()) {
-            // The first key was recorded before the evaluation.
-            if (!key.equals(operation.key()) && operation.touchesKeys()) {
-                accessTimes.recordAccess(now, key);
-            }
+        recordAccesses(now, operation, decision.rows());
+        for (SlotBuffer other : decision.others()) {
+            recordAccesses(now, operation, other.rows());
         }
         if (operation.isWrite() && !operation.action().isBuffered()) {
             Row previous = rows.findReplaced(operation.slot(), operation.key());
@@ -231,7 +254,16 @@ public final class CommandRunner {
             Reply reply = decision.chunks().isEmpty()
                     ? decision.reply()
                     : largeReplies.store(now, operation, decision.chunks());
-            committer.commitRead(operation, role, decision.rows(), reply);
+            committer.commitRead(operation, role, decision, reply);
+        }
+    }
+
+    private void recordAccesses(long now, Operation operation, OperationRows used) {
+        for (Key key : used.keys()) {
+            // The first key was recorded before the evaluation.
+            if (!key.equals(operation.key()) && operation.touchesKeys()) {
+                accessTimes.recordAccess(now, key);
+            }
         }
     }
 

@@ -7,6 +7,7 @@ import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.ReplyVersions;
 import io.ringkv.node.core.execution.buffer.Staging;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
+import io.ringkv.node.core.replication.primary.LogEnd;
 import io.ringkv.node.core.replication.primary.PendingWrite;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.model.Condition;
@@ -333,7 +334,10 @@ public final class Committer {
         RequestId id = role.rules().isEnabled(Rule.G5) ? write.request().id() : null;
         OperationRows rows = decision.rows();
         boolean isDiscarded = decision.isRefused() && role.rules().isEnabled(Rule.G2);
-        long readSequence = isDiscarded ? deleteExpired(role, rows) : rows.highestSequenceRead();
+        boolean writesOthers = !isDiscarded && decision.writesOtherSlots();
+        LogEnd read = new LogEnd(
+                role, isDiscarded ? deleteExpired(role, rows) : rows.highestSequenceRead());
+        read = writesOthers ? read : finishReads(read, decision.others());
         List<OperationRows.Written> written = isDiscarded ? List.of() : rows.written();
         boolean publishes = !decision.isRefused() && rows.messages().hasPublished();
         if (id != null && !admission.admitRequestId(write, role)
@@ -341,15 +345,16 @@ public final class Committer {
                 || !isDiscarded
                         && decision.staging() == null
                         && admission.refuseIfScriptNeedsSpace(write, role, rows::needsSpace)
+                || writesOthers && refuseIfCannotStore(write, decision.others())
                 || refuseIfFormatTooOld(write, written, publishes)
                 || publishes && messages.refuseIfCannotHold(write, rows.messages())) {
             return;
         }
-        if (written.isEmpty() && id == null && !publishes) {
+        if (written.isEmpty() && id == null && !publishes && !writesOthers) {
             reads.add(
                     write,
-                    role,
-                    role.rules().isEnabled(Rule.G4) ? readSequence : 0,
+                    read.role(),
+                    role.rules().isEnabled(Rule.G4) ? read.sequence() : 0,
                     decision.reply());
             return;
         }
@@ -371,16 +376,65 @@ public final class Committer {
             entry.addResult(write.key(), id, RequestResult.REPLIED, storedReply);
             entry.releaseAcknowledgedIds();
         } else if (written.isEmpty()) {
-            // A script that only publishes needs a log position too, which tells whether it has
-            // happened.
+            // A script that only publishes, or writes only other slots, needs a log position
+            // too, which tells whether it has happened.
             entry.addNote(write.key(), null);
         }
         replyOnCommit(entry, write, role.newest(), reply);
-        // The writer does not know of the expiries that it has come across.
-        log.append(entry, rows.expired().isEmpty() ? writerOf(write) : 0);
+        if (writesOthers) {
+            log.atomically(() -> appendToGroup(write, entry, decision));
+        } else {
+            log.append(entry, writerOf(write, rows));
+        }
         if (!decision.isRefused()) {
             messages.addAll(write, role, rows, written);
         }
+    }
+
+    private boolean refuseIfCannotStore(Operation write, List<SlotBuffer> slots) {
+        for (SlotBuffer slot : slots) {
+            OperationRows rows = slot.rows();
+            if (rows.count() > 0
+                    && (admission.refuseIfCannotStore(write, slot.role(), rows.written(), rows)
+                            || admission.refuseIfScriptNeedsSpace(
+                                    write, slot.role(), rows::needsSpace))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The entry with the reply comes last, so its commit implies that of the others. Split reads must see a transaction (rule X10). */
+    private void appendToGroup(
+            Operation write, LogEntry withReply, CommandEvaluator.Decision decision) {
+        for (SlotBuffer other : decision.others()) {
+            OperationRows rows = other.rows();
+            if (rows.count() > 0) {
+                List<OperationRows.Written> written = rows.written();
+                LogEntry entry = log.newEntry(other.role());
+                entry.addAll(written, rows.pages());
+                log.append(entry, writerOf(write, rows));
+                other.role().markCommit();
+                messages.addAll(write, other.role(), rows, written);
+            }
+        }
+        log.append(withReply, writerOf(write, decision.rows()));
+        withReply.role().markCommit();
+    }
+
+    /**
+     * Deletes the expired values that an operation has read in further slots, and returns what must be committed before its
+     * reply. The consistency group commits in the order of its writes, so the slot that was written last stands for all.
+     */
+    private LogEnd finishReads(LogEnd first, List<SlotBuffer> others) {
+        LogEnd awaited = first;
+        for (int i = 0; i < others.size(); i++) {
+            PrimaryRole role = others.get(i).role();
+            if (deleteExpired(role, others.get(i).rows()) > role.committed()) {
+                awaited = LogEnd.of(role.wasWrittenAfter(awaited.role()) ? role : awaited.role());
+            }
+        }
+        return awaited;
     }
 
     /** The staged pages have taken the versions that the reply names. Those of deferred rows are not known yet. */
@@ -420,8 +474,11 @@ public final class Committer {
     }
 
     /** Replies to a read once the deletion of the expired values that it has found is committed. */
-    void commitRead(Operation read, PrimaryRole role, OperationRows rows, Reply reply) {
-        reads.add(read, role, deleteExpired(role, rows), reply);
+    void commitRead(
+            Operation read, PrimaryRole role, CommandEvaluator.Decision decision, Reply reply) {
+        LogEnd awaited = finishReads(
+                new LogEnd(role, deleteExpired(role, decision.rows())), decision.others());
+        reads.add(read, awaited.role(), awaited.sequence(), reply);
     }
 
     /**
@@ -474,12 +531,18 @@ public final class Committer {
         return write.request().origin().writer();
     }
 
+    /** The writer does not know of the expiries that it has come across. */
+    private static long writerOf(Operation write, OperationRows rows) {
+        return writerOf(write) == 0 || !rows.expired().isEmpty() ? 0 : writerOf(write);
+    }
+
     /** Has the reply sent once enough replicas have the entry, which must have all its records. */
     private void replyOnCommit(LogEntry entry, Operation write, Version version, Reply reply) {
         count++;
         Attempt attempt = write.attempt();
         if (attempt != null) {
-            replyCache.addLogged(attempt, write.slot(), reply, entry.replies());
+            replyCache.addLogged(
+                    attempt, write.slot(), write.request().isOrdered(), reply, entry.replies());
         }
         replies.traces().assigned(write, version);
         entry.role().add(new PendingWrite(write, version, entry.role().lastSequence(), reply));

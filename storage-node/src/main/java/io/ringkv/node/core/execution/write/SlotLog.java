@@ -164,6 +164,11 @@ public final class SlotLog {
         }
     }
 
+    /** Runs appends to several slots as one batch of the store (rule X12). */
+    void atomically(Runnable appends) {
+        rows.atomically(appends);
+    }
+
     /** During a transfer, the replica may lack the row that a delta applies to. */
     private static ReplicatedRecord recordFor(Follower follower, ReplicatedRecord record) {
         return follower.state() == Follower.State.IN_SYNC ? record : record.withDelta(null);

@@ -21,19 +21,22 @@ import io.ringkv.protocol.message.Message;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Holds the messages of writes until these are committed, and then publishes them in the order of each slot's log (rule
+ * Holds the messages of writes until these are committed, and then publishes them in the order of the writes (rule
  * P4). The messages of a write that a failover may have undone are dropped.
  */
 public final class UncommittedMessages implements Audience {
     private final class Entry {
         final List<Message> messages;
         final long bytes;
+        final long number = ++entryCount;
         PrimaryRole role;
         long sequence;
         boolean isInherited;
@@ -84,6 +87,7 @@ public final class UncommittedMessages implements Audience {
     /** For each slot, the number of entries that are published and not confirmed yet. */
     private final Map<Integer, Integer> inDelivery = new LinkedHashMap<>();
 
+    private long entryCount;
     private KeyEvents setting = KeyEvents.NONE;
 
     public UncommittedMessages(Broker broker, OperationReplies replies, MemoryAccount account) {
@@ -180,11 +184,12 @@ public final class UncommittedMessages implements Audience {
         if (bySlot.isEmpty()) {
             return;
         }
+        List<Entry> committed = new ArrayList<>();
         for (Deque<Entry> entries : bySlot.values()) {
             while (!entries.isEmpty() && isCommitted(entries.element())) {
                 Entry entry = entries.remove();
                 memory.release(entry.bytes);
-                publishEntry(entry);
+                committed.add(entry);
             }
             if (!entries.isEmpty()
                     && (entries.element().role.hasEnded() || entries.element().isInherited)) {
@@ -192,6 +197,8 @@ public final class UncommittedMessages implements Audience {
             }
         }
         bySlot.values().removeIf(Deque::isEmpty);
+        committed.sort(Comparator.comparingLong(entry -> entry.number));
+        committed.forEach(this::publishEntry);
     }
 
     private static boolean isCommitted(Entry entry) {

@@ -39,9 +39,11 @@ public final class WriteGroups {
     /** Returns the index after the operations that can be in a group with the first one. */
     public static int endOfGroup(List<Operation> operations, int first) {
         int slot = operations.get(first).slot();
+        boolean isOrdered = operations.get(first).request().isOrdered();
         int end = first;
         while (end < operations.size()
                 && operations.get(end).slot() == slot
+                && operations.get(end).request().isOrdered() == isOrdered
                 && accepts(operations.get(end))) {
             end++;
         }

@@ -8,6 +8,7 @@ import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
 import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.RequestIds;
 import io.ringkv.node.core.request.retry.ReplyCache;
@@ -30,6 +31,7 @@ public final class WritePath {
     public final MaintenanceLocks maintenanceLocks = new MaintenanceLocks();
     public final BackgroundRunner background;
     public final LongOperations longOperations;
+    public final GroupEvaluator consistencyGroup;
     public final CommandRunner commands;
     public final WriteGroups groups;
     public final Writes single;
@@ -37,6 +39,7 @@ public final class WritePath {
     public WritePath(
             NodeBounds bounds,
             NodePorts ports,
+            RoleTable roles,
             Rows rows,
             StoreCapacity capacity,
             AccessTimes accessTimes,
@@ -66,6 +69,8 @@ public final class WritePath {
         background = new BackgroundRunner(ports, bounds, views, messages);
         longOperations = new LongOperations(
                 ports, background, bounds, rows, views, clock, replies, committer);
+        consistencyGroup =
+                new GroupEvaluator(roles, rows, accessTimes, messages, engine, this::isLocked);
         commands = new CommandRunner(
                 rows,
                 committer,
@@ -77,7 +82,8 @@ public final class WritePath {
                 largeReplies,
                 engine,
                 longOperations,
-                accessTimes);
+                accessTimes,
+                consistencyGroup);
         longOperations.writeWith(commands);
         groups = new WriteGroups(commands, committer, accessTimes);
         single = new Writes(rows, committer, internal, commands, replies, clock);

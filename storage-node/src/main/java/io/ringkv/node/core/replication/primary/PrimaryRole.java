@@ -50,6 +50,7 @@ public final class PrimaryRole extends WriteQuorum {
     private boolean holdsRequests;
     private boolean isInTransaction;
     private long lastCommitSequence;
+    private long lastWriteNumber;
     private boolean awaitsTransaction;
     private int pendingReads;
 
@@ -96,8 +97,13 @@ public final class PrimaryRole extends WriteQuorum {
 
     @Override
     public long nextSequence() {
-        roles.markWritten(this);
+        lastWriteNumber = roles.markWritten(this);
         return super.nextSequence();
+    }
+
+    /** Whether this slot's last record follows that of the other slot in this node's store. */
+    public boolean wasWrittenAfter(PrimaryRole other) {
+        return lastWriteNumber > other.lastWriteNumber;
     }
 
     @Override

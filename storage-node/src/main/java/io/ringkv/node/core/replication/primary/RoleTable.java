@@ -16,6 +16,8 @@ public final class RoleTable {
     /** Includes every slot with uncommitted writes, so that a page of a scan need not visit all roles. */
     private final BitSet written = new BitSet(SlotSet.SLOTS);
 
+    private long writes;
+
     /** Returns null while another node is the slot's primary. */
     public @Nullable PrimaryRole of(int slot) {
         return bySlot[slot];
@@ -37,8 +39,10 @@ public final class RoleTable {
         markWritten(role);
     }
 
-    void markWritten(PrimaryRole role) {
+    /** Returns a number that rises with each write to any slot. */
+    long markWritten(PrimaryRole role) {
         written.set(role.slotNumber());
+        return ++writes;
     }
 
     /** Returns the roles whose newest writes are not committed yet, or whose recovered state is not. */

@@ -35,7 +35,7 @@ import java.util.Objects;
  *
  * <pre>
  *   frame:   epoch 8 | first id 8 | requests
- *   request: route 4 | timeout ms 4 | queue ms 4 | [client 8] | [{@link Attempt} 41] | [origin] | {@linkplain ActionCodec action}
+ *   request: route 4 | timeout ms 4 | queue ms 4 | [client 8] | [{@link Attempt} 41] | [predecessor 8] | [origin] | {@linkplain ActionCodec action}
  *   route:   flags 1 | database 1 | level 1 | scope 1
  *   origin:  flags 1 | [request id 24 | settled 8] | [waiter 8 | ticket 8 | since] | trace | writer 8
  * </pre>
@@ -55,8 +55,12 @@ public record RequestFrame(long firstId, List<Entry> entries, long size) impleme
 
     // The indexes in these lists are part of the format.
     private static final List<Level> LEVELS = List.of(Level.QUORUM, Level.ONE, Level.ALL);
-    private static final List<Route.Scope> SCOPES =
-            List.of(Route.Scope.SLOT, Route.Scope.CROSS_SLOT, Route.Scope.PER_PRIMARY);
+    private static final List<Route.Scope> SCOPES = List.of(
+            Route.Scope.SLOT,
+            Route.Scope.CROSS_SLOT,
+            Route.Scope.PER_PRIMARY,
+            Route.Scope.BACKGROUND,
+            Route.Scope.LOOKUP);
 
     // Flags of a request
     private static final int REPORTS_LAST_COMMIT = 1 << 24;
@@ -64,6 +68,7 @@ public record RequestFrame(long firstId, List<Entry> entries, long size) impleme
     private static final int HAS_CLIENT = 4 << 24;
     private static final int HAS_ATTEMPT = 8 << 24;
     private static final int HAS_ORIGIN = 16 << 24;
+    private static final int IS_ORDERED = 32 << 24;
 
     // Flags of an origin
     private static final int HAS_ID = 1;
@@ -106,6 +111,7 @@ public record RequestFrame(long firstId, List<Entry> entries, long size) impleme
                 | flag(header.confirms(), CONFIRMS)
                 | flag(header.client() != 0, HAS_CLIENT)
                 | flag(attempt != null, HAS_ATTEMPT)
+                | flag(route.isOrdered(), IS_ORDERED)
                 | flag(!request.origin().isDefault(), HAS_ORIGIN);
         out.writeInt(flags
                 | route.database() << 16
@@ -117,6 +123,9 @@ public record RequestFrame(long firstId, List<Entry> entries, long size) impleme
         }
         if (attempt != null) {
             attempt.write(out);
+        }
+        if (route.isOrdered()) {
+            out.writeLong(header.predecessor());
         }
         if (isSet(flags, HAS_ORIGIN)) {
             writeOrigin(request.origin(), out);
@@ -141,7 +150,8 @@ public record RequestFrame(long firstId, List<Entry> entries, long size) impleme
                     in.readUnsignedInt() * 1_000_000,
                     isSet(route, HAS_CLIENT) ? in.readLong() : 0,
                     isSet(route, HAS_ATTEMPT) ? Attempt.read(in) : null,
-                    isSet(route, CONFIRMS));
+                    isSet(route, CONFIRMS),
+                    isSet(route, IS_ORDERED) ? in.readLong() : 0);
             Origin origin = isSet(route, HAS_ORIGIN) ? readOrigin(in) : Origin.DEFAULT;
             entries.add(new Entry(
                     new DataRequest(actions.read(in, permissions), routeOf(route), origin),
@@ -151,14 +161,15 @@ public record RequestFrame(long firstId, List<Entry> entries, long size) impleme
     }
 
     private static Route routeOf(int bits) {
-        if ((bits & (REPORTS_LAST_COMMIT | 0xffffff)) == 0) {
+        if ((bits & (REPORTS_LAST_COMMIT | IS_ORDERED | 0xffffff)) == 0) {
             return Route.DEFAULT;
         }
         return new Route(
-                Objects.checkIndex(bits >> 16 & 0xff, Slots.DATABASES),
-                LEVELS.get(bits >> 8 & 0xff),
-                SCOPES.get(bits & 0xff),
-                isSet(bits, REPORTS_LAST_COMMIT));
+                        Objects.checkIndex(bits >> 16 & 0xff, Slots.DATABASES),
+                        LEVELS.get(bits >> 8 & 0xff),
+                        SCOPES.get(bits & 0xff),
+                        isSet(bits, REPORTS_LAST_COMMIT))
+                .withOrder(isSet(bits, IS_ORDERED));
     }
 
     private static void writeOrigin(Origin origin, ByteBuf out) {

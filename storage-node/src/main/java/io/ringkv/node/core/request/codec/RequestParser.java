@@ -141,6 +141,7 @@ public final class RequestParser {
                 request.database(),
                 level == null ? Level.QUORUM : Level.valueOf(level.toUpperCase(Locale.ROOT)),
                 scopeOf(request),
+                false,
                 request.has(Option.LAST_COMMIT),
                 request.has(Option.FORWARDED),
                 request.longOption(Option.EPOCH, Route.NO_EPOCH),

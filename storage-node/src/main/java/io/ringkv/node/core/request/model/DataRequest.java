@@ -24,6 +24,15 @@ public record DataRequest(Action action, Route route, Origin origin) {
         return with(origin.with(deduplication));
     }
 
+    public DataRequest withOrder(boolean isOrdered) {
+        return new DataRequest(action, route.withOrder(isOrdered), origin);
+    }
+
+    /** See {@link Route#isOrdered}. */
+    public boolean isOrdered() {
+        return route.isOrdered();
+    }
+
     public int database() {
         return route.database();
     }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param client the connection of a cross-slot transaction's client, whose transactions take effect in order; otherwise 0
  * @param attempt null unless the request uses the reply cache
  * @param confirms whether the sender's node had promised no later epoch when it forwarded the request
+ * @param predecessor the number of the attempt in flight that an ordered request must follow; otherwise 0
  */
 public record Forwarded(
         long epoch,
@@ -20,7 +21,22 @@ public record Forwarded(
         long queueNanos,
         long client,
         @Nullable Attempt attempt,
-        boolean confirms) {
+        boolean confirms,
+        long predecessor) {
+    public Forwarded(
+            long epoch,
+            long timeoutNanos,
+            long queueNanos,
+            long client,
+            @Nullable Attempt attempt,
+            boolean confirms) {
+        this(epoch, timeoutNanos, queueNanos, client, attempt, confirms, 0);
+    }
+
+    public Forwarded after(long number) {
+        return new Forwarded(epoch, timeoutNanos, queueNanos, client, attempt, confirms, number);
+    }
+
     public int timeoutMs() {
         return (int) Math.max(1, timeoutNanos / 1_000_000);
     }

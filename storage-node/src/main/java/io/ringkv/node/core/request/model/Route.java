@@ -3,6 +3,8 @@ package io.ringkv.node.core.request.model;
 /**
  * Where and how a request is executed. The last three fields count only on the client's node; a primary uses {@link Forwarded} instead.
  *
+ * @param isOrdered whether the request must follow the earlier ones of its connection, whatever their slots are. A primary
+ *     executes it at once in the consistency group, or returns it
  * @param reportsLastCommit whether the reply to a read names the last cross-slot transaction of its slot (rule X10)
  * @param followsRedirects whether the client expects a redirect from a node that is not the primary
  * @param epoch that of the client's view, or {@link #NO_EPOCH}
@@ -11,6 +13,7 @@ public record Route(
         int database,
         Level level,
         Scope scope,
+        boolean isOrdered,
         boolean reportsLastCommit,
         boolean followsRedirects,
         long epoch,
@@ -21,14 +24,18 @@ public record Route(
         /** The transaction manager executes it. */
         CROSS_SLOT,
         /** The client's node splits an {@code MGET} or {@code MSET}. */
-        PER_PRIMARY
+        PER_PRIMARY,
+        /** Like {@link #SLOT}, for a request that has used up a time slice in the consistency group already. */
+        BACKGROUND,
+        /** The primary of the first key answers a retry from its reply cache, or returns it as a transaction (rule O6). */
+        LOOKUP
     }
 
     public static final long NO_EPOCH = Long.MAX_VALUE;
     public static final Route DEFAULT = in(0);
 
     public Route(int database, Level level, Scope scope, boolean reportsLastCommit) {
-        this(database, level, scope, reportsLastCommit, false, NO_EPOCH, Timeout.DEFAULT);
+        this(database, level, scope, false, reportsLastCommit, false, NO_EPOCH, Timeout.DEFAULT);
     }
 
     public static Route in(int database) {
@@ -37,15 +44,35 @@ public record Route(
 
     public Route with(Scope other) {
         return new Route(
-                database, level, other, reportsLastCommit, followsRedirects, epoch, timeout);
+                database,
+                level,
+                other,
+                isOrdered,
+                reportsLastCommit,
+                followsRedirects,
+                epoch,
+                timeout);
     }
 
     public Route with(Timeout other) {
-        return new Route(database, level, scope, reportsLastCommit, followsRedirects, epoch, other);
+        return new Route(
+                database,
+                level,
+                scope,
+                isOrdered,
+                reportsLastCommit,
+                followsRedirects,
+                epoch,
+                other);
+    }
+
+    public Route withOrder(boolean other) {
+        return new Route(
+                database, level, scope, other, reportsLastCommit, followsRedirects, epoch, timeout);
     }
 
     public Route withLastCommit() {
-        return new Route(database, level, scope, true, followsRedirects, epoch, timeout);
+        return new Route(database, level, scope, isOrdered, true, followsRedirects, epoch, timeout);
     }
 
     /** Whether the client finds the primaries by itself, and so also retries by itself. */

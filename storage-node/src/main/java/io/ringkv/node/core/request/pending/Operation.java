@@ -30,7 +30,7 @@ import java.util.function.Consumer;
  * @param forwarded set once the client's node has sent the request to a primary, which may be itself; it is then not forwarded again
  * @param localSender gets the reply if the client's node has sent the request to itself
  * @param retry set on the client's node while the request waits for another attempt
- * @param whole gets the reply in place of the client, if this node has split the client's request
+ * @param onReply gets the reply in place of the client, if this node has split the client's request, or has queued it
  */
 public record Operation(
         long connection,
@@ -44,7 +44,7 @@ public record Operation(
         @Nullable Forwarded forwarded,
         Peer.@Nullable ReplyHandler localSender,
         @Nullable RetryState retry,
-        @Nullable Consumer<Reply> whole) {
+        @Nullable Consumer<Reply> onReply) {
 
     public Action action() {
         return request.action();
@@ -76,7 +76,37 @@ public record Operation(
                 forwarded,
                 localSender,
                 retry,
-                whole);
+                onReply);
+    }
+
+    public Operation replyingTo(Consumer<Reply> other) {
+        return new Operation(
+                connection,
+                sequence,
+                request,
+                slot,
+                key,
+                arrivedAt,
+                deadline,
+                forwarded,
+                localSender,
+                retry,
+                other);
+    }
+
+    public Operation withoutRetryState() {
+        return new Operation(
+                connection,
+                sequence,
+                request,
+                slot,
+                key,
+                arrivedAt,
+                deadline,
+                null,
+                null,
+                null,
+                onReply);
     }
 
     public Operation with(RetryState state) {
@@ -91,7 +121,7 @@ public record Operation(
                 null,
                 null,
                 state,
-                whole);
+                onReply);
     }
 
     /** Postpones the deadline as far as the sender allows; not at all if the client has set a timeout. */
@@ -109,7 +139,7 @@ public record Operation(
                 forwarded,
                 localSender,
                 retry,
-                whole);
+                onReply);
     }
 
     /** See {@link Forwarded#queueNanos}. */
@@ -136,7 +166,7 @@ public record Operation(
                 header,
                 sender,
                 null,
-                whole);
+                onReply);
     }
 
     /** Whether the operation counts as a use of its keys. */

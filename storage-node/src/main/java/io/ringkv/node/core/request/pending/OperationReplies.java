@@ -243,11 +243,11 @@ public final class OperationReplies {
                     () -> TextRequests.of(operation.request(), header, Formats.NEWEST),
                     reply);
         }
-        Consumer<Reply> whole = operation.whole();
-        if (whole == null) {
+        Consumer<Reply> onReply = operation.onReply();
+        if (onReply == null) {
             send(operation.connection(), operation.sequence(), withEpoch);
         } else {
-            whole.accept(withEpoch);
+            onReply.accept(withEpoch);
         }
     }
 

@@ -2,6 +2,7 @@ package io.ringkv.node.core.request.pending;
 
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.request.forward.FrameSender;
 import io.ringkv.node.core.request.retry.CacheUpdate;
 import io.ringkv.node.core.request.retry.Released;
 import io.ringkv.node.core.request.retry.ReplyCache;
@@ -25,6 +26,7 @@ public final class RequestNumbers implements Peers.Listener {
 
     private final long session;
     private final Peers peers;
+    private final FrameSender frames;
     private final ReplyCache localCache;
     private final List<RetryState> unreleased = new ArrayList<>();
     private Released released;
@@ -32,7 +34,9 @@ public final class RequestNumbers implements Peers.Listener {
     private long replyBytes;
     private long releasedAt;
 
-    public RequestNumbers(RandomGenerator random, Peers peers, ReplyCache localCache) {
+    public RequestNumbers(
+            RandomGenerator random, Peers peers, FrameSender frames, ReplyCache localCache) {
+        this.frames = frames;
         this.session = random.nextLong();
         this.peers = peers;
         this.localCache = localCache;
@@ -70,6 +74,8 @@ public final class RequestNumbers implements Peers.Listener {
             unreleased.forEach(state -> open.set(Math.toIntExact(lastNumber - state.number())));
             released = new Released(session, lastNumber, open);
             localCache.release(released);
+            // The consistency group would return a request whose predecessor has been released.
+            frames.flush();
             Request update = update();
             peers.all().stream().filter(Peer::ready).forEach(peer -> peer.sendOneWay(update));
         }

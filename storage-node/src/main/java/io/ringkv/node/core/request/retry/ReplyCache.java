@@ -67,6 +67,10 @@ public final class ReplyCache {
         return (long) slots.get(slot).repliesGeneration() << Integer.SIZE | slot;
     }
 
+    private static int slotOf(long state) {
+        return (int) state;
+    }
+
     private SessionReplies session(long id) {
         return sessions.computeIfAbsent(id, any -> new SessionReplies(id, memory));
     }
@@ -89,22 +93,30 @@ public final class ReplyCache {
     /**
      * Keeps the reply to a write. Once that is applied, the requests before it in its pipeline cannot run again either (rule R3).
      *
+     * @param isInGroup whether the pipeline spans the slots of the consistency group. Each reply is kept under its own slot, where
+     *     its retry goes (rule O5)
      * @param replicated gets what the write's log entry must carry
      */
-    public void addLogged(Attempt write, int slot, Reply reply, List<CachedReply> replicated) {
+    public void addLogged(
+            Attempt write, int slot, boolean isInGroup, Reply reply, List<CachedReply> replicated) {
         SessionReplies session = use(write.session());
         long spaceBytes = MESSAGE_BYTES_MAX - reply.blockBytes();
         boolean isKept = reply.blockBytes() <= MemoryBudget.SMALL_BYTES
                 || spaceBytes >= 0 && memory.fits(reply.blockBytes());
         if (write.isPipelined() && rules.isEnabled(Rule.R3)) {
-            for (SessionReplies.Entry earlier : session.unloggedBefore(write, stateOf(slot))) {
+            boolean inAnySlot = isInGroup && rules.isEnabled(Rule.O5);
+            for (SessionReplies.Entry earlier :
+                    session.unloggedBefore(write, stateOf(slot), inAnySlot)) {
                 spaceBytes -= earlier.bytes();
-                if (spaceBytes >= 0 && memory.admits(earlier.bytes())) {
-                    replicated.add(log(
-                            write,
-                            earlier.number(),
-                            slot,
-                            Objects.requireNonNull(earlier.unlogged())));
+                boolean fits = spaceBytes >= 0 && memory.admits(earlier.bytes());
+                int ownSlot = slotOf(earlier.state());
+                CachedReply cached = log(
+                        write,
+                        earlier.number(),
+                        ownSlot,
+                        fits ? Objects.requireNonNull(earlier.unlogged()) : OVERTAKEN);
+                if (ownSlot == slot) {
+                    replicated.add(cached);
                 }
             }
         }
@@ -133,6 +145,11 @@ public final class ReplyCache {
             return OUTCOME_UNKNOWN;
         }
         return found != null && rules.isEnabled(Rule.R3) ? OVERTAKEN : null;
+    }
+
+    /** Whether the last request of the attempt's client that was executed here has this number, and its reply is kept. */
+    public boolean follows(Attempt attempt, long predecessor) {
+        return use(attempt.session()).lastExecutedOf(attempt.client()) == predecessor;
     }
 
     public boolean isReleased(Attempt attempt) {

@@ -111,13 +111,15 @@ final class SessionReplies {
     }
 
     /** Returns the entries between a write and the previous write of its pipeline, newest first. */
-    List<Entry> unloggedBefore(Attempt write, long state) {
+    List<Entry> unloggedBefore(Attempt write, long state, boolean inAnySlot) {
         List<Entry> found = new ArrayList<>();
         long before = write.number();
         boolean hasPredecessor = write.isPipelined();
         for (int i = entries.size() - 1; i >= 0 && hasPredecessor; i--) {
             Entry entry = entries.get(i);
-            if (entry.state == state && entry.client == write.client() && entry.number < before) {
+            if ((inAnySlot || entry.state == state)
+                    && entry.client == write.client()
+                    && entry.number < before) {
                 before = entry.number;
                 hasPredecessor = entry.isPipelined;
                 if (entry.unlogged != null) {
@@ -126,6 +128,16 @@ final class SessionReplies {
             }
         }
         return found;
+    }
+
+    /** Returns the number of the client's request that was executed last; 0 if none has an entry. */
+    long lastExecutedOf(long client) {
+        for (int i = entries.size() - 1; i >= 0; i--) {
+            if (entries.get(i).client == client) {
+                return entries.get(i).number;
+            }
+        }
+        return 0;
     }
 
     /** Returns the logged reply to this request, or else to the next one of its pipeline that has one, by number. */

@@ -138,10 +138,13 @@ public final class Backups {
     }
 
     private Reply withUsers(Reply result) {
+        if (result.isError()) {
+            return result;
+        }
         Users current = users.get().forBackup();
-        return result.isError() || current.version() == 0
-                ? result
-                : result.withBlock(current.encode());
+        Reply described =
+                result.with("cross-slot", users.get().settings().crossSlot().toString());
+        return current.version() == 0 ? described : described.withBlock(current.encode());
     }
 
     /** Whether a step can start immediately. */

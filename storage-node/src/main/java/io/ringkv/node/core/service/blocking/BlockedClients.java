@@ -24,6 +24,7 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.RetryQueue;
 import io.ringkv.protocol.memory.Purpose;
@@ -83,6 +84,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     private long nextId = 1;
 
     private long now;
+    private boolean isStrict;
 
     public BlockedClients(
             NodeConfig config,
@@ -106,6 +108,10 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
         this.popIds = popIds;
     }
 
+    public void use(Settings settings) {
+        isStrict = settings.isStrict();
+    }
+
     public void add(long at, long connection, long sequence, CommandAction command, Route route) {
         long size = Waiter.bytesOf(command.args());
         // The primary, which may be this node, needs as much again.
@@ -123,7 +129,8 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
                     command,
                     route,
                     memory,
-                    olderPeers.supportOrderedTransactions() ? commits : null);
+                    olderPeers.supportOrderedTransactions() ? commits : null,
+                    isStrict);
         } catch (RespException e) {
             network.sendReply(
                     connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));

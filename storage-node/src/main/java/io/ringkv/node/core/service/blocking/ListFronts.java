@@ -58,7 +58,11 @@ final class ListFronts {
         }
         Front front = byKey.get(attempt.key());
         if (front == null) {
-            if (isCurrent || byKey.size() == FRONTS_MAX || !memory.tryAdd(FRONT_BYTES)) {
+            // An attempt that names no transaction only probes the key.
+            if (isCurrent
+                    || attempt.waiter().since() == null
+                    || byKey.size() == FRONTS_MAX
+                    || !memory.tryAdd(FRONT_BYTES)) {
                 return isCurrent;
             }
             front = new Front();

@@ -30,15 +30,15 @@ final class RoundCheck {
     private boolean mayBeTorn;
     private int conflicts;
 
-    /** @param takesFromAll whether the command changes several keys, so that a round cannot be repeated */
-    RoundCheck(LastCommits commits, int[] slots, boolean takesFromAll) {
+    /** @param directMax how many of the first keys may give their data without a transaction */
+    RoundCheck(LastCommits commits, int[] slots, int directMax) {
         this.commits = commits;
         this.slots = slots;
         this.knownBefore = new Version[slots.length];
         // Two keys of one slot can change together without a cross-slot transaction.
         Set<Integer> distinct = new LinkedHashSet<>();
         int count = 0;
-        while (!takesFromAll && count < slots.length && distinct.add(slots[count])) {
+        while (count < directMax && distinct.add(slots[count])) {
             count++;
         }
         this.firstProbed = count;

@@ -128,7 +128,8 @@ final class Waiter extends RetryQueue.Entry<Waiter> {
             CommandAction command,
             Route route,
             Reservation memory,
-            @Nullable LastCommits commits)
+            @Nullable LastCommits commits,
+            boolean isStrict)
             throws RespException {
         this.memory = memory;
         this.id = id;
@@ -158,11 +159,22 @@ final class Waiter extends RetryQueue.Entry<Waiter> {
                 ? new RoundCheck(
                         Objects.requireNonNull(commits),
                         parts.stream().mapToInt(part -> part.slot).toArray(),
-                        args.writes() && blocking.readsAllKeys())
+                        directKeys(isStrict))
                 : null;
         whole = isChecked && blocking.runsFirst(args)
                 ? new Part(parts.get(0).slot, args, true)
                 : null;
+    }
+
+    /**
+     * A round cannot be repeated if it has changed several keys. With strict, an earlier key may have got an element by the
+     * time a later one is tried, so only the first key of a pop needs no transaction.
+     */
+    private int directKeys(boolean isStrict) {
+        if (blocking.readsAllKeys() && (args.writes() || isStrict)) {
+            return 0;
+        }
+        return isStrict ? 1 : parts.size();
     }
 
     /** Estimates the memory of a waiting command, on its node or on a primary. Each key may get a copy of the options. */
@@ -217,6 +229,7 @@ final class Waiter extends RetryQueue.Entry<Waiter> {
                 route.database(),
                 part.args.writes() ? route.level() : Level.QUORUM,
                 whole != null && undo == null ? Route.Scope.CROSS_SLOT : Route.Scope.SLOT,
+                false,
                 isConditional,
                 mayRedirect,
                 Route.NO_EPOCH,

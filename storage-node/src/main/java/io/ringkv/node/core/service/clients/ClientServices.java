@@ -318,6 +318,7 @@ public final class ClientServices implements StatsSource {
     public void usersChanged(Users users) {
         keyEvents = users.settings().keyEvents();
         requests.writes.messages.setKeyEvents(keyEvents);
+        blocked.use(users.settings());
         broker.subscribers().usersChanged();
     }
 

@@ -166,7 +166,9 @@ final class TransactionSender implements Peers.Listener {
     /** @param origin the slot in which the operation has started and found that it needs others; otherwise null */
     void add(Operation operation, @Nullable PrimaryRole origin) {
         DataRequest request = operation.request();
-        Reply refusal = request.action().writes() && operation.level() == Level.ALL
+        Reply refusal = request.action().writes()
+                        && operation.level() == Level.ALL
+                        && views.view().replicas() != 1
                 ? LEVEL_ALL
                 : requestIds.refusal(request, 0);
         if (refusal != null) {

@@ -37,7 +37,7 @@ class ReplyCacheTest {
         final ReplyCache cache = new ReplyCache(slots, Rules.ALL, memory);
 
         void write(long number) {
-            cache.addLogged(attempt(number), SLOT, REPLY, new ArrayList<>());
+            cache.addLogged(attempt(number), SLOT, false, REPLY, new ArrayList<>());
         }
 
         @Nullable

@@ -306,6 +306,8 @@ final class BatchCommit {
         if (decision != null) {
             decision.abandon();
         }
+        // An operation of the consistency group keeps its messages under only one of its slots.
+        services.messages().publishCommitted();
         services.messages()
                 .publish(publishes ? slots.messages : List.of(), () -> isDelivered = true);
     }

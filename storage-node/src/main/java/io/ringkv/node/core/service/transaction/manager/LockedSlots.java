@@ -12,6 +12,7 @@ import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,7 @@ final class LockedSlots {
     private long bytes;
     private long keyBytes;
     private int keys;
+    private boolean keepsValues = true;
 
     LockedSlots(Version batch, NodeBounds bounds, int format, MemoryAccount account) {
         this.canStage = format >= Formats.LARGE_OPERATIONS;
@@ -101,9 +103,19 @@ final class LockedSlots {
         readAhead.extend(slot, bytesMax / 2);
     }
 
+    /** Lets a command that only counts, deletes or replaces keys do so whatever their size is. */
+    void dropValues() {
+        keepsValues = false;
+    }
+
     void addFetched(LockedSlot slot, Key key, byte[] stored) {
-        slot.addFetched(key, stored.length == 0 ? null : Row.of(stored));
-        int size = stored.length + (PageKeys.isReserved(key.bytes()) ? ROW_OVERHEAD_BYTES : 0);
+        Row row = stored.length == 0 ? null : Row.of(stored);
+        row = row != null && !keepsValues && row.holdsKey() && row.type() == ValueType.STRING
+                ? row.withoutValue()
+                : row;
+        slot.addFetched(key, row);
+        int size = (row == null ? 0 : row.bytes().length)
+                + (PageKeys.isReserved(key.bytes()) ? ROW_OVERHEAD_BYTES : 0);
         bytes += size;
         readAhead.fetched(key, size);
     }

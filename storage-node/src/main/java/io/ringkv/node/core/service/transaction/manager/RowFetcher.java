@@ -139,7 +139,8 @@ public final class RowFetcher {
             slot.isUnavailable = true;
             return false;
         }
-        slot.state = reply;
+        // The batch accounts only for the rows that it keeps.
+        slot.state = reply.withoutRows();
         for (int i = 0; i < reply.rows().size(); i++) {
             slots.addFetched(slot, request.keys().get(i), reply.rows().get(i));
         }

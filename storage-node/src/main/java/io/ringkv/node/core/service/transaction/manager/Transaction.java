@@ -3,6 +3,7 @@ package io.ringkv.node.core.service.transaction.manager;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.execution.buffer.ReplyVersions;
 import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Deduplication;
 import io.ringkv.node.core.request.model.Forwarded;
@@ -14,6 +15,7 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.RequestId;
+import io.ringkv.redis.command.Declaration;
 
 import org.jspecify.annotations.Nullable;
 
@@ -157,6 +159,14 @@ public final class Transaction {
     /** Whether it must not read the intents of a commit group, whose rows have no versions yet and cannot be scanned. */
     boolean mustAwaitGroup() {
         return isLong || ReplyVersions.areUsedBy(request.action());
+    }
+
+    /** Whether it is one of the commands that relaxed splits by slot, other than {@code MGET}. */
+    boolean ignoresValues() {
+        Declaration.Merge merge = request.action() instanceof CommandAction command
+                ? command.args().command().merge()
+                : null;
+        return merge != null && merge != Declaration.Merge.ARRAY;
     }
 
     boolean hasIdOfThisNode() {

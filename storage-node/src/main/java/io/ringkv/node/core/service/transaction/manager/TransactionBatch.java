@@ -39,6 +39,9 @@ final class TransactionBatch {
                 services.memory());
         this.evaluator = new Evaluator(services);
         Transaction first = transactions.get(0);
+        if (first.isLong && first.ignoresValues()) {
+            slots.dropValues();
+        }
         this.evaluation = first.isLong
                 ? new BackgroundEvaluation(services, logRole, slots, evaluator, first)
                 : new LoopEvaluation(services, slots, evaluator, transactions);

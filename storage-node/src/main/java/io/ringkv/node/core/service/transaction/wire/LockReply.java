@@ -41,4 +41,8 @@ public record LockReply(
                 Wire.readList(in, () -> Wire.readBytes(in)),
                 Wire.readList(in, () -> Wire.readBytes(in)));
     }
+
+    public LockReply withoutRows() {
+        return new LockReply(slot, position, purged, floorMs, hasSpace, List.of(), results);
+    }
 }

@@ -11,12 +11,13 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
- * The requests of one slot that this node has sent to one primary in one term. Those that must be retried wait here until
- * all have returned, so that they keep their order.
+ * The requests that this node has sent to one primary: those for one slot in one term, or those of one client for the
+ * consistency group. Those that must be retried wait here until all have returned, so that they keep their order.
  */
-final class SlotForwards {
+final class Forwards {
 
     /** The requests of one client. Positions count the requests that this node has sent. */
     static final class Pipeline {
@@ -25,6 +26,12 @@ final class SlotForwards {
 
         @Nullable
         RetryState newestNumbered;
+
+        /** The newest numbered request, until its reply has been accepted. */
+        @Nullable
+        Forward newestInFlight;
+
+        boolean hasRetries;
 
         // The positions of the newest requests that took effect, or may have.
         private long lastExecuted = -1;
@@ -55,11 +62,18 @@ final class SlotForwards {
         final RetryState state;
         final Pipeline pipeline;
         final long position;
+        final long term;
 
         /** Once the attempt has failed, the operation of the next one. */
         Operation operation;
 
-        Forward(Operation operation, RetryState state, Pipeline pipeline, long position) {
+        Forward(
+                Operation operation,
+                RetryState state,
+                Pipeline pipeline,
+                long position,
+                long term) {
+            this.term = term;
             this.operation = operation;
             this.state = state;
             this.pipeline = pipeline;
@@ -78,8 +92,13 @@ final class SlotForwards {
         }
     }
 
+    private static final int GROUP = -1;
+
     final int slot;
     final long term;
+
+    /** Runs when the last request has returned. */
+    final Consumer<Forwards> onReturned;
 
     /** Whether no more requests may be sent until these have returned. */
     boolean isClosed;
@@ -90,10 +109,15 @@ final class SlotForwards {
     private @Nullable Map<Long, Pipeline> others;
     private final RetryQueue<Forward> queue = new RetryQueue<>();
 
-    SlotForwards(int slot, long term, long connection) {
+    Forwards(int slot, long term, long connection, Consumer<Forwards> onReturned) {
+        this.onReturned = onReturned;
         this.slot = slot;
         this.term = term;
         this.first = new Pipeline(connection);
+    }
+
+    static Forwards toGroup(long connection, Consumer<Forwards> onReturned) {
+        return new Forwards(GROUP, 0, connection, onReturned);
     }
 
     /** Returns the pipeline for a new request of this client. */
@@ -129,6 +153,7 @@ final class SlotForwards {
 
     void retryLater(Forward failed, Operation next) {
         isClosed = true;
+        failed.pipeline.hasRetries = true;
         failed.operation = next.with(failed.state);
         queue.markFailed(failed);
         leave(failed.pipeline);
@@ -182,7 +207,7 @@ final class SlotForwards {
         for (Forward retry : queue.toList()) {
             Pipeline pipeline = retry.pipeline;
             if (pipeline.lastWrite >= retry.position) {
-                retry.state.lookUpSince(term);
+                retry.state.lookUpSince(retry.term);
             }
             if (retry.position > pipeline.leftSlotAt) {
                 // A pipeline of such scripts would otherwise be sent again for each of them.

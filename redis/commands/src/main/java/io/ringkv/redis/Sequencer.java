@@ -1,0 +1,195 @@
+package io.ringkv.redis;
+
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.actor.Actor;
+import io.ringkv.redis.command.Args;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.function.LongConsumer;
+
+/**
+ * Decides when each request of a connection may start. A connection has requests in flight to one {@link Destination}
+ * only, which keeps their order. A request for another destination waits until all earlier ones have their replies.
+ *
+ * <pre>
+ *   request                                relaxed        strict
+ *   one slot of database 0                 SLOTS          ORDERED
+ *   several slots of database 0            TRANSACTIONS   ORDERED
+ *   one of databases 1-15                  SLOTS          DATABASE
+ *   several databases                      TRANSACTIONS   TRANSACTIONS, or ORDERED if it starts in database 0
+ *   scan, flush, PUBLISH, users, settings  CLUSTER        CLUSTER
+ *   anything else, and level one           SLOTS          SLOTS
+ * </pre>
+ *
+ * A change of the setting is only another change of the destination.
+ */
+public final class Sequencer {
+
+    private enum Destination {
+        /** Each slot orders its own requests, and {@link PushOrder} has pushes wait for the data before them. */
+        SLOTS,
+        /** The node orders the requests for all slots of database 0. */
+        ORDERED,
+        /** A database that is a single slot. Each is a destination of its own. */
+        DATABASE,
+        /** The transaction manager. */
+        TRANSACTIONS,
+        /** All primaries, all subscribers or a coordinator. Each verb is a destination of its own. */
+        CLUSTER
+    }
+
+    private final PushOrder pushes = new PushOrder();
+
+    // Where the requests in flight have gone
+    private Destination destination = Destination.SLOTS;
+    private int database;
+    private Verb verb = Verb.PING;
+
+    private @Nullable Request waiting;
+
+    /**
+     * Returns whether the request may go on to {@link #start}. If not, it is kept for {@link #release}, and no further
+     * request may be read until then.
+     */
+    public boolean tryAdmit(Request request, boolean othersInFlight, boolean isStrict) {
+        if (othersInFlight && isStrictDestination() && isIndependent(request)) {
+            return true;
+        }
+        Destination next = isStrict ? strictDestination(request) : relaxedDestination(request);
+        if (othersInFlight && !mayJoin(next, request)) {
+            waiting = request;
+            return false;
+        }
+        destination = next;
+        database = next == Destination.DATABASE ? request.database() : 0;
+        verb = request.verb();
+        return true;
+    }
+
+    private boolean isStrictDestination() {
+        return destination == Destination.ORDERED || destination == Destination.DATABASE;
+    }
+
+    /** These use no keys. A TRACK precedes each read of a caching client, and a SCRIPT KILL must not wait for its script. */
+    private static boolean isIndependent(Request request) {
+        return request.verb() == Verb.TRACK
+                || request.verb() == Verb.SCRIPT
+                || request.verb() == Verb.PING;
+    }
+
+    private boolean mayJoin(Destination next, Request request) {
+        return next == destination
+                && (next != Destination.DATABASE || request.database() == database)
+                && (next != Destination.CLUSTER || request.verb() == verb)
+                && !pushes.mustPauseFor(request);
+    }
+
+    private static Destination strictDestination(Request request) {
+        if (!request.verb().isData() || !request.hasKey() || isUnordered(request)) {
+            return relaxedDestination(request);
+        }
+        if (request.invocation() instanceof Args args && args.blocks()) {
+            // Its attempts are requests of the node, which no destination orders with those of the
+            // client.
+            return Destination.SLOTS;
+        }
+        if (request.database() == 0) {
+            return Destination.ORDERED;
+        }
+        return request.has(Option.CROSS_SLOT) ? Destination.TRANSACTIONS : Destination.DATABASE;
+    }
+
+    /** The request opts out, reads a chunk of an earlier reply, or was made for splitting before the setting changed. */
+    private static boolean isUnordered(Request request) {
+        return request.optionCount() > 0
+                && ("one".equalsIgnoreCase(request.option(Option.LEVEL))
+                        || request.has(Option.FORWARDED)
+                        || request.has(Option.CURSOR)
+                        || request.has(Option.PER_PRIMARY)
+                        || request.has(Option.LAST_COMMIT));
+    }
+
+    private static Destination relaxedDestination(Request request) {
+        if (request.has(Option.CROSS_SLOT)) {
+            return Destination.TRANSACTIONS;
+        }
+        return concernsCluster(request) ? Destination.CLUSTER : Destination.SLOTS;
+    }
+
+    /** A scan or a flush reaches the slots one after the other. A subscriber expects the writes before a message to be visible. */
+    private static boolean concernsCluster(Request request) {
+        return switch (request.verb()) {
+            case CALL -> request.writes() && !request.hasKey();
+            case BATCH -> hasKeylessPart(request);
+            case SCAN, COUNT, DELETE_ALL, WAIT_SYNC, SET_USER, DELETE_USER, LIBRARIES, SET_CONFIG ->
+                true;
+            default -> false;
+        };
+    }
+
+    private static boolean hasKeylessPart(Request batch) {
+        for (Request part : batch.parts()) {
+            if (part.invocation() != null && !part.hasKey()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Passes the request that was admitted last to the actor, or defers it until {@link #startDeferred}.
+     *
+     * @param keepsOrder false after {@code HELLO --ooo}, which leaves only the cross-slot transactions in order
+     */
+    public void start(
+            long now,
+            Actor actor,
+            long connection,
+            long sequence,
+            Request request,
+            boolean keepsOrder) {
+        if (destination == Destination.ORDERED
+                && !isIndependent(request)
+                && (keepsOrder || request.has(Option.CROSS_SLOT))) {
+            actor.orderedRequest(now, connection, sequence, request);
+        } else if (!keepsOrder || isStrictDestination() || pushes.tryStart(sequence, request)) {
+            actor.request(now, connection, sequence, request);
+        }
+    }
+
+    public void replied(long sequence) {
+        pushes.replied(sequence);
+    }
+
+    public boolean canStartDeferred() {
+        return pushes.hasReady();
+    }
+
+    public void startDeferred(long now, Actor actor, long connection) {
+        pushes.startReady((request, sequence) -> actor.request(now, connection, sequence, request));
+    }
+
+    /** Drops the deferred requests, and passes on their sequences. */
+    public void abandonDeferred(LongConsumer dropped) {
+        pushes.abandon(dropped);
+    }
+
+    public boolean hasWaitingRequest() {
+        return waiting != null;
+    }
+
+    /** Returns the memory that the waiting and deferred requests take. */
+    public long heldBytes() {
+        return pushes.deferredBytes() + (waiting == null ? 0 : waiting.valueBytes());
+    }
+
+    /** Removes and returns the waiting request, if there is one. */
+    public @Nullable Request release() {
+        Request next = waiting;
+        waiting = null;
+        return next;
+    }
+}

@@ -1,0 +1,94 @@
+package io.ringkv.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.redis.wire.RespException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+
+class SequencerTest {
+    private static final Request PUT = Request.of(Verb.PUT, new byte[1], new byte[7]);
+
+    private final Sequencer sequencer = new Sequencer();
+
+    @ParameterizedTest
+    @EnumSource(names = {"SCAN", "COUNT", "DELETE_ALL"})
+    void a_keyspace_wide_request_neither_overtakes_a_write_nor_is_overtaken(Verb verb) {
+        Request keyspaceWide = Request.of(verb);
+        assertThat(sequencer.tryAdmit(PUT, false, false)).isTrue();
+        assertThat(sequencer.tryAdmit(PUT, true, false)).isTrue();
+
+        assertThat(sequencer.tryAdmit(keyspaceWide, true, false)).isFalse();
+        assertThat(sequencer.release()).isSameAs(keyspaceWide);
+        assertThat(sequencer.tryAdmit(keyspaceWide, false, false)).isTrue();
+
+        assertThat(sequencer.tryAdmit(PUT, true, false)).isFalse();
+        assertThat(sequencer.heldBytes()).isEqualTo(7);
+        assertThat(sequencer.release()).isSameAs(PUT);
+        assertThat(sequencer.hasWaitingRequest()).isFalse();
+    }
+
+    @Test
+    void list_users_waits_for_set_user() {
+        Request change = Request.builder(Verb.SET_USER).argument("a").build();
+        assertThat(sequencer.tryAdmit(change, false, false)).isTrue();
+        assertThat(sequencer.tryAdmit(Request.of(Verb.LIST_USERS), true, false)).isFalse();
+    }
+
+    @Test
+    void the_deletes_of_all_databases_begin_together_and_a_count_waits_for_them() {
+        assertThat(sequencer.tryAdmit(Request.of(Verb.DELETE_ALL), false, false))
+                .isTrue();
+        assertThat(sequencer.tryAdmit(Request.of(Verb.DELETE_ALL), true, false)).isTrue();
+        assertThat(sequencer.tryAdmit(Request.of(Verb.COUNT), true, false)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SET a 1, MSET a 1 b 2, true",
+        "SET a 1, LPUSH queue job, true",
+        "SET a 1, BLPOP queue 0, false",
+        "SET a 1, PUBLISH news a, false"
+    })
+    void with_strict_all_commands_on_keys_travel_together(
+            String first, String second, boolean joins) throws RespException {
+        assertThat(sequencer.tryAdmit(call(first), false, true)).isTrue();
+        assertThat(sequencer.tryAdmit(call(second), true, true)).isEqualTo(joins);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1, false", "1, 0, false", "1, 2, false", "1, 1, true"})
+    void with_strict_another_database_waits(int first, int second, boolean joins) {
+        assertThat(sequencer.tryAdmit(PUT.in(first), false, true)).isTrue();
+        assertThat(sequencer.tryAdmit(PUT.in(second), true, true)).isEqualTo(joins);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_change_of_the_setting_waits_for_the_requests_in_flight(boolean wasStrict) {
+        assertThat(sequencer.tryAdmit(PUT, false, wasStrict)).isTrue();
+        assertThat(sequencer.tryAdmit(PUT, true, !wasStrict)).isFalse();
+    }
+
+    @Test
+    void a_ping_neither_waits_nor_hides_the_requests_before_it() {
+        assertThat(sequencer.tryAdmit(PUT, false, true)).isTrue();
+        assertThat(sequencer.tryAdmit(Request.of(Verb.PING), true, true)).isTrue();
+        assertThat(sequencer.tryAdmit(PUT, true, false)).isFalse();
+    }
+
+    private static Request call(String line) throws RespException {
+        return Request.call(RedisCommands.TABLE.parse(Stream.of(line.split(" "))
+                .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                .toList()));
+    }
+}

@@ -1,0 +1,96 @@
+package io.ringkv.simulation.scenario.rules;
+
+import io.ringkv.protocol.access.CrossSlot;
+import io.ringkv.simulation.scenario.RedisClient;
+import io.ringkv.simulation.scenario.Script;
+import io.ringkv.simulation.world.SimHost;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The schedules of {@link RuleScheduleTest} for {@code cross-slot strict}. With one replica, database 0 is a consistency group. */
+final class OrderSchedules {
+    private static final String LONG_WORK = "for i = 1, 300000 do end ";
+
+    private final Script script;
+    private final String first;
+    private final String second;
+
+    /** A node that is the primary of neither key. */
+    private final SimHost other;
+
+    OrderSchedules(Script script) {
+        this.script = script;
+        script.set(CrossSlot.STRICT);
+        List<SimHost> nodes = script.cluster().nodes();
+        if (script.cluster().view().replicas() == 1) {
+            script.colocate();
+            first = script.keys("first", 1).get(0);
+            second = script.keys("second", 1).get(0);
+        } else {
+            first = script.keyOf(nodes.get(0));
+            second = script.keyOf(nodes.get(1));
+        }
+        other = nodes.stream()
+                .filter(node -> node != script.primaryOf(first) && node != script.primaryOf(second))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    void halfOfAnMsetIsDelayed() {
+        delayTheFirstKey("MSET " + first + " 1 " + second + " 1");
+    }
+
+    void theFirstWriteOfAPipelineIsDelayed() {
+        delayTheFirstKey("SET " + first + " 1", "SET " + second + " 1");
+    }
+
+    private void delayTheFirstKey(String... commands) {
+        script.cutOneWay(other, script.primaryOf(first));
+        Stream.of(commands).forEach(script.redis(other)::send);
+        script.seconds(0.2);
+        if (get(second).equals("1") && get(first).equals("nil")) {
+            script.violated("the second key was written without the first");
+        }
+    }
+
+    private String get(String key) {
+        return script.redis(script.primaryOf(key), "GET " + key);
+    }
+
+    void aLongScriptReturnsFromTheGroup() {
+        RedisClient client = script.redis(other)
+                .send("EVAL", LONG_WORK + "return redis.call('incr', ARGV[1])", "1", first, second)
+                .send("INCR " + second)
+                .send("INCR " + second);
+        script.seconds(3);
+        MessagingSchedules.expect(script, client, "1", "2", "3");
+    }
+
+    void theReplyToAReadIsLostAfterTheNextWrite() {
+        RedisClient client = sendWithoutReplies("GET " + first, "SET " + second + " 1");
+        script.redis(script.primaryOf(first), "SET " + first + " " + get(second));
+        reconnect();
+        MessagingSchedules.expect(script, client, "nil", "OK");
+    }
+
+    void theReplyToATransactionIsLost() {
+        RedisClient client = sendWithoutReplies("MULTI", "INCR " + first, "INCR " + second, "EXEC");
+        reconnect();
+        MessagingSchedules.expect(script, client, "OK", "QUEUED", "QUEUED", "[1, 1]");
+    }
+
+    private RedisClient sendWithoutReplies(String... commands) {
+        script.cutOneWay(script.primaryOf(first), other);
+        RedisClient client = script.redis(other);
+        Stream.of(commands).forEach(client::send);
+        script.seconds(0.2);
+        return client;
+    }
+
+    private void reconnect() {
+        script.seconds(2.5);
+        script.heal();
+        script.seconds(3);
+    }
+}

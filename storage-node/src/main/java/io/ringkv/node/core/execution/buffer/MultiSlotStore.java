@@ -1,0 +1,131 @@
+package io.ringkv.node.core.execution.buffer;
+
+import io.ringkv.protocol.message.Message;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.StoredValue;
+import io.ringkv.redis.tree.PageId;
+import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.random.RandomGenerator;
+
+/** The keys of all slots of a database. Each slot that the operation uses has a buffer of its own. */
+public abstract class MultiSlotStore implements OperationStore {
+    /** Takes the messages, and whatever belongs to no key. */
+    protected final RowKeyStore first;
+
+    protected MultiSlotStore(RowKeyStore first) {
+        this.first = first;
+    }
+
+    @Override
+    public abstract RowKeyStore pagesOf(byte[] key);
+
+    @Override
+    public OperationRows rowsOf(byte[] key) {
+        return pagesOf(key).rows();
+    }
+
+    @Override
+    public OperationLimits limits() {
+        return first.limits();
+    }
+
+    @Override
+    public boolean reaches(byte[] key) {
+        return true;
+    }
+
+    @Override
+    public long nowMs() {
+        return first.nowMs();
+    }
+
+    @Override
+    public int valueBytesMax() {
+        return first.valueBytesMax();
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return first.random();
+    }
+
+    @Override
+    public @Nullable Row find(byte[] key) {
+        return pagesOf(key).find(key);
+    }
+
+    @Override
+    public void put(byte[] key, StoredValue value, long expiryMs) {
+        pagesOf(key).put(key, value, expiryMs);
+    }
+
+    @Override
+    public void update(byte[] key, StoredValue value, long expiryMs) {
+        pagesOf(key).update(key, value, expiryMs);
+    }
+
+    @Override
+    public void delete(byte[] key, boolean freesPages) {
+        pagesOf(key).delete(key, freesPages);
+    }
+
+    @Override
+    public boolean publishesEvents() {
+        return first.publishesEvents();
+    }
+
+    @Override
+    public long publish(Message message) throws RespException {
+        return first.publish(message);
+    }
+
+    // The pages of a key are those of pagesOf. These methods serve temporary collections.
+
+    @Override
+    public byte @Nullable [] read(PageId id) {
+        return first.read(id);
+    }
+
+    @Override
+    public int pageBytes() {
+        return first.pageBytes();
+    }
+
+    @Override
+    public PageId allocate() {
+        return first.allocate();
+    }
+
+    @Override
+    public boolean mayOverwrite(PageId id) {
+        return first.mayOverwrite(id);
+    }
+
+    @Override
+    public void write(PageId id, byte[] content) {
+        first.write(id, content);
+    }
+
+    @Override
+    public void free(PageId id) {
+        first.free(id);
+    }
+
+    @Override
+    public void freeSubtree(PageId id) {
+        first.freeSubtree(id);
+    }
+
+    @Override
+    public void spend(long steps) {
+        first.spend(steps);
+    }
+
+    @Override
+    public void requireMemory(long bytes) {
+        first.requireMemory(bytes);
+    }
+}

@@ -1,0 +1,137 @@
+package io.ringkv.node.core.execution.serving;
+
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.model.Forwarded;
+import io.ringkv.node.core.request.model.Route;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.request.retry.Attempt;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Reply;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Executes ordered requests on the primary of the consistency group. Nothing waits here: a request is executed at once, or
+ * returns to its client's node without any effect. So a busy slot holds up only the connections that need it.
+ */
+final class GroupExecutor {
+    private static final String SCOPE_FIELD = "scope";
+    private static final Reply RETURNED = Reply.error(
+            ErrorCode.NOT_PRIMARY,
+            "the consistency group cannot execute this request now; nothing was applied");
+
+    private final DurableView views;
+    private final LocalSlots storage;
+    private final HeldSlots held;
+    private final PrimaryExecutor executor;
+    private final OperationReplies replies;
+    private final LoadMeter load;
+
+    GroupExecutor(
+            DurableView views,
+            LocalSlots storage,
+            HeldSlots held,
+            PrimaryExecutor executor,
+            OperationReplies replies,
+            LoadMeter load) {
+        this.views = views;
+        this.storage = storage;
+        this.held = held;
+        this.executor = executor;
+        this.replies = replies;
+        this.load = load;
+    }
+
+    /** Handles the request of another node or shard. */
+    void serve(long now, Operation operation) {
+        if (!tryExecute(now, operation)) {
+            replies.complete(operation, RETURNED);
+        }
+    }
+
+    /** Returns such a request after its evaluation has shown which scope it needs. */
+    void sendBack(Operation operation, Route.Scope needed) {
+        replies.complete(operation, RETURNED.with(SCOPE_FIELD, needed.name()));
+    }
+
+    /** On the client's node: applies what {@link #sendBack} has said, if the reply is from there. */
+    static Operation withNeededScope(Operation operation, Reply notPrimary) {
+        String scope = notPrimary.field(SCOPE_FIELD);
+        return scope == null
+                ? operation
+                : operation.with(operation.request().with(Route.Scope.valueOf(scope)));
+    }
+
+    boolean tryExecute(long now, Operation operation) {
+        PrimaryRole role = storage.roles().of(operation.slot());
+        if (role == null
+                || !isOpen(role)
+                || !followsPredecessor(operation, role)
+                || executor.mustReturn(operation, role.term())
+                || executor.mustWait(now, operation, role)) {
+            return false;
+        }
+        views.syncBeforeNextView(storage.effects());
+        load.countRequests(operation.slot(), 1);
+        executor.execute(now, operation, role);
+        return true;
+    }
+
+    /**
+     * Executes the first of these writes to one slot as one of the {@link WriteGroups}, and returns how many.
+     *
+     * @param mayRun whether the write of a local client is its connection's next request
+     */
+    int executeTogether(
+            long now, List<Operation> writes, PrimaryRole role, Predicate<Operation> mayRun) {
+        int end = 0;
+        while (end < writes.size() && isOpen(role) && isNext(writes, end, role, mayRun)) {
+            end++;
+        }
+        if (end == 0) {
+            return 0;
+        }
+        views.syncBeforeNextView(storage.effects());
+        return executor.executeGroup(now, writes.subList(0, end), role);
+    }
+
+    private boolean isNext(
+            List<Operation> writes, int index, PrimaryRole role, Predicate<Operation> mayRun) {
+        Operation write = writes.get(index);
+        Forwarded header = write.forwarded();
+        if (header == null) {
+            return mayRun.test(write);
+        }
+        Attempt before = index == 0 ? null : writes.get(index - 1).attempt();
+        return before != null
+                        && before.number() == header.predecessor()
+                        && writes.get(index - 1).connection() == write.connection()
+                || followsPredecessor(write, role);
+    }
+
+    /** The next view may move a slot to another disk, so all writes of the group must be synced before it (rule X12). */
+    private boolean isOpen(PrimaryRole role) {
+        return views.hasConsistencyGroup()
+                && !views.isChanging()
+                && role.active()
+                && !held.isHeld(role.slotNumber());
+    }
+
+    /**
+     * A predecessor that was returned or refused, or whose reply could not be kept, has no entry in the reply cache. Its
+     * retry would then be executed, and must not be overtaken (rule O3).
+     */
+    private boolean followsPredecessor(Operation operation, PrimaryRole role) {
+        Forwarded header = operation.forwarded();
+        Attempt attempt = operation.attempt();
+        return header == null
+                || attempt == null
+                || header.predecessor() == 0
+                || storage.cache().follows(attempt, header.predecessor())
+                || !role.rules().isEnabled(Rule.O3);
+    }
+}

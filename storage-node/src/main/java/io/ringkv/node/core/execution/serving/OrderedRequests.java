@@ -1,0 +1,325 @@
+package io.ringkv.node.core.execution.serving;
+
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.model.Route;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.request.pending.RetryState;
+import io.ringkv.protocol.ErrorClass;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.view.Assignment;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.ObjLongConsumer;
+
+/**
+ * Makes the ordered requests of each client of this node take effect in their order, in any placement. A connection has
+ * requests in flight to one destination only: the consistency group, one slot, or the transaction manager (rule O2). A
+ * request that the group returns goes to its slot or to the manager instead, where it can wait. The admission of requests
+ * bounds the queues.
+ */
+final class OrderedRequests {
+    // The destinations besides the slots
+    private static final int GROUP = -1;
+    private static final int MANAGER = -2;
+
+    /** Each request may use a time slice, and other connections should not wait for a whole pipeline. */
+    private static final int REQUESTS_PER_TURN = 64;
+
+    /** A request that has hardly waited is tried even if its client has set a shorter timeout. */
+    private static final long SHORT_WAIT_NANOS = 100_000_000L;
+
+    /** The requests of one connection that have no reply yet. */
+    private final class Pipeline {
+        final long connection;
+        final Deque<Operation> waiting = new ArrayDeque<>(1);
+
+        /** The number of requests that wait or are in flight. */
+        int open;
+
+        // Where those in flight have gone, and in which view
+        int destination;
+        long epoch;
+
+        /** Those in flight to the group, if another node or shard has it. */
+        @Nullable
+        Forwards forwards;
+
+        /** How many may be in flight to the group. It restarts at one, or a pipeline would be resent for each long request in it. */
+        long window = Integer.MAX_VALUE;
+
+        /** When a request last ended without a fault. The timeouts of those that wait start there. */
+        long progressAt;
+
+        boolean hasProgressed;
+        boolean isAbandoned;
+
+        /** Set once a request of a client that has given up was dropped, because the later ones may depend on it. */
+        boolean dropsRequests;
+
+        Pipeline(long now, long connection) {
+            this.connection = connection;
+            this.progressAt = now;
+        }
+
+        int inFlight() {
+            return open - waiting.size();
+        }
+
+        Operation track(Operation operation) {
+            open++;
+            long sequence = operation.sequence();
+            return operation.replyingTo(reply -> complete(sequence, reply));
+        }
+
+        private void complete(long sequence, Reply reply) {
+            boolean isFault = reply.isError() && reply.errorClass() != ErrorClass.FATAL;
+            hasProgressed |= !isFault;
+            dropsRequests |= isFault && isAbandoned;
+            window++;
+            if (--open == 0 && !dropsRequests) {
+                pipelines.remove(connection);
+            } else if (inFlight() == 0) {
+                ready.add(this);
+            }
+            replies.send(connection, sequence, reply);
+        }
+
+        boolean maySendTo(int next) {
+            boolean isSame = next == destination
+                    && (next != GROUP
+                            || epoch == views.epoch()
+                                    && inFlight() < window
+                                    && (forwards == null || !forwards.isClosed));
+            return inFlight() == 0 || isSame || next != GROUP && !rules.isEnabled(Rule.O2);
+        }
+    }
+
+    private final String self;
+    private final Rules rules;
+    private final DurableView views;
+    private final Peers peers;
+    private final Forwarder forwarder;
+    private final GroupExecutor localGroup;
+    private final OperationReplies replies;
+    private final Map<Long, Pipeline> pipelines = new LinkedHashMap<>();
+
+    /** The pipelines that can send more. Replies only add to this set, because they arrive in the middle of other work. */
+    private final Set<Pipeline> ready = new LinkedHashSet<>();
+
+    private ObjLongConsumer<Operation> route = (operation, now) -> {};
+
+    OrderedRequests(
+            NodeConfig config,
+            ClusterLinks cluster,
+            Forwarder forwarder,
+            GroupExecutor localGroup,
+            OperationReplies replies) {
+        this.self = config.id();
+        this.rules = config.rules();
+        this.views = cluster.views();
+        this.peers = cluster.peers();
+        this.forwarder = forwarder;
+        this.localGroup = localGroup;
+        this.replies = replies;
+    }
+
+    /** Sets the route to a slot or to the manager, which takes an operation and the time. */
+    void routeOutsideGroupWith(ObjLongConsumer<Operation> action) {
+        route = action;
+    }
+
+    /** A request that the local group executes at once cannot be retried or overtaken, and so needs no pipeline. */
+    void add(long now, Operation operation) {
+        if (operation.isForwarded()) {
+            localGroup.serve(now, operation);
+        } else if (!hasNoPipeline(operation) || !localGroup.tryExecute(now, operation)) {
+            Pipeline pipeline = pipelineOf(operation);
+            pipeline.waiting.add(pipeline.track(operation));
+            send(now, pipeline, 1);
+        }
+    }
+
+    /** See {@link GroupExecutor#executeTogether}. */
+    int executeTogether(long now, List<Operation> writes, PrimaryRole role) {
+        return localGroup.executeTogether(now, writes, role, this::hasNoPipeline);
+    }
+
+    private boolean hasNoPipeline(Operation operation) {
+        return pipelines.isEmpty() || !pipelines.containsKey(operation.connection());
+    }
+
+    private Pipeline pipelineOf(Operation operation) {
+        return pipelines.computeIfAbsent(
+                operation.connection(),
+                connection -> new Pipeline(operation.arrivedAt(), connection));
+    }
+
+    /** Takes back a request that the local group has not executed, with the scope that it needs. */
+    void takeBack(Operation operation, Route.Scope needed) {
+        if (operation.isForwarded()) {
+            localGroup.sendBack(operation, needed);
+            return;
+        }
+        Pipeline pipeline = pipelineOf(operation);
+        pipeline.waiting.addFirst(outsideGroup(
+                operation.onReply() == null ? pipeline.track(operation) : operation, needed));
+        ready.add(pipeline);
+    }
+
+    private static Operation outsideGroup(Operation operation, Route.Scope scope) {
+        return operation.with(operation.request().withOrder(false).with(scope));
+    }
+
+    private static Route.Scope scopeOf(Operation operation) {
+        return operation.request().route().scope();
+    }
+
+    boolean hasPendingWork() {
+        return !ready.isEmpty();
+    }
+
+    /** Sends the requests whose predecessors have returned. */
+    void sendReady(long now) {
+        if (ready.isEmpty()) {
+            return;
+        }
+        List<Pipeline> all = List.copyOf(ready);
+        ready.clear();
+        for (Pipeline pipeline : all) {
+            send(now, pipeline, REQUESTS_PER_TURN);
+            if (pipeline.open == 0) {
+                pipelines.remove(pipeline.connection, pipeline);
+            }
+        }
+    }
+
+    private void send(long now, Pipeline pipeline, int countMax) {
+        requeueReturned(pipeline);
+        pipeline.progressAt = pipeline.hasProgressed ? now : pipeline.progressAt;
+        pipeline.hasProgressed = false;
+        for (int sent = 0; !pipeline.waiting.isEmpty(); sent++) {
+            int destination = destinationOf(pipeline.waiting.element());
+            if (!pipeline.maySendTo(destination)) {
+                return;
+            }
+            if (sent == countMax) {
+                ready.add(pipeline);
+                return;
+            }
+            pipeline.destination = destination;
+            pipeline.epoch = views.epoch();
+            sendFirst(now, pipeline);
+        }
+    }
+
+    private int destinationOf(Operation operation) {
+        if (operation.request().isOrdered()
+                && views.hasConsistencyGroup()
+                && !operation.action().isLarge()
+                && isReachable(views.view().assignment(operation.slot()))) {
+            return GROUP;
+        }
+        return operation.request().isCrossSlot() ? MANAGER : operation.slot();
+    }
+
+    private boolean isReachable(@Nullable Assignment assignment) {
+        return assignment != null
+                && (assignment.primary().equals(self)
+                        || peers.servingPrimaryOf(assignment) != null);
+    }
+
+    private void sendFirst(long now, Pipeline pipeline) {
+        Operation queued = pipeline.waiting.remove();
+        long waitedNanos = pipeline.progressAt - queued.arrivedAt();
+        Operation operation = waitedNanos > 0 ? queued.extendedBy(waitedNanos) : queued;
+        if (pipeline.dropsRequests
+                || operation.deadline() < now && now > operation.arrivedAt() + SHORT_WAIT_NANOS) {
+            replies.unavailable(
+                    operation,
+                    "an earlier command of this connection has failed or taken too long; nothing was applied. See the nodes with: kv status");
+        } else if (pipeline.destination == GROUP) {
+            sendToGroup(now, pipeline, operation);
+        } else {
+            route.accept(outsideGroup(operation, scopeOf(operation)), now);
+        }
+    }
+
+    private void sendToGroup(long now, Pipeline pipeline, Operation operation) {
+        Assignment assignment = Objects.requireNonNull(views.view().assignment(operation.slot()));
+        if (!assignment.primary().equals(self)) {
+            if (pipeline.forwards == null) {
+                pipeline.forwards = Forwards.toGroup(pipeline.connection, returned -> {
+                    if (returned.hasRetries()) {
+                        ready.add(pipeline);
+                    }
+                });
+            }
+            forwarder.send(
+                    now, operation, assignment, peers.of(assignment.primary()), pipeline.forwards);
+        } else if (!localGroup.tryExecute(now, operation)) {
+            takeBack(operation, scopeOf(operation));
+        }
+    }
+
+    /** Once all requests have returned from the group, those without a result go first, in their order (rule O4). */
+    private void requeueReturned(Pipeline pipeline) {
+        Forwards forwards = pipeline.forwards;
+        if (forwards == null || forwards.hasInFlight()) {
+            return;
+        }
+        pipeline.forwards = null;
+        if (!forwards.hasRetries()) {
+            return;
+        }
+        Deque<Operation> retries = forwarder.takeRetries(forwards);
+        pipeline.window = 1;
+        while (!retries.isEmpty()) {
+            Operation retry = nextAttempt(retries.removeLast(), retries.isEmpty());
+            if (rules.isEnabled(Rule.O4)) {
+                pipeline.waiting.addFirst(retry);
+            } else {
+                pipeline.waiting.addLast(retry);
+            }
+        }
+    }
+
+    /** @param isFirst the others may have returned only because they followed this one */
+    private Operation nextAttempt(Operation returned, boolean isFirst) {
+        RetryState state = Objects.requireNonNull(returned.retry());
+        if (state.lookupTerm() != 0) {
+            // The manager knows nothing of the first attempt (rule O6).
+            boolean needsLookup = returned.request().isCrossSlot() && rules.isEnabled(Rule.O6);
+            return outsideGroup(returned, needsLookup ? Route.Scope.LOOKUP : scopeOf(returned));
+        }
+        // Under its old number, the request's successor could take a stale reply for its execution.
+        state.finish();
+        Operation fresh = returned.withoutRetryState();
+        return isFirst ? outsideGroup(fresh, scopeOf(fresh)) : fresh;
+    }
+
+    /** As in Redis, the requests of a client that has given up still run, but only until one would wait for a retry. */
+    void abandon(long connection) {
+        Pipeline pipeline = pipelines.get(connection);
+        if (pipeline != null) {
+            pipeline.isAbandoned = true;
+            if (pipeline.forwards != null) {
+                pipeline.forwards.abandon(connection);
+            }
+        }
+    }
+}

@@ -1,0 +1,230 @@
+package io.ringkv.node.core.execution.write;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.execution.buffer.Audience;
+import io.ringkv.node.core.execution.buffer.NewestRows;
+import io.ringkv.node.core.execution.buffer.OperationRows;
+import io.ringkv.node.core.execution.buffer.RowKeyStore;
+import io.ringkv.node.core.execution.buffer.SlotLogPosition;
+import io.ringkv.node.core.execution.script.CommandEngine;
+import io.ringkv.node.core.execution.script.TimeSliceBudget;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.request.model.CommandAction;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.storage.rows.AccessTimes;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.command.KeyUsage;
+import io.ringkv.script.StoppedException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Evaluates a command, script or batch on any slots of the consistency group, within one time slice (rule O1). */
+public final class GroupEvaluator {
+    /** With these costs, a time slice reads about 4,000 small rows, or 8 MiB. */
+    private static final int STEPS_PER_ROW = 6;
+
+    private static final int BYTES_PER_STEP = 256;
+    private static final int PREFETCHED_KEYS = 128;
+    private static final Row ABSENT = Row.tombstone(0, new byte[0], Version.NONE, null);
+
+    private final RoleTable roles;
+    private final Rows rows;
+    private final AccessTimes accessTimes;
+    private final Audience audience;
+    private final CommandEngine engine;
+    private final Predicate<PrimaryRole> isLocked;
+    private Consumer<Boolean> onRead = exists -> {};
+
+    /** Keeps the JIT compiler from eliminating the prefetch reads. */
+    @SuppressWarnings("UnusedVariable")
+    private long prefetchSink;
+
+    GroupEvaluator(
+            RoleTable roles,
+            Rows rows,
+            AccessTimes accessTimes,
+            Audience audience,
+            CommandEngine engine,
+            Predicate<PrimaryRole> isLocked) {
+        this.roles = roles;
+        this.rows = rows;
+        this.accessTimes = accessTimes;
+        this.audience = audience;
+        this.engine = engine;
+        this.isLocked = isLocked;
+    }
+
+    /** Whether the request runs in the group, and may need more than its first slot. */
+    static boolean accepts(DataRequest request) {
+        return request.isOrdered() && (request.isCrossSlot() || request.action().hasScript());
+    }
+
+    /** Returns null if the operation exceeds its time slice within its first slot. */
+    CommandEvaluator.@Nullable Decision evaluate(
+            long now, Operation operation, OperationRows firstRows) {
+        if (operation.action() instanceof CommandAction command) {
+            prefetch(command);
+        }
+        TimeSliceBudget budget = new TimeSliceBudget();
+        BooleanSupplier isExhausted = budget::isExhausted;
+        RowKeyStore first = new RowKeyStore(firstRows, isExhausted, operation.seed());
+        GroupStore store = new GroupStore(
+                first, new OtherSlots(now, operation, first), isExhausted, operation.seed());
+        try {
+            Reply reply = CommandEvaluator.evaluate(operation.request(), store, engine, budget);
+            boolean isMarked = !reply.isError() && crossesSlots(operation, store);
+            return new CommandEvaluator.Decision(
+                    firstRows,
+                    isMarked ? reply.with(OperationReplies.CROSS_SLOT_FIELD, "1") : reply,
+                    List.of(),
+                    null,
+                    store.others());
+        } catch (StoppedException e) {
+            return first.hasLeftSlot() || crossesSlots(operation, store)
+                    ? new CommandEvaluator.Decision(firstRows, CommandEvaluator.LEFT_SLOT)
+                    : null;
+        }
+    }
+
+    /** Each key costs several misses of the CPU cache, which overlap in these short loops. */
+    private void prefetch(CommandAction command) {
+        List<byte[]> names = command.keys();
+        Key[] keys = new Key[Math.min(PREFETCHED_KEYS, names.size())];
+        int[] slots = new int[keys.length];
+        for (int i = 0; i < keys.length; i++) {
+            slots[i] = Slots.of(names.get(i));
+            keys[i] = new Key(slots[i], names.get(i));
+        }
+        long read = 0;
+        for (int i = 0; i < keys.length; i++) {
+            PrimaryRole role = roles.of(slots[i]);
+            read += role == null ? 0 : role.prefetch() + rows.prefetchBucket(keys[i]);
+        }
+        for (int i = 0; i < keys.length && command.writes(); i++) {
+            PrimaryRole role = roles.of(slots[i]);
+            read += role == null ? 0 : role.slot().prefetch();
+        }
+        for (Key key : keys) {
+            read += rows.prefetchRow(key);
+        }
+        prefetchSink += read;
+    }
+
+    private static boolean crossesSlots(Operation operation, GroupStore store) {
+        return operation.request().isCrossSlot() || !store.others().isEmpty();
+    }
+
+    /** Sets the action for each key that a read uses outside of its first slot. It gets whether the key exists. */
+    public void onRead(Consumer<Boolean> action) {
+        onRead = action;
+    }
+
+    private final class OtherSlots implements GroupStore.Source {
+        private final long now;
+        private final RowKeyStore first;
+        private final boolean isRead;
+        private final boolean touchesKeys;
+
+        OtherSlots(long now, Operation operation, RowKeyStore first) {
+            this.now = now;
+            this.first = first;
+            this.isRead = !operation.isWrite();
+            this.touchesKeys = operation.touchesKeys();
+        }
+
+        private @Nullable PrimaryRole roleUnlessBusy(int slot) {
+            PrimaryRole role = roles.of(slot);
+            return role != null
+                            && role.serves()
+                            && role.active()
+                            && !role.holdsRequests()
+                            && !isLocked.test(role)
+                    ? role
+                    : null;
+        }
+
+        /** A buffer would cost an {@code MGET} more than its reads. It is needed only to delete an expired value, or to wait for a commit. */
+        @Override
+        public @Nullable Row readUnbuffered(byte[] name) {
+            PrimaryRole role =
+                    isRead && !PageKeys.isReserved(name) ? roleUnlessBusy(Slots.of(name)) : null;
+            if (role == null || role.slotNumber() == first.slot()) {
+                return null;
+            }
+            Key key = new Key(role.slotNumber(), name);
+            Row row =
+                    Objects.requireNonNullElse(charged(rows.find(role.slotNumber(), key)), ABSENT);
+            boolean hasExpired = row.hasExpiredAt(first.nowMs());
+            onRead.accept(row.holdsKey() && !hasExpired);
+            if (hasExpired
+                    || row.hasUnrecordedExpiryAt(first.nowMs())
+                    || Committer.sequenceToAwait(role, row) > role.committed()) {
+                return null;
+            }
+            if (touchesKeys) {
+                accessTimes.recordAccess(now, key);
+            }
+            return row;
+        }
+
+        /** Each buffer bounds only its own rows. */
+        private @Nullable Row charged(@Nullable Row row) {
+            first.spend(STEPS_PER_ROW + (row == null ? 0L : row.bytes().length / BYTES_PER_STEP));
+            return row;
+        }
+
+        @Override
+        public @Nullable SlotBuffer open(int slot) {
+            PrimaryRole role = roleUnlessBusy(slot);
+            return role == null
+                    ? null
+                    : new SlotBuffer(
+                            role,
+                            new OperationRows(
+                                    rowsOf(slot),
+                                    SlotLogPosition.of(role),
+                                    first.nowMs(),
+                                    first.limits(),
+                                    audience));
+        }
+
+        private NewestRows rowsOf(int slot) {
+            return new NewestRows() {
+                @Override
+                public @Nullable Row find(Key key) {
+                    return charged(rows.find(slot, key));
+                }
+
+                @Override
+                public List<@Nullable Row> findWithoutValues(List<Key> keys) {
+                    List<@Nullable Row> found = new ArrayList<>(keys.size());
+                    for (Key key : keys) {
+                        Row row = charged(rows.findReplaced(slot, key));
+                        found.add(row == null ? null : row.withoutValue());
+                    }
+                    return found;
+                }
+
+                @Override
+                public KeyUsage usageOf(Key key) {
+                    return accessTimes.usageOf(now, slot, key);
+                }
+            };
+        }
+    }
+}

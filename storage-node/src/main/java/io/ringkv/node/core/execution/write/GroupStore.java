@@ -1,0 +1,179 @@
+package io.ringkv.node.core.execution.write;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.execution.buffer.MultiSlotStore;
+import io.ringkv.node.core.execution.buffer.OperationRows;
+import io.ringkv.node.core.execution.buffer.OperationStore;
+import io.ringkv.node.core.execution.buffer.RowKeyStore;
+import io.ringkv.node.core.execution.buffer.WriteSize;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.command.KeyFilter;
+import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/**
+ * The keys of the consistency group, for one operation on the event loop. It needs no locks, because nothing else runs
+ * before its commit. A busy slot, another database or a listing of keys stops it, and it becomes a cross-slot transaction.
+ */
+final class GroupStore extends MultiSlotStore {
+    /** The slots besides the first. */
+    interface Source {
+        /** Returns an empty buffer; null if the slot is busy. */
+        @Nullable
+        SlotBuffer open(int slot);
+
+        /** Returns the key's row, or a tombstone, if the operation needs no buffer for it; otherwise null. */
+        @Nullable
+        Row readUnbuffered(byte[] key);
+    }
+
+    private static final class UsedSlot {
+        final RowKeyStore store;
+
+        /** The slot's part of {@link GroupStore#size}. */
+        WriteSize counted = WriteSize.NONE;
+
+        boolean isTouched;
+
+        UsedSlot(RowKeyStore store) {
+            this.store = store;
+        }
+    }
+
+    private final Source source;
+    private final BooleanSupplier isExhausted;
+    private final long seed;
+    private final Map<Integer, UsedSlot> slots = new LinkedHashMap<>();
+    private final List<SlotBuffer> others = new ArrayList<>();
+    private final List<OperationRows> allRows = new ArrayList<>();
+
+    /** The slots that the current command has used. A script may use hundreds in all. */
+    private final List<UsedSlot> touched = new ArrayList<>();
+
+    private WriteSize size = WriteSize.NONE;
+
+    // A command passes the same array several times in a row, and needs its slot only once.
+    private byte @Nullable [] lastKey;
+    private UsedSlot lastSlot;
+
+    GroupStore(RowKeyStore first, Source source, BooleanSupplier isExhausted, long seed) {
+        super(first);
+        this.source = source;
+        this.isExhausted = isExhausted;
+        this.seed = seed;
+        first.stopAtOtherSlots();
+        this.lastSlot = add(first);
+    }
+
+    /** Returns the buffers of all slots but the first. */
+    List<SlotBuffer> others() {
+        return others;
+    }
+
+    @Override
+    public @Nullable Row find(byte[] key) {
+        Row row = source.readUnbuffered(key);
+        if (row == null) {
+            return super.find(key);
+        }
+        return row.isTombstone() ? null : row;
+    }
+
+    @Override
+    public RowKeyStore pagesOf(byte[] key) {
+        if (key != lastKey) {
+            int number = Slots.of(key);
+            UsedSlot known = slots.get(number);
+            lastSlot = known == null ? open(number) : known;
+            lastKey = key;
+        }
+        if (!lastSlot.isTouched) {
+            lastSlot.isTouched = true;
+            touched.add(lastSlot);
+        }
+        return lastSlot.store;
+    }
+
+    private UsedSlot open(int number) {
+        SlotBuffer buffer = source.open(number);
+        if (buffer == null) {
+            first.leaveSlot();
+        }
+        others.add(Objects.requireNonNull(buffer));
+        return add(new RowKeyStore(buffer.rows(), isExhausted, seed));
+    }
+
+    private UsedSlot add(RowKeyStore store) {
+        UsedSlot slot = new UsedSlot(store);
+        slots.put(store.slot(), slot);
+        allRows.add(store.rows());
+        return slot;
+    }
+
+    @Override
+    public Collection<OperationRows> allRows() {
+        return allRows;
+    }
+
+    @Override
+    public WriteSize size() {
+        for (UsedSlot slot : touched) {
+            WriteSize current = slot.store.size();
+            size = size.replace(slot.counted, current);
+            slot.counted = current;
+            slot.isTouched = false;
+        }
+        touched.clear();
+        return size;
+    }
+
+    /** One list for all slots keeps the notifications in the order of the commands. */
+    @Override
+    public void addEvent(char eventClass, String event, byte[] key) {
+        first.addEvent(eventClass, event, key);
+    }
+
+    @Override
+    public int slot() {
+        return first.slot();
+    }
+
+    // The first slot stops the operation at each of the following.
+
+    @Override
+    public @Nullable OperationStore inDatabase(int database) {
+        return first.inDatabase(database);
+    }
+
+    @Override
+    public void forEachPossibleKey(KeyFilter filter, byte[] from, Predicate<byte[]> action)
+            throws RespException {
+        first.forEachPossibleKey(filter, from, action);
+    }
+
+    @Override
+    public long keyCount() throws RespException {
+        return first.keyCount();
+    }
+
+    @Override
+    public byte @Nullable [] randomStoredKey() {
+        return first.randomStoredKey();
+    }
+
+    @Override
+    public boolean tryFlush(boolean allDatabases) {
+        first.leaveSlot();
+        return false;
+    }
+}
