@@ -10,6 +10,8 @@ image:
 servers: 3
 # Further nodes without coordinators. Drain a node with kv drain before you lower this.
 nodes: 0
+# "strict" or "relaxed", for a new cluster. By default that of kv server, or "relaxed" if there are further nodes.
+crossSlot: ""
 # Whether each server, and each node, needs a machine of its own. Turn it off only for trials.
 separateMachines: true
 nodeSelector: {}

@@ -62,6 +62,9 @@ spec:
             - { name: DOMAIN, value: "{{ $name }}.$(NAMESPACE).svc" }
             {{- if $isServer }}
             - { name: KV_PEERS, value: "{{ include "ringkv.peers" $ }}" }
+            {{- if and (or $.Values.crossSlot $.Values.nodes) (not (hasKey $.Values.options "cross-slot")) }}
+            - { name: KV_CROSS_SLOT, value: {{ default "relaxed" $.Values.crossSlot }} }
+            {{- end }}
             {{- else }}
             - { name: KV_PORT, value: "5000" }
             - { name: KV_COORDINATOR, value: "{{ include "ringkv.coordinators" $ }}" }

@@ -2,6 +2,10 @@
 import { cluster, isUp } from './cluster.js';
 import { byId, bytes, count, duration, element } from './page.js';
 
+const CROSS_SLOT = {
+  strict: 'cross-slot is strict: every command is atomic, and pipelines take effect in order.',
+  relaxed: 'cross-slot is relaxed: plain commands and pipelines are atomic and ordered only within each slot.',
+};
 const HEALTH = {
   HEALTHY: ['good', '● Healthy: every key is served and has all its replicas.'],
   DEGRADED: ['warn', '▲ Degraded: every key is served, with the problems below. kv doctor says what to do.'],
@@ -50,7 +54,9 @@ export function showHealth() {
   else showBanner(...HEALTH[health] ?? ['warn', health]);
   document.title = `${name || 'RingKV'}: ${isMoving ? 'moving' : health.toLowerCase()}`;
   // A node's own status lacks this note of the coordinator.
-  const text = cluster.members.find(member => member.moves)?.moves.colocation;
+  const moves = cluster.members.find(member => member.moves)?.moves;
+  const text = moves?.colocation;
+  byId('cross-slot').textContent = CROSS_SLOT[moves?.['cross-slot']] ?? '';
   const notes = text && !reasons.some(one => one.text === text) ? [{ text }] : [];
   byId('reasons').replaceChildren(...[...reasons, ...notes].map(one =>
     element('li', [one.node, one.slots && `${count(one.slots)} slots`, one.text].filter(Boolean).join(': '))));

@@ -81,6 +81,14 @@ class KvBackupTest extends ScriptedBackups {
     }
 
     @Test
+    void a_restore_says_that_its_source_was_strict() throws IOException {
+        assertThat(run("backup", "restore", createBackup().toString()))
+                .as(err())
+                .isZero();
+        assertThat(err()).contains("kv config set cross-slot strict");
+    }
+
+    @Test
     void the_maximum_expiry_time_is_restored() throws IOException {
         pages.set(1, page(0, entry("far", "x", Long.MAX_VALUE)));
         assertThat(run("backup", "restore", createBackup().toString()))

@@ -64,11 +64,21 @@ abstract class ScriptedBackups extends InProcessKv {
     }
 
     private @Nullable Reply reply(Request request) {
+        if (request.verb() == Verb.STATUS) {
+            return Reply.ok().with("cross-slot", "relaxed");
+        }
         if (request.verb() == Verb.COUNT) {
             return Reply.ok().with("keys", 0).with("db3", existingKeys);
         }
         if (List.of(Verb.PUT, Verb.BATCH, Verb.DELETE).contains(request.verb())) {
-            written.add(request);
+            // The library repeats a write whose reply is late, and a real node applies it once.
+            String id = request.option(Option.REQUEST_ID);
+            boolean isRetry = id != null
+                    && List.copyOf(written).stream()
+                            .anyMatch(earlier -> id.equals(earlier.option(Option.REQUEST_ID)));
+            if (!isRetry) {
+                written.add(request);
+            }
             return writeReply.apply(request);
         }
         if (request.verb() == Verb.EXISTS) {
@@ -85,6 +95,7 @@ abstract class ScriptedBackups extends InProcessKv {
                         .with("epoch", 3)
                         .with("at-ms", nowMs.addAndGet(1_000))
                         .with("held-us", 700)
+                        .with("cross-slot", "strict")
                         .withBlock(Users.NONE.encode());
             case "SAVED" -> Reply.ok();
             default -> pages.get((int) request.longOption(Option.POS, 0));

@@ -2,6 +2,7 @@ package io.ringkv.client.command.backup;
 
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
+import io.ringkv.client.command.cluster.CrossSlotAdvice;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.invocation.Confirmation;
 import io.ringkv.client.command.invocation.TransferProgress;
@@ -382,6 +383,7 @@ public final class BackupCommand extends InspectCommand {
         }
         // FLUSHALL leaves the libraries, so the cluster's own backup would conflict with them.
         restorer.setLibrariesAndSettings(cluster, replace || isOwn);
+        CrossSlotAdvice.forBackup(options(), cluster, manifest.crossSlot());
         long refused = restorer.write(cluster);
         boolean isEqual = restorer.matches(this::write);
         // Restore the users last, because that may revoke this command's own permissions.

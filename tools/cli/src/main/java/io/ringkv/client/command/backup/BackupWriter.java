@@ -4,6 +4,7 @@ import io.ringkv.client.command.content.ContentDigest;
 import io.ringkv.client.command.storage.Storage;
 import io.ringkv.options.CommandException;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
@@ -171,6 +172,7 @@ final class BackupWriter implements AutoCloseable {
                 beginReply.longField("epoch", 0),
                 beginReply.longField("at-ms", 0),
                 beginReply.longField("held-us", 0),
+                CrossSlot.reportedAs(beginReply.field("cross-slot")),
                 parent == null ? null : new Manifest.Parent(parent.folder(), parent.sha256()),
                 databases,
                 files);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 
 import io.ringkv.client.command.content.Sha256;
 import io.ringkv.client.command.output.Json;
+import io.ringkv.protocol.access.CrossSlot;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ import java.util.Map;
  * @param version the version of the program that took the backup
  * @param atMs the snapshot time, in Unix milliseconds
  * @param heldMicros how long writes were paused
+ * @param crossSlot the setting of the cluster
  * @param parent the backup that an incremental one adds to; null for a full backup
  * @param databases all keys at the snapshot, also those that earlier backups of the chain store
  */
@@ -35,6 +37,7 @@ record Manifest(
         long epoch,
         long atMs,
         long heldMicros,
+        CrossSlot crossSlot,
         @Nullable Parent parent,
         List<Database> databases,
         List<DataFile> files) {
@@ -86,6 +89,7 @@ record Manifest(
         document.put("at", Instant.ofEpochMilli(atMs));
         document.put("at-ms", atMs);
         document.put("held-us", heldMicros);
+        document.put("cross-slot", crossSlot.toString());
         if (parent != null) {
             document.put("parent", parent.folder);
             document.put("parent-sha256", parent.sha256);
@@ -161,6 +165,7 @@ record Manifest(
                 number(document, "epoch"),
                 number(document, "at-ms"),
                 number(document, "held-us"),
+                CrossSlot.reportedAs(text(document, "cross-slot")),
                 document.containsKey("parent")
                         ? new Parent(text(document, "parent"), text(document, "parent-sha256"))
                         : null,

@@ -13,6 +13,7 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
@@ -299,6 +300,11 @@ final class DoctorChecks {
         Health health = Health.of(status);
         if (health == Health.HEALTHY) {
             findings.add(Finding.fine("health", health.name()));
+        }
+        String crossSlot = status.field("cross-slot");
+        if (crossSlot != null) {
+            findings.add(Finding.fine(
+                    "cross-slot", crossSlot + ": " + CrossSlot.parse(crossSlot).meaning()));
         }
         // The status already has this note if the ports are reachable from other machines.
         boolean alreadyNoted = status.items().stream()

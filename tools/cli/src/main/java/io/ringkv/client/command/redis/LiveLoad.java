@@ -4,6 +4,7 @@ import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
 import io.ringkv.client.command.cluster.Cluster;
+import io.ringkv.client.command.cluster.CrossSlotAdvice;
 import io.ringkv.client.command.content.LoadRequests;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.FailureMessage;
@@ -92,6 +93,9 @@ final class LiveLoad {
                         ExitCode.REJECTED,
                         "RingKV has keys already, so nothing is written; empty it with FLUSHALL, or add"
                                 + " --among-others if they belong there");
+            }
+            if (!shards.isCluster()) {
+                CrossSlotAdvice.forSingleRedis(options);
             }
             isCompared = replicate(shards.all(), client);
             try {

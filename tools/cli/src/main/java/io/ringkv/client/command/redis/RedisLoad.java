@@ -3,6 +3,7 @@ package io.ringkv.client.command.redis;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
+import io.ringkv.client.command.cluster.CrossSlotAdvice;
 import io.ringkv.client.command.cluster.LargeValues;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.FailureMessage;
@@ -155,6 +156,9 @@ final class RedisLoad {
     private int copy() {
         warnOfOtherDatabases();
         preflight();
+        if (database == 0 && !redis.isCluster()) {
+            CrossSlotAdvice.forSingleRedis(options);
+        }
         if (redisOptions.isFinal()) {
             warnIfNoCopiedKeys();
             return finish();

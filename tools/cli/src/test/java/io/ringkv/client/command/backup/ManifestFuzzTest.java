@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.client.Fuzz;
 import io.ringkv.client.command.content.Sha256;
+import io.ringkv.protocol.access.CrossSlot;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,6 +23,7 @@ class ManifestFuzzTest {
             3,
             1_700_000_000_000L,
             700,
+            CrossSlot.STRICT,
             new Manifest.Parent("earlier", "cd"),
             List.of(new Manifest.Database(0, 2, "00ff")),
             List.of(new Manifest.DataFile("db0-0001.jsonl.gz", 0, 2, 90, "ab")));

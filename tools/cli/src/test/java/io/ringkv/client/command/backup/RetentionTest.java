@@ -3,6 +3,7 @@ package io.ringkv.client.command.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.client.command.storage.Storage;
+import io.ringkv.protocol.access.CrossSlot;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +36,18 @@ class RetentionTest {
                 Files.createDirectory(dir.resolve(name(daysAgo, chainDaysAgo).toString()));
         Files.write(
                 folder.resolve(Manifest.NAME),
-                new Manifest(1, "0", cluster, 1, 1, 1, null, List.of(), List.of()).encode());
+                new Manifest(
+                                1,
+                                "0",
+                                cluster,
+                                1,
+                                1,
+                                1,
+                                CrossSlot.RELAXED,
+                                null,
+                                List.of(),
+                                List.of())
+                        .encode());
         Files.writeString(folder.resolve("data"), "keys");
         return String.valueOf(folder.getFileName());
     }

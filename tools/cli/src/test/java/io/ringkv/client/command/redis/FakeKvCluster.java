@@ -40,6 +40,7 @@ final class FakeKvCluster implements AutoCloseable {
 
     private synchronized Reply reply(Request request) {
         return switch (request.verb()) {
+            case STATUS -> Reply.ok().with("cross-slot", "relaxed");
             case COUNT -> Reply.ok().with("keys", rows.size());
             case SCAN ->
                 Reply.value(ListedKeys.encode(rows.keySet().stream()

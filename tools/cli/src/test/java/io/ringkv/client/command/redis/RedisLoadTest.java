@@ -110,7 +110,8 @@ class RedisLoadTest {
         assertThat(cluster.rows.get("session").expiryMs() - redis.expiries.get("session"))
                 .isBetween(-1_000L, 1_000L);
         assertThat(out).startsWith("result=copied  passes=2  keys=3  left-out=0  written=3");
-        assertThat(err).contains("repeat the command with --final");
+        assertThat(err)
+                .contains("repeat the command with --final", "kv config set cross-slot strict");
     }
 
     @Test

@@ -48,6 +48,10 @@ public final class RedisShards implements AutoCloseable {
         }
     }
 
+    public boolean isCluster() {
+        return !primaries.isEmpty();
+    }
+
     /** @param range the first slot, the last slot, and the primary's host and port */
     private void add(List<RedisReply> range, @Nullable Tls tls, Duration timeout) {
         if (range.size() < 3 || range.get(2).list().size() < 2) {

@@ -54,6 +54,10 @@ public final class RedisSource implements CommandServer, KeySource, AutoCloseabl
         return seed;
     }
 
+    public boolean isCluster() {
+        return shards.isCluster();
+    }
+
     public void requireConsistentSource() {
         shards.requireConsistentSource();
     }
