@@ -123,6 +123,7 @@ class BothRolesTest {
         awaitHealthy(1);
         try (Wire wire = alone.wire()) {
             assertThat(wire.call("PUT k v").field("acks")).isEqualTo("1/1");
+            assertThat(wire.call("STATUS").field("cross-slot")).isEqualTo("strict");
         }
         assertThat(alone.logText()).contains("ready server s1: ready node s1 on 127.0.0.1:" + port);
         assertThat(dir.resolve("ringkv-s1/coordinator/log")).isDirectory();
