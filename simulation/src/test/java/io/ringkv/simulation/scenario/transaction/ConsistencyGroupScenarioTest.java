@@ -190,4 +190,19 @@ class ConsistencyGroupScenarioTest extends Scenario {
         assertThat(script.stat(primary, "hits")).isEqualTo(1);
         assertThat(script.stat(primary, "misses")).isEqualTo(5);
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_script_that_takes_long_to_compile_needs_the_manager_only_once(boolean onPrimary) {
+        String source =
+                "local n = 0 " + "n = n + 1 ".repeat(8_000) + "return redis.call('incr', KEYS[2])";
+        RedisClient client = client(onPrimary);
+        for (int i = 0; i < 3; i++) {
+            client.send("EVAL", source, "2", keys.get(0), keys.get(1));
+        }
+        script.waitFor("all replies", () -> client.received().size() == 3);
+
+        assertThat(client.received()).containsExactly("1", "2", "3");
+        assertThat(script.stat(primary, "transactions")).isEqualTo(1);
+    }
 }

@@ -2,6 +2,7 @@ package io.ringkv.node.core.execution.script;
 
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.execution.buffer.OperationStore;
+import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.node.core.request.model.ScriptOptions;
 import io.ringkv.protocol.ErrorCode;
@@ -49,7 +50,7 @@ public final class Scripts {
     private final Map<ScriptSource, Script> compiled = new LinkedHashMap<>(16, 0.75f, true);
 
     private final Reservation cacheMemory;
-    private @Nullable Script newest;
+
     private @Nullable ScriptEngine engine;
 
     Scripts(CommandExecutor executor, NodeBounds bounds, MemoryAccount memory) {
@@ -89,23 +90,25 @@ public final class Scripts {
                                     ? engine().compileLibrary(source, budget::isExhausted)
                                     : engine().compile(source, budget::isExhausted));
             cache(source, known);
-            newest = known;
         }
         return known;
     }
 
     /**
-     * Takes the script that an idle engine has compiled last, unless this one has it. A script that is too long to be compiled
-     * on the event loop would otherwise run in the background every time.
+     * Takes the action's scripts from an idle engine that has run it, unless this one has them. A script that is too long to be
+     * compiled on the event loop would otherwise exceed its time slice every time.
      */
-    public void takeNewestFrom(Scripts idle) {
-        Script script = idle.newest;
-        idle.newest = null;
-        if (script != null
-                && !compiled.containsKey(new ScriptSource(script.source()))
-                && idle.compiled.remove(new ScriptSource(script.source())) != null) {
-            idle.cacheMemory.release(bytesOf(script.source()));
-            adopt(script);
+    public void takeFrom(Scripts idle, Action action) {
+        for (Action part : action.parts()) {
+            ScriptSource source =
+                    part instanceof ScriptAction script ? script.call().source() : null;
+            Script taken = source == null || compiled.containsKey(source)
+                    ? null
+                    : idle.compiled.remove(source);
+            if (taken != null) {
+                idle.cacheMemory.release(bytesOf(taken.source()));
+                adopt(taken);
+            }
         }
     }
 

@@ -256,7 +256,10 @@ public final class LongOperations {
         public void onFinished(long now) {
             super.onFinished(now);
             running--;
-            Objects.requireNonNull(commands).engine().scripts().takeNewestFrom(engine.scripts());
+            Objects.requireNonNull(commands)
+                    .engine()
+                    .scripts()
+                    .takeFrom(engine.scripts(), slotLock.operation.action());
             idleEngines.push(engine);
             if (slotLock.attempt != this) {
                 cancel();

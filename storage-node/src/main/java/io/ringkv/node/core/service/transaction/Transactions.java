@@ -96,6 +96,7 @@ public final class Transactions implements StatsSource {
                         requests.writes.background,
                         ports.memory(),
                         new CommandEngine(config.bounds(), ports.memory()),
+                        requests.writes.engine.scripts(),
                         requests.writes.messages,
                         views,
                         peers,

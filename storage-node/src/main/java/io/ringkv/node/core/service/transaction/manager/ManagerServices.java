@@ -5,6 +5,7 @@ import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.execution.script.CommandEngine;
+import io.ringkv.node.core.execution.script.Scripts;
 import io.ringkv.node.core.execution.write.BackgroundRunner;
 import io.ringkv.node.core.execution.write.UncommittedMessages;
 import io.ringkv.node.core.service.scan.Scans;
@@ -13,7 +14,11 @@ import io.ringkv.node.core.service.transaction.participant.SlotLocks;
 import io.ringkv.node.core.service.transaction.participant.TransactionLog;
 import io.ringkv.protocol.memory.MemoryAccount;
 
-/** What all batches of a transaction manager share. Only one thread at a time uses the engine. */
+/**
+ * What all batches of a transaction manager share. Only one thread at a time uses the engine.
+ *
+ * @param groupScripts those of the event loop, on which the consistency group runs
+ */
 public record ManagerServices(
         NodeConfig config,
         TransactionLog log,
@@ -26,6 +31,7 @@ public record ManagerServices(
         BackgroundRunner background,
         MemoryAccount memory,
         CommandEngine engine,
+        Scripts groupScripts,
         UncommittedMessages messages,
         DurableView views,
         Peers peers,

@@ -105,6 +105,10 @@ final class TransactionBatch {
         for (Transaction each : transactions) {
             each.isInBatch = each.isInGroup;
             each.slots = List.of();
+            if (services.views().hasConsistencyGroup()) {
+                services.groupScripts()
+                        .takeFrom(services.engine().scripts(), each.request.action());
+            }
         }
     }
 }
