@@ -115,6 +115,9 @@ public final class Formats {
     /** The first format with the setting {@code cross-slot}, whose nodes execute pipelines in a consistency group. */
     public static final int CONSISTENCY_GROUPS = 5;
 
+    /** The first format whose replicas take cached replies before the message that brings them in sync. */
+    public static final int REPLIES_BEFORE_SYNC = 5;
+
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 
     private Formats() {}

@@ -28,12 +28,15 @@ import io.ringkv.simulation.settings.SimSettings;
 import org.jspecify.annotations.Nullable;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -60,6 +63,8 @@ public final class SimNetwork {
     private final Map<String, Long> drainingGenerations = new TreeMap<>();
 
     private final Map<String, CommandMonitor> monitors = new LinkedHashMap<>();
+    private final Map<SimHost, Predicate<Request>> lastRequests = new LinkedHashMap<>();
+    private final Set<SimHost> silenced = new LinkedHashSet<>();
     private long nextEndpointId = 1;
     private boolean isHealed;
     private int formatMax = Formats.NEWEST;
@@ -132,11 +137,22 @@ public final class SimNetwork {
 
     // ---- faults
 
+    /** Drops a process' requests and replies after the first request that matches, as a crash within a turn would. */
+    public void silenceAfter(SimHost host, Predicate<Request> isLast) {
+        lastRequests.put(host, isLast);
+    }
+
+    public boolean isSilenced(SimHost host) {
+        return silenced.contains(host);
+    }
+
     /**
      * Breaks the connections of a process that has died. The peers notice soon, or much later if the machine is off.
      */
     public void died(SimHost host, boolean silently) {
         users.remove(host.name());
+        lastRequests.remove(host);
+        silenced.remove(host);
         for (ConnectionEnd end : List.copyOf(endpoints.values())) {
             if (end.owner == host) {
                 end.open = false;
@@ -306,6 +322,12 @@ public final class SimNetwork {
 
         @Override
         public void request(long connection, Request request) {
+            if (isSilenced(host)) {
+                return;
+            }
+            if (lastRequests.getOrDefault(host, any -> false).test(request)) {
+                silenced.add(host);
+            }
             if (request.verb() == Verb.ACTIVE) {
                 invariants.activated(host.name(), SlotTerms.decode(request.requiredValue()));
             }
@@ -320,7 +342,7 @@ public final class SimNetwork {
         @Override
         public void sendReply(long connection, long sequence, Reply reply) {
             ConnectionEnd end = endpoints.get(connection);
-            if (end != null) {
+            if (end != null && !isSilenced(host)) {
                 Invariants.TrackedRequest trackedRequest = end.tracked.remove(sequence);
                 if (trackedRequest != null) {
                     invariants.replied(host.name(), trackedRequest, reply);

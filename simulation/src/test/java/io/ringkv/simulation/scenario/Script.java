@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -363,6 +364,14 @@ public final class Script {
     /** Holds back what one host sends to the other, but not the opposite direction. */
     public void cutOneWay(SimHost from, SimHost to) {
         network.cuts().cut(from, to);
+    }
+
+    /** Kills a node after the first request that matches. That request arrives, and nothing after it. */
+    public void killAfter(SimHost node, Predicate<Request> isLast) {
+        network.silenceAfter(node, isLast);
+        waitFor("the last request of " + node.name(), () -> network.isSilenced(node));
+        seconds(0.01);
+        cluster.kill(node);
     }
 
     /** Records a violation that the test found itself. */

@@ -358,11 +358,10 @@ public final class NodeCore implements Actor, DiskEvents {
         }
     }
 
-    /** Cached replies follow the records, because a follower accepts them only at the same log position. */
     private void replicateAndStore(long now) {
         parts.requests.writes.log.endTurn(parts.durableEffects);
         parts.peers.endTurn(now);
-        parts.replyCacheSync.endTurn();
+        parts.replyCacheSync.sendPending();
         parts.durableEffects.endTurn(now);
     }
 

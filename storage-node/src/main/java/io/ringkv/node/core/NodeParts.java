@@ -204,7 +204,8 @@ final class NodeParts {
         slots.useTail(logTail);
         Differences differences =
                 new Differences(logTail, memory, () -> views.view().format());
-        catchUp = new CatchUp(slots, rows, config.bounds(), moveThrottle, views, differences);
+        catchUp = new CatchUp(
+                slots, rows, config.bounds(), moveThrottle, views, differences, replyCacheSync);
         primaryRoles = new PrimaryRoles(
                 config,
                 slots,

@@ -56,6 +56,29 @@ class RetryScenarioTest {
         assertThat(client.received()).containsExactly("1", "2");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_reply_survives_a_new_primary_that_fails_after_syncing_a_replica(boolean byTransfer) {
+        script.cut(fixture.primary, fixture.cluster().coordinators().first());
+        script.seconds(1);
+        script.cutOneWay(fixture.successor, fixture.primary);
+        script.cutOneWay(fixture.third, fixture.primary);
+        if (byTransfer) {
+            script.cutOneWay(fixture.primary, fixture.third);
+        }
+        RedisClient client = script.redis(fixture.primary).send("INCR " + KEY);
+        script.seconds(0.05);
+        fixture.cutOff(fixture.primary);
+
+        script.killAfter(
+                fixture.successor,
+                sent -> sent.verb() == Verb.SYNC_SLOT && sent.has(Option.SLOT) == byTransfer);
+        script.heal();
+
+        awaitReplies(client, 1);
+        assertThat(client.received()).containsExactly("1");
+    }
+
     @Test
     void the_refusal_of_a_full_store_is_replicated_with_the_delete_behind_it() {
         script.redis(fixture.primary, "SET " + KEY + " 1");

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.cluster.peer;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A connection that another node opened to this one, after its HELLO. Only a node's newest connection carries its
  * replication stream. Messages left over from an older connection are never applied.
@@ -10,6 +12,7 @@ public final class InboundPeer {
     private final long connection;
     private long nextPosition;
     private boolean superseded;
+    private byte @Nullable [] heldReplies;
 
     public InboundPeer(String node, long incarnation, long connection) {
         this.node = node;
@@ -36,6 +39,17 @@ public final class InboundPeer {
 
     public void advance(long by) {
         nextPosition += by;
+    }
+
+    /** Holds an update of the reply cache until the next request, which may bring its slots in sync. */
+    public void holdReplies(byte[] update) {
+        heldReplies = update;
+    }
+
+    public byte @Nullable [] takeHeldReplies() {
+        byte[] update = heldReplies;
+        heldReplies = null;
+        return update;
     }
 
     public boolean superseded() {

@@ -44,6 +44,7 @@ public final class CatchUp implements StatsSource {
     private final TransferReader reader;
     private final TransferQueues transfers;
     private final Differences differences;
+    private final ReplyCacheSync replyCacheSync;
     private final DiscardedWrites discardedWrites;
     private final Map<Peer, List<Follower>> termBumps = new LinkedHashMap<>();
     private final FollowersOutOfSync followersOutOfSync = new FollowersOutOfSync();
@@ -59,7 +60,9 @@ public final class CatchUp implements StatsSource {
             NodeBounds bounds,
             MoveThrottle throttle,
             DurableView views,
-            Differences differences) {
+            Differences differences,
+            ReplyCacheSync replyCacheSync) {
+        this.replyCacheSync = replyCacheSync;
         this.differences = differences;
         this.discardedWrites = new DiscardedWrites(differences);
         this.views = views;
@@ -153,7 +156,13 @@ public final class CatchUp implements StatsSource {
         follower.markQueried();
         boolean mayContinue = views.view().format() >= CONTINUED_TRANSFERS_FORMAT;
         transfers.add(new SlotTransfer(
-                follower, report.syncedTerm(), reader, synced, differing, mayContinue));
+                follower,
+                report.syncedTerm(),
+                reader,
+                replyCacheSync,
+                synced,
+                differing,
+                mayContinue));
     }
 
     /**
@@ -191,7 +200,7 @@ public final class CatchUp implements StatsSource {
 
     /** Sends the term bumps, and as many transfer chunks as the peers' limits allow. */
     public void endTurn(long now) {
-        termBumps.forEach(CatchUp::sendTermBump);
+        termBumps.forEach(this::sendTermBump);
         termBumps.clear();
         discardedWrites.endTurn();
         transfers.endTurn(now);
@@ -202,7 +211,7 @@ public final class CatchUp implements StatsSource {
         return transfers.hasPendingWork();
     }
 
-    private static void sendTermBump(Peer peer, List<Follower> followers) {
+    private void sendTermBump(Peer peer, List<Follower> followers) {
         List<SlotReport> bumped = new ArrayList<>(followers.size());
         List<Follower> notified = new ArrayList<>(followers.size());
         for (Follower follower : followers) {
@@ -227,6 +236,7 @@ public final class CatchUp implements StatsSource {
         peer.flush();
         long position = peer.nextPosition();
         notified.forEach(follower -> follower.inSyncFrom(position));
+        replyCacheSync.sendBeforeSync();
         byte[] block = SlotReport.encode(bumped);
         peer.streamMessage(
                 Request.builder(Verb.SYNC_SLOT).value(block),

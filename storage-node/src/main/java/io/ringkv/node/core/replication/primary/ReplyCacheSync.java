@@ -26,8 +26,17 @@ public final class ReplyCacheSync {
         this.cache = cache;
     }
 
-    /** Call this after the turn's records are sent, because a follower takes the replies only at the same log position. */
-    public void endTurn() {
+    /**
+     * Call this just before the message that brings followers in sync. If the replies came later and this node failed in
+     * between, the next primary would recover a state without its replies.
+     */
+    void sendBeforeSync() {
+        if (views.view().format() >= Formats.REPLIES_BEFORE_SYNC) {
+            sendPending();
+        }
+    }
+
+    public void sendPending() {
         List<Follower> followers = roles.newlySynced();
         boolean isEnabled = views.view().format() >= Formats.REPLY_CACHE;
         if (isEnabled && !wasEnabled) {
@@ -50,6 +59,10 @@ public final class ReplyCacheSync {
                         .add(follower.role().slot());
             }
         }
-        byPeer.forEach((peer, slots) -> peer.sendOneWay(cache.copyOf(slots).toRequest()));
+        byPeer.forEach((peer, slots) -> {
+            // A follower takes the replies only at the same log position.
+            peer.flush();
+            peer.sendOneWay(cache.copyOf(slots).toRequest());
+        });
     }
 }

@@ -26,6 +26,7 @@ import java.util.Objects;
 final class SlotTransfer {
     private final Follower follower;
     private final TransferReader reader;
+    private final ReplyCacheSync replyCacheSync;
     private final long syncedTerm;
     private final @Nullable SyncedRange synced;
     private final @Nullable ChangedKeys differing;
@@ -46,6 +47,7 @@ final class SlotTransfer {
             Follower follower,
             long syncedTerm,
             TransferReader reader,
+            ReplyCacheSync replyCacheSync,
             @Nullable SyncedRange synced,
             @Nullable ChangedKeys differing,
             boolean mayContinue) {
@@ -54,6 +56,7 @@ final class SlotTransfer {
         this.syncedTerm = syncedTerm;
         this.follower = follower;
         this.reader = reader;
+        this.replyCacheSync = replyCacheSync;
         this.synced = synced;
     }
 
@@ -145,12 +148,13 @@ final class SlotTransfer {
                     Option.MODE,
                     mayContinue ? StagedTransfers.CONTINUED_MODE : StagedTransfers.MODE);
         }
-        peer.streamMessage(
-                request, block.length, new SentChunk(this, role.lastSequence(), chunk.through()));
         sent = chunk.last();
         if (sent && !(isStaged && mayContinue)) {
-            follower.inSyncFrom(peer.nextPosition() - 1);
+            follower.inSyncFrom(peer.nextPosition());
+            replyCacheSync.sendBeforeSync();
         }
+        peer.streamMessage(
+                request, block.length, new SentChunk(this, role.lastSequence(), chunk.through()));
         after = chunk.through();
         return block.length;
     }

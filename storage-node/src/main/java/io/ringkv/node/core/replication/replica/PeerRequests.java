@@ -41,14 +41,21 @@ public final class PeerRequests {
             network.sendReply(connection, sequence, NodesOnly.refusal(request.verb()));
             return;
         }
+        byte[] heldReplies = from.takeHeldReplies();
         switch (request.verb()) {
             case REPLICATE -> stream.replicate(from, sequence, request);
-            case SYNC_SLOT -> stream.sync(from, sequence, request);
+            case SYNC_SLOT -> {
+                stream.sync(from, sequence, request);
+                if (heldReplies != null) {
+                    replyCache.apply(CacheUpdate.decode(heldReplies));
+                }
+            }
             case CONFIRM -> reports.confirm(now, from, sequence, request);
             case TAKE_OVER -> reports.promise(now, from, sequence, request);
             case DIGEST -> reports.digest(from, sequence, request);
             case REPLY_CACHE -> {
                 replyCache.apply(CacheUpdate.decode(request.requiredValue()));
+                from.holdReplies(request.requiredValue());
                 network.sendReply(connection, sequence, Reply.ok());
             }
             default -> chunks.handle(from, sequence, request);

@@ -57,6 +57,9 @@ public final class ReplyCache {
 
     private @Nullable SessionReplies lastUsed;
 
+    /** The logged replies by state, so that copying many slots one by one scans the cache once. Null if outdated. */
+    private @Nullable Map<Long, List<CachedReply>> index;
+
     public ReplyCache(SlotTable slots, Rules rules, MemoryAccount account) {
         this.slots = slots;
         this.rules = rules;
@@ -169,42 +172,47 @@ public final class ReplyCache {
 
     private void add(int slot, CachedReply cached) {
         use(cached.session()).addLogged(cached, stateOf(slot));
+        index = null;
     }
 
     /** Returns the replies of these slots. Leaves out the slots for which they are unknown, or too large. */
     public CacheUpdate copyOf(List<Slot> wanted) {
-        Map<Long, SlotReplies> byState = new LinkedHashMap<>();
+        List<SlotReplies> copies = new ArrayList<>();
+        long spaceBytes = MESSAGE_BYTES_MAX;
         for (Slot slot : wanted) {
-            if (slot.repliesSince() != Slot.NO_REPLIES) {
-                byState.put(
-                        stateOf(slot.number()),
-                        new SlotReplies(
-                                slot.number(),
-                                slot.syncedTerm(),
-                                slot.position(),
-                                slot.repliesSince(),
-                                new ArrayList<>()));
+            List<CachedReply> replies = index().getOrDefault(stateOf(slot.number()), List.of());
+            long bytes = 0;
+            for (CachedReply cached : replies) {
+                bytes += cached.bytes().length;
             }
-        }
-        long bytes = 0;
-        for (SessionReplies session : sessions.values()) {
-            for (SessionReplies.Entry entry : session.entries()) {
-                SlotReplies copy = byState.get(entry.state());
-                byte[] reply = entry.logged();
-                if (copy == null || reply == null) {
-                    continue;
-                }
-                if (bytes + entry.bytes() > MESSAGE_BYTES_MAX) {
-                    byState.remove(entry.state());
-                } else {
-                    bytes += entry.bytes();
-                    copy.replies().add(new CachedReply(reply));
-                }
+            if (slot.repliesSince() != Slot.NO_REPLIES && bytes <= spaceBytes) {
+                spaceBytes -= bytes;
+                copies.add(new SlotReplies(
+                        slot.number(),
+                        slot.syncedTerm(),
+                        slot.position(),
+                        slot.repliesSince(),
+                        replies));
             }
         }
         return new CacheUpdate(
-                sessions.values().stream().map(SessionReplies::released).toList(),
-                List.copyOf(byState.values()));
+                sessions.values().stream().map(SessionReplies::released).toList(), copies);
+    }
+
+    private Map<Long, List<CachedReply>> index() {
+        if (index == null) {
+            index = new LinkedHashMap<>();
+            for (SessionReplies session : sessions.values()) {
+                for (SessionReplies.Entry entry : session.entries()) {
+                    byte[] reply = entry.logged();
+                    if (reply != null) {
+                        index.computeIfAbsent(entry.state(), any -> new ArrayList<>())
+                                .add(new CachedReply(reply));
+                    }
+                }
+            }
+        }
+        return index;
     }
 
     /** Releases replies, and takes those of each slot of which this replica has the same state. */
@@ -224,6 +232,7 @@ public final class ReplyCache {
             session.isUsed = true;
         }
         session.release(released);
+        index = null;
     }
 
     /**
@@ -258,6 +267,7 @@ public final class ReplyCache {
     /** Drops replies while the cache exceeds its part of the memory budget, those of reads first. */
     public void shrink() {
         if (memory.mustShrink()) {
+            index = null;
             sessions.values().forEach(session -> session.removeIf(entry -> entry.logged() == null));
         }
         while (memory.mustShrink()) {
@@ -269,6 +279,7 @@ public final class ReplyCache {
     /** Forgets the sessions whose requests have all timed out. */
     public void tick(long now) {
         lastUsed = null;
+        index = null;
         sessions.values().removeIf(session -> {
             boolean isIdle = session.idleNanos(now) > SESSION_NANOS;
             if (isIdle) {
