@@ -195,6 +195,8 @@ class CommitGroupScenarioTest {
         openGroup();
         script.cut(manager, schedules.nodeOfA);
         script.cut(manager, schedules.nodeOfB);
+        // After a failover, the node would not know what the old manager had done.
+        script.cut(manager, cluster.coordinators().first());
         script.cut(schedules.nodeOfA, schedules.nodeOfB);
         script.seconds(0.2);
         assertThat(script.call(manager, batchOfBothKeys(Verb.DELETE)).toString())
