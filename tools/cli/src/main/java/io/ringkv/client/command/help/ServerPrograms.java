@@ -38,6 +38,7 @@ public final class ServerPrograms {
         "--id=ID",
         "--peers=ID=HOST:PORT",
         "--replicas=N",
+        "--cross-slot=strict|relaxed",
         "--virtual-nodes=N",
         "--cluster=NAME",
         "--form-after=TIME",
