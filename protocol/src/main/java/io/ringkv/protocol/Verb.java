@@ -100,6 +100,7 @@ public enum Verb {
     DIGEST(NODE, STORAGE, OTHER, Shape.message(1), OptionSet.PEER, NOW),
     FETCH_SLOT(NODE, STORAGE, OTHER, Shape.message(1), OptionSet.PEER, NOW),
     SYNC_SLOT(NODE, STORAGE, OTHER, Shape.message(1), OptionSet.PEER, NOW),
+    SYNC_GROUP(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW),
     GOSSIP(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW),
     FORWARD(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW),
 

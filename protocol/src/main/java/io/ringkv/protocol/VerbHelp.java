@@ -340,6 +340,12 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "Sends a chunk of a slot's rows to a replica.",
                         "SYNC_SLOT --slot=4489 --term=17 --length=0",
                         "OK");
+            case SYNC_GROUP ->
+                help(
+                        "SYNC_GROUP --mode=begin|end --term=n --version=v",
+                        "Begins or ends the catch-up of a replica of the consistency group.",
+                        "SYNC_GROUP --mode=end --term=17 --version=17.812",
+                        "OK");
             case FORWARD ->
                 help(
                         "FORWARD --length=n",

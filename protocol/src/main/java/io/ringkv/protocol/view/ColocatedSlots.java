@@ -7,8 +7,6 @@ import java.util.function.BiPredicate;
 
 /** Tells from a view whether database 0 lies with the transaction log. */
 public final class ColocatedSlots {
-    private static final SlotSet GROUP =
-            SlotSet.HASH_SLOTS.union(SlotSet.parse(Integer.toString(Slots.TRANSACTION_LOG)));
 
     private ColocatedSlots() {}
 
@@ -18,7 +16,7 @@ public final class ColocatedSlots {
      */
     public static SlotSet of(View view) {
         return allMatch(view, (slot, log) -> slot.voters().equals(log.voters()))
-                ? GROUP
+                ? ConsistencyGroup.SLOTS
                 : SlotSet.NONE;
     }
 
@@ -30,25 +28,12 @@ public final class ColocatedSlots {
                         slot.voters().equals(log.voters()) && slot.primary().equals(log.primary()));
     }
 
-    /**
-     * Whether database 0 is a consistency group: its writes are stored in one order, and recovered as a prefix of that
-     * order. That holds while one store has the only replica of all its slots, and none of them moves (rule X12).
-     */
-    public static boolean isConsistencyGroup(View view) {
-        return view.format() >= Formats.CONSISTENCY_GROUPS
-                && allMatch(
-                        view,
-                        (slot, log) -> slot.voters().size() == 1
-                                && slot.voters().equals(log.voters())
-                                && slot.next().isEmpty());
-    }
-
-    private static boolean allMatch(View view, BiPredicate<Assignment, Assignment> isWithLog) {
+    static boolean allMatch(View view, BiPredicate<Assignment, Assignment> isWithLog) {
         Assignment log = view.assignment(Slots.TRANSACTION_LOG);
         return log != null
                 && view.format() >= Formats.COLOCATION
                 && view.assignedSlots().stream()
                         .allMatch(each -> isWithLog.test(each.assignment(), log)
-                                || !each.slots().intersects(GROUP));
+                                || !each.slots().intersects(ConsistencyGroup.SLOTS));
     }
 }

@@ -31,7 +31,8 @@ final class NodeView {
                         shards.gaps(),
                         shards.coordinators())
                 .withFormat(shards.format())
-                .withSentinels(shards.sentinels());
+                .withSentinels(shards.sentinels())
+                .with(shards.group());
     }
 
     private Member node(Member first) {

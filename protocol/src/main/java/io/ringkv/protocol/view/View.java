@@ -28,6 +28,7 @@ public final class View {
     private final List<Coordinator> coordinators;
     private final int format;
     private final List<Sentinel> sentinels;
+    private final ConsistencyGroup group;
 
     /** The text form, created lazily and cached, because many clients may request it and encoding is not cheap. */
     private volatile byte @Nullable [] encoded;
@@ -84,7 +85,8 @@ public final class View {
                 gaps,
                 coordinators,
                 Formats.FIRST,
-                List.of());
+                List.of(),
+                ConsistencyGroup.NONE);
     }
 
     View(
@@ -98,7 +100,8 @@ public final class View {
             EpochGaps gaps,
             List<Coordinator> coordinators,
             int format,
-            List<Sentinel> sentinels) {
+            List<Sentinel> sentinels,
+            ConsistencyGroup group) {
         this.clusterId = clusterId;
         this.clusterName = clusterName;
         this.epoch = epoch;
@@ -110,6 +113,7 @@ public final class View {
         this.coordinators = List.copyOf(coordinators);
         this.format = format;
         this.sentinels = List.copyOf(sentinels);
+        this.group = group;
     }
 
     /** Returns the initial view: epoch 0, without members. */
@@ -133,14 +137,33 @@ public final class View {
     }
 
     public View withSentinels(List<Sentinel> newSentinels) {
-        return with(format, newSentinels);
+        return with(format, newSentinels, group);
     }
 
     public View withFormat(int newFormat) {
-        return with(newFormat, sentinels);
+        return with(newFormat, sentinels, group);
     }
 
-    private View with(int newFormat, List<Sentinel> newSentinels) {
+    public ConsistencyGroup group() {
+        return group;
+    }
+
+    public View with(ConsistencyGroup newGroup) {
+        return with(format, sentinels, newGroup);
+    }
+
+    /** Returns the slots of the consistency group; none without one. */
+    public SlotSet groupSlots() {
+        return group.exists() ? slots().intersection(ConsistencyGroup.SLOTS) : SlotSet.NONE;
+    }
+
+    /** Returns those of the slots that can get a new term by themselves: all of the consistency group, or none of it. */
+    public SlotSet withoutPartOfGroup(SlotSet slots) {
+        SlotSet ofGroup = groupSlots();
+        return ofGroup.without(slots).isEmpty() ? slots : slots.without(ofGroup);
+    }
+
+    private View with(int newFormat, List<Sentinel> newSentinels, ConsistencyGroup newGroup) {
         return new View(
                 clusterId,
                 clusterName,
@@ -152,7 +175,8 @@ public final class View {
                 gaps,
                 coordinators,
                 newFormat,
-                newSentinels);
+                newSentinels,
+                newGroup);
     }
 
     byte @Nullable [] encoded() {

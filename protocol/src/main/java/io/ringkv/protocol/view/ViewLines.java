@@ -14,6 +14,9 @@ final class ViewLines {
      */
     static final String DATABASE_SLOTS_PREFIX = "unassigned - slots ";
 
+    /** Released readers skip the line of the consistency group in the same way. */
+    static final String GROUP_PREFIX = "unassigned - group ";
+
     private static final String EMPTY_FIELD = "-";
 
     private ViewLines() {}
@@ -34,6 +37,11 @@ final class ViewLines {
                     .collect(Collectors.joining(",", " ", "")));
         }
         text.append('\n');
+        if (view.group().exists()) {
+            text.append(GROUP_PREFIX)
+                    .append(view.group().since())
+                    .append(view.group().isOpen() ? " open\n" : " closed\n");
+        }
         if (!view.gaps().isEmpty()) {
             text.append("gaps ").append(view.gaps()).append('\n');
         }

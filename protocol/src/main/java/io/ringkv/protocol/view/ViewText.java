@@ -18,6 +18,7 @@ final class ViewText {
     private SlotSet unassigned = SlotSet.NONE;
     private EpochGaps gaps = EpochGaps.NONE;
     private String[] cluster = {};
+    private ConsistencyGroup group = ConsistencyGroup.NONE;
     private boolean isChange;
     private long baseEpoch;
 
@@ -36,6 +37,11 @@ final class ViewText {
     private void read(String line) {
         if (line.startsWith(ViewLines.DATABASE_SLOTS_PREFIX)) {
             read(line.substring(line.indexOf("slots")));
+            return;
+        }
+        if (line.startsWith(ViewLines.GROUP_PREFIX)) {
+            String[] fields = ViewLines.fields(line, 5);
+            group = new ConsistencyGroup(Long.parseLong(fields[3]), fields[4].equals("open"));
             return;
         }
         switch (line.substring(0, Math.max(0, line.indexOf(' ')))) {
@@ -101,6 +107,7 @@ final class ViewText {
                         ? Stream.of(cluster[7].split(",", -1))
                                 .map(Sentinel::parse)
                                 .toList()
-                        : List.of());
+                        : List.of(),
+                group);
     }
 }

@@ -294,6 +294,7 @@ public final class VerbPermissions {
                     DIGEST,
                     FETCH_SLOT,
                     SYNC_SLOT,
+                    SYNC_GROUP,
                     GOSSIP,
                     FORWARD,
                     MESSAGES,

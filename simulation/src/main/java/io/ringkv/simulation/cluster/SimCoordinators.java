@@ -151,9 +151,7 @@ public final class SimCoordinators {
                 "",
                 epochSkips.getAsLong(),
                 slots,
-                settings.isStrict() && settings.cluster().replicas() == 1
-                        ? Colocation.ON
-                        : Colocation.OFF,
+                settings.startsColocated() ? Colocation.ON : Colocation.OFF,
                 settings.crossSlot());
         CoordinatorCore core = new CoordinatorCore(
                 config,

@@ -43,8 +43,10 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
                     X3,
                     X4,
                     X7,
-                    X10,
-                    X14 -> overlapping(drawn);
+                    X10 -> overlapping(drawn);
+            // A replica must refuse a record, or catch up, just before its primary fails.
+            case S1, S2, S3, S4, S5, S6, S7, S8, S9 ->
+                overlapping(onThreeNodes(Fault.CRASH, Fault.CUT, Fault.FULL_DISK, Fault.COLOCATE));
             // The primary must die while only the first pages of a command have reached a replica.
             case C2, C3 -> onThreeNodes(Fault.CRASH, Fault.CUT);
             // Partitions close no client's connection, so every lost job or message counts.

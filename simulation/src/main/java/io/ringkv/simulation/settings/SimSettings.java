@@ -40,8 +40,8 @@ public record SimSettings(
     public static SimSettings draw(long seed, long seconds, Rules rules) {
         SplittableRandom random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L + 1);
         ClusterSettings cluster = ClusterSettings.draw(random.split());
-        if (rules.disabled() == null && seed % 10 == 9) {
-            // Half of the strict runs have a consistency group.
+        if (rules.disabled() == null && seed % 20 == 9) {
+            // A quarter of the strict runs have one replica, as a standalone server does.
             cluster = cluster.sized(cluster.nodes(), 1);
         }
         NetworkSettings network = NetworkSettings.draw(random.split());
@@ -204,6 +204,11 @@ public record SimSettings(
     /** Whether the cluster must behave like one Redis throughout: in one run of five. */
     public boolean isStrict() {
         return hunted == null ? seed % 5 == 4 : hunted.name().startsWith("O");
+    }
+
+    /** Whether database 0 is a consistency group from the start: in three strict runs of four. */
+    public boolean startsColocated() {
+        return isStrict() && (cluster.replicas() == 1 || hunted == null && seed % 20 != 4);
     }
 
     public CrossSlot crossSlot() {

@@ -13,7 +13,6 @@ import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Assignment;
-import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.SlotSet;
@@ -163,12 +162,12 @@ public final class Script {
         return true;
     }
 
-    /** Turns colocation on, and waits until database 0 is served by the primary of the transaction log. */
+    /** Turns colocation on, and waits until database 0 is a consistency group. */
     public void colocate() {
         cluster.coordinators().colocate("on");
         waitFor(
                 "database 0 to be colocated",
-                () -> ColocatedSlots.isComplete(cluster.view())
+                () -> cluster.view().group().isOpen()
                         && cluster.members().stream()
                                 .filter(SimHost::running)
                                 .allMatch(this::serves));
@@ -364,6 +363,15 @@ public final class Script {
     /** Holds back what one host sends to the other, but not the opposite direction. */
     public void cutOneWay(SimHost from, SimHost to) {
         network.cuts().cut(from, to);
+    }
+
+    /** See {@link SimNetwork#silenceAfter}. */
+    public void silenceAfter(SimHost node, Predicate<Request> isLast) {
+        network.silenceAfter(node, isLast);
+    }
+
+    public boolean isSilenced(SimHost node) {
+        return network.isSilenced(node);
     }
 
     /** Kills a node after the first request that matches. That request arrives, and nothing after it. */

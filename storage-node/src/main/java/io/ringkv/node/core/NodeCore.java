@@ -363,6 +363,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.peers.endTurn(now);
         parts.replyCacheSync.sendPending();
         parts.durableEffects.endTurn(now);
+        parts.catchUp.advanceGroup(now);
     }
 
     /** Asks for read confirmations, and sends the replies and messages that no longer wait for a quorum. */

@@ -3,6 +3,7 @@ package io.ringkv.node.core;
 import io.ringkv.hashing.Ring;
 import io.ringkv.hashing.RingMember;
 import io.ringkv.hashing.RingSettings;
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.coordinator.HeartbeatContent;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
@@ -14,6 +15,7 @@ import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.replica.SuspectSlots;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.GroupState;
 import io.ringkv.node.core.storage.slot.LaggingSlots;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.node.core.storage.slot.SlotTable;
@@ -35,6 +37,7 @@ import java.util.List;
 final class NodeInfo {
     private final NodeConfig config;
     private final SlotTable slots;
+    private final GroupState groupState;
     private final RoleTable roles;
     private final Rows rows;
     private final DurableView views;
@@ -48,6 +51,7 @@ final class NodeInfo {
     NodeInfo(
             NodeConfig config,
             SlotTable slots,
+            GroupState groupState,
             RoleTable roles,
             Rows rows,
             DurableView views,
@@ -57,6 +61,7 @@ final class NodeInfo {
             List<StatsSource> statsSources) {
         this.config = config;
         this.slots = slots;
+        this.groupState = groupState;
         this.roles = roles;
         this.rows = rows;
         this.views = views;
@@ -184,7 +189,15 @@ final class NodeInfo {
     }
 
     HeartbeatContent.Health health() {
-        SlotSet lagging = laggingSlots.includingRefused(views.view());
+        View view = views.view();
+        SlotSet lagging = laggingSlots.includingRefused(view);
+        Assignment log = view.assignment(Slots.TRANSACTION_LOG);
+        if (log != null
+                && log.voters().contains(config.disk())
+                && !groupState.isCompleteIn(view.group())) {
+            // A partial replica counts in no slot of the consistency group.
+            lagging = lagging.union(view.groupSlots());
+        }
         return new HeartbeatContent.Health(
                 requests.writes.committer.count(),
                 suspectSlots.storeState(),

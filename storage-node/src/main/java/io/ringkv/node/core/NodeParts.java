@@ -27,6 +27,7 @@ import io.ringkv.node.core.replication.move.PrimaryHandoff;
 import io.ringkv.node.core.replication.move.Promotion;
 import io.ringkv.node.core.replication.move.SizeReport;
 import io.ringkv.node.core.replication.primary.CatchUp;
+import io.ringkv.node.core.replication.primary.GroupRole;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.ReplyCacheSync;
 import io.ringkv.node.core.replication.primary.RoleTable;
@@ -35,6 +36,7 @@ import io.ringkv.node.core.replication.recovery.TermRecovery;
 import io.ringkv.node.core.replication.replica.ChunkRequests;
 import io.ringkv.node.core.replication.replica.Fence;
 import io.ringkv.node.core.replication.replica.GrantedLeases;
+import io.ringkv.node.core.replication.replica.GroupReplica;
 import io.ringkv.node.core.replication.replica.PeerRequests;
 import io.ringkv.node.core.replication.replica.ReplicaReports;
 import io.ringkv.node.core.replication.replica.ReplicaStream;
@@ -59,6 +61,7 @@ import io.ringkv.node.core.service.transaction.Transactions;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.GroupState;
 import io.ringkv.node.core.storage.slot.LogTail;
 import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
@@ -205,11 +208,20 @@ final class NodeParts {
         Differences differences =
                 new Differences(logTail, memory, () -> views.view().format());
         catchUp = new CatchUp(
-                slots, rows, config.bounds(), moveThrottle, views, differences, replyCacheSync);
+                slots,
+                roleTable,
+                rows,
+                config.bounds(),
+                moveThrottle,
+                views,
+                differences,
+                replyCacheSync);
+        GroupState groupState = new GroupState(ports.store(), slots, rows, config.rules());
         primaryRoles = new PrimaryRoles(
                 config,
                 slots,
                 roleTable,
+                term -> new GroupRole(term, groupState, durableEffects, config.rules()),
                 peers,
                 replies,
                 catchUp,
@@ -229,10 +241,13 @@ final class NodeParts {
                 durableEffects,
                 replyCache,
                 catchUp,
+                ports.journal(),
                 this::activated);
         leases.whenExpired(termRecovery::recheck);
         primaryRoles.setRecovery(termRecovery);
         Fence fence = new Fence(views, config.rules());
+        GroupReplica groupReplica = new GroupReplica(
+                groupState, slots, views, fence, durableEffects, network, config.rules());
         stream = new ReplicaStream(
                 slots,
                 rows,
@@ -241,6 +256,7 @@ final class NodeParts {
                 transferInstaller,
                 replyCache,
                 fence,
+                groupReplica,
                 durableEffects,
                 capacity,
                 network,
@@ -251,17 +267,18 @@ final class NodeParts {
                 slots,
                 replyCache,
                 fence,
+                groupReplica,
                 leases,
                 views,
                 rowDigests,
                 durableEffects,
                 capacity,
                 ports);
-        chunkRequests =
-                new ChunkRequests(slots, writer, catchUp.reader(), differences, fence, network);
+        chunkRequests = new ChunkRequests(
+                slots, writer, catchUp.reader(), differences, fence, groupReplica, network);
         repair = new Repair(roleTable, rows, catchUp, readRepairQueue, ports, config.timing());
-        peerRequests =
-                new PeerRequests(network, handshakes, stream, reports, replyCache, chunkRequests);
+        peerRequests = new PeerRequests(
+                network, handshakes, stream, reports, replyCache, groupReplica, chunkRequests);
         probes = new Probes(network);
         peerReplies = new PeerReplies(peers, primaryRoles, termRecovery, requests.reads, viewFetch);
         maintenance = new Maintenance(
@@ -323,6 +340,7 @@ final class NodeParts {
         info = new NodeInfo(
                 config,
                 slots,
+                groupState,
                 roleTable,
                 rows,
                 views,
@@ -391,6 +409,7 @@ final class NodeParts {
         // The leases must see a new view before PrimaryRoles, which makes this node's own
         // promise for each new term.
         views.listen(leases);
+        views.listen(groupReplica);
         views.listen(suspectSlots);
         views.listen(peers);
         views.listen(primaryRoles);

@@ -42,8 +42,14 @@ final class RequestRouter {
         }
         parts.data.routeArrivals(now);
         switch (request.verb()) {
-            case REPLICATE, SYNC_SLOT, CONFIRM, TAKE_OVER, DIGEST, FETCH_SLOT, REPLY_CACHE ->
-                parts.peerRequests.request(now, connection, sequence, request);
+            case REPLICATE,
+                    SYNC_SLOT,
+                    SYNC_GROUP,
+                    CONFIRM,
+                    TAKE_OVER,
+                    DIGEST,
+                    FETCH_SLOT,
+                    REPLY_CACHE -> parts.peerRequests.request(now, connection, sequence, request);
             case SCRIPT -> {
                 if (ScriptKill.isKillRequest(request)) {
                     // The script may precede this in the same pipeline.

@@ -2,6 +2,7 @@ package io.ringkv.node.core;
 
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.GroupState;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.node.core.storage.slot.SlotScan;
 import io.ringkv.node.core.storage.slot.SlotTable;
@@ -43,7 +44,7 @@ public final class StoredStates {
         try (StoreBatch batch = store.newBatch();
                 RowCursor rows = store.scanAll(RowSpace.SLOT)) {
             while (rows.next()) {
-                if (!Rows.isSlotMetadata(rows.key())) {
+                if (!Rows.isSlotMetadata(rows.key()) && !GroupState.isKey(rows.key())) {
                     batch.delete(RowSpace.SLOT, rows.slot(), rows.key());
                 }
             }

@@ -100,7 +100,7 @@ final class NodeMetrics implements MetricSource {
                     "transaction-groups",
                     true,
                     "cross_slot_commit_groups",
-                    "Groups of colocated batches that have shared their syncs."),
+                    "Commit groups left by version 0.4.0 that this node has decided."),
             new StatMetric(
                     "transactions-queued",
                     false,

@@ -115,13 +115,23 @@ public final class PrimarySelector {
                 }
             }
         }
-        if (bySuccessor.isEmpty()) {
-            return List.of();
-        }
+
         List<MetadataRecord.PrimariesChanged.NewPrimary> successors = new ArrayList<>();
-        bySuccessor.forEach((id, slots) -> successors.add(
-                new MetadataRecord.PrimariesChanged.NewPrimary(id, SlotSet.of(slots))));
-        return List.of(new MetadataRecord.PrimariesChanged(successors, forced));
+        bySuccessor.forEach((id, slots) -> addSuccessor(view, id, slots, successors));
+        return successors.isEmpty()
+                ? List.of()
+                : List.of(new MetadataRecord.PrimariesChanged(successors, forced));
+    }
+
+    private static void addSuccessor(
+            View view,
+            String id,
+            BitSet slots,
+            List<MetadataRecord.PrimariesChanged.NewPrimary> successors) {
+        SlotSet taken = view.withoutPartOfGroup(SlotSet.of(slots));
+        if (!taken.isEmpty()) {
+            successors.add(new MetadataRecord.PrimariesChanged.NewPrimary(id, taken));
+        }
     }
 
     /**
@@ -144,10 +154,7 @@ public final class PrimarySelector {
                                 && !successor.equals(from)
                                 && canTakeOver(view, assignment, successor));
             });
-            if (!accepted.isEmpty()) {
-                successors.add(new MetadataRecord.PrimariesChanged.NewPrimary(
-                        successor, SlotSet.of(accepted)));
-            }
+            addSuccessor(view, successor, accepted, successors);
         });
         return successors.isEmpty()
                 ? List.of()

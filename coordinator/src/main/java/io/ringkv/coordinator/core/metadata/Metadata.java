@@ -3,6 +3,7 @@ package io.ringkv.coordinator.core.metadata;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.Assignment;
+import io.ringkv.protocol.view.ConsistencyGroup;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.EpochGaps;
@@ -41,6 +42,7 @@ public final class Metadata implements MetadataRecord.Handler {
     private Target target = Target.NONE;
     private int format = Formats.FIRST;
     private List<Sentinel> sentinels = List.of();
+    private ConsistencyGroup consistencyGroup = ConsistencyGroup.NONE;
     private Users users = Users.NONE;
     private View view = View.none();
 
@@ -144,6 +146,8 @@ public final class Metadata implements MetadataRecord.Handler {
                         coordinators)
                 .withFormat(format)
                 .withSentinels(sentinels);
+        consistencyGroup = consistencyGroup.next(view, target.colocation().isColocated());
+        view = view.with(consistencyGroup);
     }
 
     @Override
@@ -374,6 +378,7 @@ public final class Metadata implements MetadataRecord.Handler {
         gaps = source.gaps();
         format = source.format();
         sentinels = source.sentinels();
+        consistencyGroup = source.group();
         members.clear();
         source.members().forEach(member -> members.put(member.id(), member));
         slots.clear();

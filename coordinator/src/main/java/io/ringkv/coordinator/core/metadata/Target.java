@@ -84,7 +84,9 @@ public record Target(
                 Target.Mode.RUNNING,
                 0,
                 "",
-                holders.size() > 1 && !ColocatedSlots.of(view).isEmpty()
+                view.group().isOpen()
+                                || holders.size() > 1
+                                        && !ColocatedSlots.of(view).isEmpty()
                         ? Colocation.ON
                         : Colocation.OFF);
     }

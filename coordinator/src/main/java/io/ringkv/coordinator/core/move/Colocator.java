@@ -245,7 +245,7 @@ public final class Colocator {
         if (metadata.target().members().size() <= 1) {
             return null;
         }
-        String cost = ColocatedSlots.isConsistencyGroup(metadata.view())
+        String cost = metadata.view().group().isOpen()
                 ? "it runs on one event loop, as in Redis"
                 : "with cross-slot strict, a pipeline waits for a reply at each change of slot";
         return description() + "; " + cost

@@ -5,12 +5,18 @@ import io.ringkv.coordinator.core.liveness.PrimarySelector;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.coordinator.core.metadata.MetadataRecord.PrimariesChanged;
 import io.ringkv.coordinator.core.metadata.MetadataRecord.SlotsAssigned.ReplicaSetSlots;
+import io.ringkv.coordinator.core.metadata.SlotState;
 import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.coordinator.core.placement.PlacedSlots;
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
+import io.ringkv.protocol.view.ColocatedSlots;
+import io.ringkv.protocol.view.ConsistencyGroup;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Majority;
 import io.ringkv.protocol.view.Member;
@@ -26,6 +32,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Changes the replica set of each slot step by step to match the {@link Target}. It sets a pending replica set, and
@@ -61,11 +68,33 @@ public final class Moves {
                 || !metadata.view().formed()) {
             return List.of();
         }
-        List<MetadataRecord> records = changes();
+        List<MetadataRecord> records = needsTermForGroup() ? termForGroup() : changes();
         if (records.isEmpty()) {
             noChangesAtVersion = metadata.version();
         }
         return records;
+    }
+
+    /** Whether colocated slots are ready to form a consistency group, or must close it before they spread (rule S8). */
+    private boolean needsTermForGroup() {
+        View view = metadata.view();
+        Assignment log = view.assignment(Slots.TRANSACTION_LOG);
+        return log != null
+                && view.format() >= Formats.CONSISTENCY_GROUPS
+                && view.group().isOpen() != metadata.target().colocation().isColocated()
+                && ColocatedSlots.isComplete(view)
+                && !PrimarySelector.lacksPrimary(view, log)
+                && !metadata.slotsWhere(SlotState::isRecovering).intersects(ConsistencyGroup.SLOTS);
+    }
+
+    private List<MetadataRecord> termForGroup() {
+        View view = metadata.view();
+        String primary =
+                Objects.requireNonNull(view.assignment(Slots.TRANSACTION_LOG)).primary();
+        return List.of(new PrimariesChanged(
+                List.of(new PrimariesChanged.NewPrimary(
+                        primary, view.slots().intersection(ConsistencyGroup.SLOTS))),
+                false));
     }
 
     private List<MetadataRecord> changes() {
@@ -97,18 +126,21 @@ public final class Moves {
             });
         }
         List<MetadataRecord> records = new ArrayList<>();
-        if (!cancelled.isEmpty()) {
-            records.add(assigned(cancelled));
-        }
+        records.addAll(assigned(cancelled));
+        // An open group moves as a whole, whatever the limits.
+        SlotSet together =
+                metadata.view().group().isOpen() ? metadata.view().groupSlots() : SlotSet.NONE;
         SlotSet current = limiter.select(
-                SlotSet.of(withTransfer),
-                SlotSet.of(others),
+                SlotSet.of(withTransfer).without(together),
+                SlotSet.of(others).without(together),
                 metadata.view(),
                 placed(),
                 node -> nodeStates.of(node).unhealthyReason == null,
                 node -> !nodeStates.of(node).isUnhealthy());
         toStart.forEach((replicaSet, slots) -> {
-            SlotSet selected = SlotSet.of(slots).intersection(current);
+            SlotSet ready = SlotSet.of(slots);
+            SlotSet selected = ready.intersection(
+                    together.without(ready).isEmpty() ? current.union(together) : current);
             if (!selected.isEmpty()) {
                 records.add(new MetadataRecord.MoveBegun(replicaSet, selected));
             }
@@ -207,20 +239,26 @@ public final class Moves {
                 }
             });
         }
-        if (slotsBySet.isEmpty()) {
+        List<MetadataRecord> records = assigned(slotsBySet);
+        if (records.isEmpty()) {
             return Decision.replyOnly(
                     Reply.error(
                             ErrorCode.UNAVAILABLE,
                             "none of these slots has a pending replica set in that term; they stay as they are"));
         }
-        return new Decision(List.of(assigned(slotsBySet)), Reply.ok());
+        return new Decision(records, Reply.ok());
     }
 
-    private static MetadataRecord assigned(Map<SetWithPrimary, BitSet> slotsBySet) {
+    private List<MetadataRecord> assigned(Map<SetWithPrimary, BitSet> slotsBySet) {
         List<ReplicaSetSlots> wantedSets = new ArrayList<>();
-        slotsBySet.forEach((replicaSet, slots) -> wantedSets.add(
-                new ReplicaSetSlots(replicaSet.voters, replicaSet.primary, SlotSet.of(slots))));
-        return new MetadataRecord.SlotsAssigned(wantedSets);
+        slotsBySet.forEach((replicaSet, slots) -> wantedSets.add(new ReplicaSetSlots(
+                replicaSet.voters,
+                replicaSet.primary,
+                metadata.view().withoutPartOfGroup(SlotSet.of(slots)))));
+        wantedSets.removeIf(wanted -> wanted.slots().isEmpty());
+        return wantedSets.isEmpty()
+                ? List.of()
+                : List.of(new MetadataRecord.SlotsAssigned(wantedSets));
     }
 
     /**

@@ -119,7 +119,14 @@ class RuleScheduleTest {
             case X4 -> new TransactionSchedules(fixture.script).allNodesLosePower();
             case X7 -> new TransactionSchedules(fixture.script).aScriptReadsAnUndeclaredKey();
             case X11 -> new TransactionSchedules(fixture.script).aBackupStartsDuringTransactions();
-            case X14 -> new TransactionSchedules(fixture.script).aGroupLosesAnIntent();
+            case S1 -> new GroupSchedules(fixture.script).theReplicasRefuseHalfOfATransaction();
+            case S2 ->
+                new GroupSchedules(fixture.script).theReplicasRefuseTheFirstWriteOfAPipeline();
+            case S3 -> new GroupSchedules(fixture.script).onlyAPartialReplicaHasAWrite();
+            case S4, S5, S6 -> new GroupSchedules(fixture.script).thePartialReplicaWasAhead();
+            case S7 -> new GroupSchedules(fixture.script).theSlotsSpreadBeforeASync();
+            case S8 -> new GroupSchedules(fixture.script).aTransactionRunsWhileTheGroupCloses();
+            case S9 -> new GroupSchedules(fixture.script).bothReplicasMustCatchUp();
         }
         int differing = fixture.cluster().replicas().differingSlot();
         if (differing >= 0) {
@@ -143,7 +150,7 @@ class RuleScheduleTest {
         if (rule == Rule.R6) {
             return quiet.cluster(quiet.cluster().withLeases(NodeTiming.DEFAULT.leaseNanos()));
         }
-        if (EnumSet.range(Rule.O3, Rule.O6).contains(rule)) {
+        if (EnumSet.range(Rule.O3, Rule.O6).contains(rule) || rule == Rule.S7 || rule == Rule.S8) {
             return quiet.sized(3, 1);
         }
         if (rule == Rule.G6) {

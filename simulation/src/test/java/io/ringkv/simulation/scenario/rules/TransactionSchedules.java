@@ -243,23 +243,4 @@ public final class TransactionSchedules {
             script.violated("a backup has " + values);
         }
     }
-
-    /** One replica lags in the slot of b, and the other gets nothing of a batch. Then the manager loses its disk's last writes. */
-    void aGroupLosesAnIntent() {
-        script.colocate();
-        script.seconds(1);
-        script.cluster().diskExhausted(nodeOfA, true);
-        script.redis(manager, "SET {" + b + "}:note 1");
-        script.seconds(10);
-        script.cluster().diskExhausted(nodeOfA, false);
-        script.redis(manager, "SET {" + a + "}:note 1");
-        script.cutOneWay(manager, nodeOfB);
-        transfer(script.redis(manager));
-        script.seconds(0.05);
-        script.cluster().powerCut(manager);
-        script.seconds(5);
-        script.heal();
-        script.cluster().startNode(manager, StoreHealth.SUSPECT);
-        checkTotal();
-    }
 }

@@ -9,21 +9,24 @@ import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.scenario.Script;
 import io.ringkv.simulation.world.SimHost;
 
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Database 0 with {@code cross-slot strict} on one replica. Each test runs on the primary, and through another node. */
+/** Database 0 with {@code cross-slot strict} in a consistency group. Each test runs on the primary, and through another node. */
+@ParameterizedClass
+@ValueSource(ints = {1, 3})
 class ConsistencyGroupScenarioTest extends Scenario {
     private static final String LONG_WORK = "for i = 1, 300000 do end ";
 
     private final List<String> keys = script.keys("key", 3);
     private final SimHost primary;
 
-    ConsistencyGroupScenarioTest() {
-        super(Script.fewSlots(Rules.ALL).sized(2, 1));
+    ConsistencyGroupScenarioTest(int replicas) {
+        super(Script.fewSlots(Rules.ALL).sized(Math.max(2, replicas), replicas));
         script.set(CrossSlot.STRICT);
         script.colocate();
         primary = script.primaryOf(KEY);

@@ -52,6 +52,15 @@ public enum Rule {
     O4("the requests that return from the consistency group are resent before all later ones"),
     O5("a write in the consistency group logs the earlier replies of its pipeline, in any slot"),
     O6("the retry of a request on several slots goes to the slot that has its cached reply"),
+    S1("the records of an operation on several slots are replicated atomically"),
+    S2("a replica that misses a record of the consistency group is out of sync in all its slots"),
+    S3("only complete replicas of the consistency group count toward a quorum"),
+    S4("a replica of the consistency group is marked as partial while it catches up"),
+    S5("a new primary takes all slots of the consistency group from one complete replica"),
+    S6("that replica is at least as advanced as every partial one of the majority was"),
+    S7("a term of the consistency group is active once a majority is complete in it, on disk"),
+    S8("the slots of a consistency group separate only in a term without one-phase commits"),
+    S9("the follower that is further behind in the consistency group catches up first"),
     P1("a subscription is confirmed once all live nodes know it"),
     P3("messages that are sent again after a broken connection are delivered once"),
     P4("the messages of a write are published after its commit"),
@@ -66,7 +75,7 @@ public enum Rule {
     X10("a read of several slots is repeated if a transaction may have committed meanwhile"),
     X11(
             "a primary that has paused writes for a backup takes no intent, and waits for those that it has"),
-    X14("a commit group commits only the batches before the first that has lost an intent"),
+
     DOUBT("a store that may lack its newest writes is excluded from quorums until it is in sync");
 
     private final String meaning;

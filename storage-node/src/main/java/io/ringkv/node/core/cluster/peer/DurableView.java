@@ -5,7 +5,6 @@ import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.shared.SharedEpoch;
-import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
@@ -35,8 +34,6 @@ public final class DurableView {
     private long neededEpoch;
     private long refusedEpoch;
     private boolean registered;
-    private boolean isColocated;
-    private boolean hasConsistencyGroup;
 
     /** Set while the store must be synced before a view is saved. */
     private @Nullable DurableEffects unsyncedStore;
@@ -67,14 +64,10 @@ public final class DurableView {
         return view;
     }
 
-    /** Whether all of database 0 has the replica set and the primary of the transaction log. */
-    public boolean isColocated() {
-        return isColocated;
-    }
-
-    /** See {@link ColocatedSlots#isConsistencyGroup}. */
+    /** Whether operations on several slots of database 0 may commit in one phase. */
     public boolean hasConsistencyGroup() {
-        return hasConsistencyGroup && accepting();
+        return accepting()
+                && (view.group().isOpen() || view.group().exists() && !rules.isEnabled(Rule.S8));
     }
 
     public long epoch() {
@@ -180,8 +173,7 @@ public final class DurableView {
             View before = view;
             epochOfNode.raise(next.epoch());
             view = next;
-            isColocated = ColocatedSlots.isComplete(next);
-            hasConsistencyGroup = ColocatedSlots.isConsistencyGroup(next);
+
             for (Listener listener : listeners) {
                 listener.adopted(now, before, next);
             }

@@ -45,13 +45,15 @@ public final class PeerSyncs implements Peer.ReplyHandler {
             needed = false;
             inFlight = true;
             syncsRequested++;
-            peer.sendRequest(
-                    Request.builder(Verb.DIGEST)
-                            .option(Option.MODE, MODE)
-                            .value(new SlotTerms().encode())
-                            .build(),
-                    this);
+            peer.sendRequest(request(), this);
         }
+    }
+
+    public static Request request() {
+        return Request.builder(Verb.DIGEST)
+                .option(Option.MODE, MODE)
+                .value(new SlotTerms().encode())
+                .build();
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
 
 import java.util.ArrayList;
@@ -25,13 +24,6 @@ public final class ReplyVersions {
         return action instanceof BatchAction batch
                 ? batch.anyPart(ReplyVersions::areReportedFor)
                 : action instanceof VerbAction && action.writes();
-    }
-
-    /** Whether the request may report or compare the version of a stored row. */
-    public static boolean areUsedBy(Action action) {
-        return action instanceof BatchAction batch
-                ? batch.anyPart(ReplyVersions::areUsedBy)
-                : action instanceof VerbAction && action.verb() != Verb.WATCH;
     }
 
     /** @param correction gets the slot of a key, and the version that was reported for that key */

@@ -163,9 +163,7 @@ public final class ReadConfirmation {
                             ? peer.hasConfirmedSince(now - timing.levelOneConfirmationAgeNanos())
                             : now - peer.lastReceivedAt() <= silenceNanosMax);
             boolean counts = follower.isVoter() && isAlive;
-            up += counts && (level != Level.ALL || follower.state() == Follower.State.IN_SYNC)
-                    ? 1
-                    : 0;
+            up += counts && (level != Level.ALL || follower.isComplete()) ? 1 : 0;
         }
         int need = level == Level.ALL ? role.assignment().voters().size() : role.majority();
         return up >= need

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
 
 /**
@@ -328,11 +327,6 @@ public final class DataRequests implements LongOperations.Listener {
         ordered.abandon(connection);
         forwarder.abandon(connection);
         held.remove(connection).forEach(operation -> waitTimeouts.fail(lastRetryAt, operation));
-    }
-
-    /** Whether a request waits for one of these slots. */
-    public boolean waitsForAny(IntPredicate slots) {
-        return held.holdsAny(slots);
     }
 
     /** Sets the work that comes first in a slot that has been unlocked. */

@@ -145,7 +145,11 @@ final class Forwarder {
         if (operation.retry() == null && !canFailOver) {
             return operation;
         }
-        Sent sent = begin(now, operation, assignment, null, forwardsOf(operation, assignment));
+        return sendLocally(now, operation, assignment, forwardsOf(operation, assignment));
+    }
+
+    Operation sendLocally(long now, Operation operation, Assignment assignment, Forwards forwards) {
+        Sent sent = begin(now, operation, assignment, null, forwards);
         return operation.sentBy(sent, sent.header());
     }
 

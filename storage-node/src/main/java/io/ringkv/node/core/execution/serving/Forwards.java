@@ -92,7 +92,8 @@ final class Forwards {
         }
     }
 
-    private static final int GROUP = -1;
+    /** Stands for the consistency group in place of a slot. */
+    static final int GROUP = -1;
 
     final int slot;
     final long term;

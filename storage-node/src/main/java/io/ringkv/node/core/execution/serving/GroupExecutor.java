@@ -12,6 +12,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -30,6 +31,7 @@ final class GroupExecutor {
     private final PrimaryExecutor executor;
     private final OperationReplies replies;
     private final LoadMeter load;
+    private final IntPredicate acceptsRecords = this::acceptsRecords;
 
     GroupExecutor(
             DurableView views,
@@ -46,7 +48,7 @@ final class GroupExecutor {
         this.load = load;
     }
 
-    /** Handles the request of another node or shard. */
+    /** Handles an attempt that the client's node can retry. */
     void serve(long now, Operation operation) {
         if (!tryExecute(now, operation)) {
             replies.complete(operation, RETURNED);
@@ -71,18 +73,19 @@ final class GroupExecutor {
         if (role == null
                 || !isOpen(role)
                 || !followsPredecessor(operation, role)
+                || !canLogEarlierReplies(operation, role)
                 || executor.mustReturn(operation, role.term())
                 || executor.mustWait(now, operation, role)) {
             return false;
         }
-        views.syncBeforeNextView(storage.effects());
+
         load.countRequests(operation.slot(), 1);
         executor.execute(now, operation, role);
         return true;
     }
 
     /**
-     * Executes the first of these writes to one slot as one of the {@link WriteGroups}, and returns how many.
+     * Executes the first of these writes to one slot together, as {@link WriteGroups} does, and returns how many.
      *
      * @param mayRun whether the write of a local client is its connection's next request
      */
@@ -95,7 +98,7 @@ final class GroupExecutor {
         if (end == 0) {
             return 0;
         }
-        views.syncBeforeNextView(storage.effects());
+
         return executor.executeGroup(now, writes.subList(0, end), role);
     }
 
@@ -110,15 +113,26 @@ final class GroupExecutor {
         return before != null
                         && before.number() == header.predecessor()
                         && writes.get(index - 1).connection() == write.connection()
-                || followsPredecessor(write, role);
+                || followsPredecessor(write, role) && canLogEarlierReplies(write, role);
     }
 
-    /** The next view may move a slot to another disk, so all writes of the group must be synced before it (rule X12). */
     private boolean isOpen(PrimaryRole role) {
-        return views.hasConsistencyGroup()
-                && !views.isChanging()
-                && role.active()
-                && !held.isHeld(role.slotNumber());
+        return views.hasConsistencyGroup() && role.active() && !held.isHeld(role.slotNumber());
+    }
+
+    /** Replicating a reply appends a record to its slot, which would restart whatever has locked that. */
+    private boolean canLogEarlierReplies(Operation operation, PrimaryRole role) {
+        Attempt attempt = operation.attempt();
+        return attempt == null
+                || !attempt.isPipelined()
+                || !operation.isWrite()
+                || role.followers().isEmpty()
+                || storage.cache().allUnloggedBefore(attempt, acceptsRecords);
+    }
+
+    private boolean acceptsRecords(int slot) {
+        PrimaryRole role = storage.roles().of(slot);
+        return role != null && role.group() != null && role.serves() && !executor.isLocked(role);
     }
 
     /**

@@ -16,7 +16,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 
 /**
  * The requests that wait until their slot is served, in order of arrival. The class also measures how long slots made
@@ -83,10 +82,6 @@ final class HeldSlots implements StatsSource {
 
     boolean isHeld(int slot) {
         return held.get(slot);
-    }
-
-    boolean holdsAny(IntPredicate slots) {
-        return !held.isEmpty() && held.stream().anyMatch(slots);
     }
 
     /** Dequeues each waiting operation once, in order. The consumer may {@link #add} it again. */

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.execution.serving;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
@@ -34,7 +35,7 @@ import java.util.function.ObjLongConsumer;
  */
 final class OrderedRequests {
     // The destinations besides the slots
-    private static final int GROUP = -1;
+    private static final int GROUP = Forwards.GROUP;
     private static final int MANAGER = -2;
 
     /** Each request may use a time slice, and other connections should not wait for a whole pipeline. */
@@ -55,7 +56,7 @@ final class OrderedRequests {
         int destination;
         long epoch;
 
-        /** Those in flight to the group, if another node or shard has it. */
+        /** Those in flight to the group, unless this shard has its only replica. */
         @Nullable
         Forwards forwards;
 
@@ -97,6 +98,22 @@ final class OrderedRequests {
                 ready.add(this);
             }
             replies.send(connection, sequence, reply);
+        }
+
+        void sendsTo(int next) {
+            destination = next;
+            epoch = views.epoch();
+        }
+
+        Forwards toGroup() {
+            if (forwards == null) {
+                forwards = Forwards.toGroup(connection, returned -> {
+                    if (returned.hasRetries()) {
+                        ready.add(this);
+                    }
+                });
+            }
+            return forwards;
         }
 
         boolean maySendTo(int next) {
@@ -143,11 +160,11 @@ final class OrderedRequests {
         route = action;
     }
 
-    /** A request that the local group executes at once cannot be retried or overtaken, and so needs no pipeline. */
+    /** A request that the only replica of the group executes at once cannot be retried or overtaken, and so needs no pipeline. */
     void add(long now, Operation operation) {
         if (operation.isForwarded()) {
             localGroup.serve(now, operation);
-        } else if (!hasNoPipeline(operation) || !localGroup.tryExecute(now, operation)) {
+        } else if (!needsNoPipeline(operation) || !localGroup.tryExecute(now, operation)) {
             Pipeline pipeline = pipelineOf(operation);
             pipeline.waiting.add(pipeline.track(operation));
             send(now, pipeline, 1);
@@ -156,11 +173,33 @@ final class OrderedRequests {
 
     /** See {@link GroupExecutor#executeTogether}. */
     int executeTogether(long now, List<Operation> writes, PrimaryRole role) {
-        return localGroup.executeTogether(now, writes, role, this::hasNoPipeline);
+        for (int i = 0; i < writes.size() && views.hasConsistencyGroup() && canFailOver(); i++) {
+            Operation write = writes.get(i);
+            if (!write.isForwarded()) {
+                Pipeline pipeline = pipelineOf(write);
+                if (!pipeline.waiting.isEmpty()
+                        || pipeline.dropsRequests
+                        || !pipeline.maySendTo(GROUP)) {
+                    break;
+                }
+                pipeline.sendsTo(GROUP);
+                writes.set(
+                        i,
+                        forwarder.sendLocally(
+                                now, pipeline.track(write), role.assignment(), pipeline.toGroup()));
+            }
+        }
+        return localGroup.executeTogether(now, writes, role, this::needsNoPipeline);
     }
 
-    private boolean hasNoPipeline(Operation operation) {
-        return pipelines.isEmpty() || !pipelines.containsKey(operation.connection());
+    private boolean canFailOver() {
+        Assignment group = views.view().assignment(Slots.TRANSACTION_LOG);
+        return group != null && group.voters().size() > 1;
+    }
+
+    private boolean needsNoPipeline(Operation operation) {
+        return !canFailOver()
+                && (pipelines.isEmpty() || !pipelines.containsKey(operation.connection()));
     }
 
     private Pipeline pipelineOf(Operation operation) {
@@ -221,8 +260,7 @@ final class OrderedRequests {
                 ready.add(pipeline);
                 return;
             }
-            pipeline.destination = destination;
-            pipeline.epoch = views.epoch();
+            pipeline.sendsTo(destination);
             sendFirst(now, pipeline);
         }
     }
@@ -262,15 +300,11 @@ final class OrderedRequests {
     private void sendToGroup(long now, Pipeline pipeline, Operation operation) {
         Assignment assignment = Objects.requireNonNull(views.view().assignment(operation.slot()));
         if (!assignment.primary().equals(self)) {
-            if (pipeline.forwards == null) {
-                pipeline.forwards = Forwards.toGroup(pipeline.connection, returned -> {
-                    if (returned.hasRetries()) {
-                        ready.add(pipeline);
-                    }
-                });
-            }
             forwarder.send(
-                    now, operation, assignment, peers.of(assignment.primary()), pipeline.forwards);
+                    now, operation, assignment, peers.of(assignment.primary()), pipeline.toGroup());
+        } else if (canFailOver()) {
+            localGroup.serve(
+                    now, forwarder.sendLocally(now, operation, assignment, pipeline.toGroup()));
         } else if (!localGroup.tryExecute(now, operation)) {
             takeBack(operation, scopeOf(operation));
         }

@@ -35,16 +35,12 @@ public final class PendingIntents {
         return count;
     }
 
-    public boolean hasWaiters() {
-        return !waiting.isEmpty();
-    }
-
     public void add(int change) {
         count += change;
     }
 
     /**
-     * Runs the action, with the current time, as soon as no slot has an intent. Only one batch or commit group is open at a time, so
+     * Runs the action, with the current time, as soon as no slot has an intent. Only one batch is open at a time, so
      * there is such a moment after each.
      */
     public void whenNone(long now, long deadline, LongConsumer action, Consumer<Reply> onFailure) {

@@ -2,7 +2,6 @@ package io.ringkv.node.core.execution.serving;
 
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.execution.write.WritePath;
-import io.ringkv.node.core.replication.primary.Follower;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.model.Route;
@@ -61,6 +60,10 @@ final class PrimaryExecutor {
         return gate.mustReturn(operation, term);
     }
 
+    boolean isLocked(PrimaryRole role) {
+        return role.holdsRequests() || writes.isLocked(role);
+    }
+
     boolean mustWait(long now, Operation operation, PrimaryRole role) {
         return !role.serves()
                 || role.holdsRequests()
@@ -80,7 +83,7 @@ final class PrimaryExecutor {
                 && role.followers().stream()
                         .anyMatch(follower -> follower.isVoter()
                                 && follower.reachable()
-                                && follower.state() != Follower.State.IN_SYNC);
+                                && !follower.isComplete());
     }
 
     /**

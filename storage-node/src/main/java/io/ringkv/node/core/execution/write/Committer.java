@@ -541,8 +541,7 @@ public final class Committer {
         count++;
         Attempt attempt = write.attempt();
         if (attempt != null) {
-            replyCache.addLogged(
-                    attempt, write.slot(), write.request().isOrdered(), reply, entry.replies());
+            replyCache.addLogged(attempt, write.slot(), write.request().isOrdered(), reply, entry);
         }
         replies.traces().assigned(write, version);
         entry.role().add(new PendingWrite(write, version, entry.role().lastSequence(), reply));

@@ -8,6 +8,7 @@ import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.PageWrite;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.RequestIds;
+import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.record.CachedReply;
 import io.ringkv.protocol.record.ReplicatedRecord;
@@ -22,10 +23,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The records of one atomic entry of a slot's log. Adding a record takes a log position, so the entry must be appended. */
-final class LogEntry {
+final class LogEntry implements ReplyCache.Replicated {
     /** More than one, because some ids are never acknowledged, and each of them uses up a turn. */
     private static final int KEYS_CHECKED_PER_ID = 2;
 
@@ -34,6 +37,9 @@ final class LogEntry {
     private final boolean carriesReplacedBytes;
     private final List<ReplicatedRecord> records = new ArrayList<>(2);
     private final List<CachedReply> replies = new ArrayList<>(1);
+
+    private Map<Integer, List<CachedReply>> repliesOfOtherSlots = Map.of();
+    private int bytes;
 
     /** Saves hashing the key of a single record again. */
     private @Nullable Key lastKey;
@@ -56,6 +62,31 @@ final class LogEntry {
     /** Returns the list of the replies that are replicated with this entry. */
     List<CachedReply> replies() {
         return replies;
+    }
+
+    @Override
+    public void addReply(int slot, CachedReply reply) {
+        if (slot == role.slotNumber()) {
+            replies.add(reply);
+        } else if (!role.followers().isEmpty()) {
+            repliesOfOtherSlots =
+                    repliesOfOtherSlots.isEmpty() ? new LinkedHashMap<>() : repliesOfOtherSlots;
+            repliesOfOtherSlots.computeIfAbsent(slot, any -> new ArrayList<>(1)).add(reply);
+        }
+    }
+
+    /** These need records in their own slots, because a cached reply belongs to a log position (rule O5). */
+    Map<Integer, List<CachedReply>> repliesOfOtherSlots() {
+        return repliesOfOtherSlots;
+    }
+
+    /** Returns the size of the appended records without deltas. */
+    int bytes() {
+        return bytes;
+    }
+
+    void bytes(int size) {
+        bytes = size;
     }
 
     Key keyOf(int index) {

@@ -52,6 +52,12 @@ public final class SlotChanges {
         return rows.isEmpty() && results.isEmpty() && messages.isEmpty() && !flushes;
     }
 
+    /** Returns the size of the rows and the stored replies. */
+    public long bytes() {
+        return rows.values().stream().mapToLong(Row::length).sum()
+                + results.stream().mapToLong(result -> result.reply.length).sum();
+    }
+
     /** Adds later changes. They may include a flush only if there are no earlier ones. */
     public void addAll(SlotChanges later) {
         rows.putAll(later.rows);

@@ -1,11 +1,11 @@
 package io.ringkv.node.core.execution.write;
 
 import io.ringkv.node.core.cluster.peer.DurableView;
-import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.PageWrite;
-import io.ringkv.node.core.replication.primary.Follower;
+import io.ringkv.node.core.replication.primary.GroupRole;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.request.pending.RequestIds;
 import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.rows.Key;
@@ -13,6 +13,7 @@ import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.AppliedRecord;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
+import io.ringkv.protocol.record.CachedReply;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.Row;
@@ -22,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
-import java.util.function.Predicate;
 
 /** Appends records to their slot's log: applies them to this node's rows, and streams them to the followers. */
 public final class SlotLog {
@@ -33,9 +34,6 @@ public final class SlotLog {
      * From this format on, records carry the length of the row that they replace, and drop acknowledged request ids.
      */
     private static final int EXTENDED_RECORDS_FORMAT = 2;
-
-    /** The stream entry of each record of an operation but the last; its acknowledgement alone commits nothing. */
-    private static final Peer.StreamEntry NON_FINAL_RECORD = streamPosition -> {};
 
     private static final int PREFETCHED_WRITES = 32;
 
@@ -48,29 +46,19 @@ public final class SlotLog {
 
     private record LocalWrite(PrimaryRole role, long sequence) {}
 
-    /** An operation in flight to one follower. */
-    private record WriteEntry(Follower follower, long sequence) implements Peer.StreamEntry {
-        @Override
-        public void acknowledged(long streamPosition) {
-            follower.acknowledged(streamPosition, sequence);
-        }
-
-        @Override
-        public long prefetch() {
-            return follower.matchSequence() + follower.role().prefetchForReply();
-        }
-    }
-
     private final Rows rows;
     private final DurableView views;
     private final RequestIds requestIds;
-    private final long backlogBytesMax;
+    private final RoleTable roles;
+    private final EntrySender sender;
+    private final List<LogEntry> unsent = new ArrayList<>();
+    private boolean isAtomic;
     private List<LocalWrite> writtenThisTurn = new ArrayList<>();
     private @Nullable AppendListener listener;
     private BiConsumer<PrimaryRole, byte[]> onNewGarbageList = (role, key) -> {};
     private Consumer<PrimaryRole> onDeferredRows = role -> {};
     private KeyListener onKeyChanged = (role, key, row, writer) -> {};
-    private Predicate<Key> isWatched = key -> false;
+
     private ObjLongConsumer<PrimaryRole> onTombstones = (role, change) -> {};
     private final WrittenRows writtenRows = new WrittenRows();
 
@@ -78,11 +66,17 @@ public final class SlotLog {
     @SuppressWarnings("UnusedVariable")
     private long prefetchSink;
 
-    SlotLog(Rows rows, DurableView views, RequestIds requestIds, long backlogBytesMax) {
+    SlotLog(
+            Rows rows,
+            RoleTable roles,
+            DurableView views,
+            RequestIds requestIds,
+            long backlogBytesMax) {
         this.rows = rows;
         this.views = views;
         this.requestIds = requestIds;
-        this.backlogBytesMax = backlogBytesMax;
+        this.roles = roles;
+        this.sender = new EntrySender(backlogBytesMax);
     }
 
     /** Sets the listener that is notified of each appended record; null removes it. */
@@ -126,6 +120,19 @@ public final class SlotLog {
 
     /** @param writer the id of a client that needs no invalidations for the entry's keys; 0 for none */
     void append(LogEntry entry, long writer) {
+        if (entry.repliesOfOtherSlots().isEmpty()) {
+            appendRecords(entry, writer);
+        } else if (isAtomic) {
+            entry.repliesOfOtherSlots()
+                    .forEach((slot, replies) ->
+                            appendNote(Objects.requireNonNull(roles.of(slot)), replies));
+            appendRecords(entry, writer);
+        } else {
+            atomically(() -> append(entry, writer));
+        }
+    }
+
+    private void appendRecords(LogEntry entry, long writer) {
         PrimaryRole role = entry.role();
         List<ReplicatedRecord> records = entry.records();
         int last = records.size() - 1;
@@ -143,19 +150,15 @@ public final class SlotLog {
             records.set(i, record);
         }
         long sequence = records.get(last).row().sequence();
-        for (Follower follower : role.followers()) {
-            if (!follower.receivesRecords()) {
-                continue;
-            }
-            if (follower.peer().tryMakeRoomFor(bytes, backlogBytesMax)) {
-                for (int i = 0; i < last; i++) {
-                    follower.peer().stream(recordFor(follower, records.get(i)), NON_FINAL_RECORD);
-                }
-                follower.peer().stream(
-                        recordFor(follower, records.get(last)), new WriteEntry(follower, sequence));
-            } else {
-                follower.outOfSync(0);
-            }
+        entry.bytes(bytes);
+        GroupRole group = role.group();
+        if (group != null) {
+            group.state().advance(records.size());
+        }
+        if (isAtomic && !role.followers().isEmpty()) {
+            unsent.add(entry);
+        } else {
+            sender.send(entry);
         }
         writtenThisTurn.add(new LocalWrite(role, sequence));
         long tombstones = role.slot().counts().unpurged();
@@ -164,14 +167,23 @@ public final class SlotLog {
         }
     }
 
-    /** Runs appends to several slots as one batch of the store (rule X12). */
-    void atomically(Runnable appends) {
+    /** Runs appends to several slots so that each store gets all or none. Those with followers must be in the consistency group. */
+    public void atomically(Runnable appends) {
+        isAtomic = true;
         rows.atomically(appends);
+        isAtomic = false;
+        if (!unsent.isEmpty()) {
+            sender.sendTogether(unsent);
+            unsent.clear();
+        }
     }
 
-    /** During a transfer, the replica may lack the row that a delta applies to. */
-    private static ReplicatedRecord recordFor(Follower follower, ReplicatedRecord record) {
-        return follower.state() == Follower.State.IN_SYNC ? record : record.withDelta(null);
+    /** Appends a record that changes nothing, with replies for the cache. */
+    public void appendNote(PrimaryRole role, List<CachedReply> replies) {
+        LogEntry note = newEntry(role);
+        note.addNote(new Key(role.slotNumber(), new byte[0]), null);
+        note.replies().addAll(replies);
+        append(note);
     }
 
     /** Appends changes of internal rows as one entry. */
@@ -191,15 +203,8 @@ public final class SlotLog {
         onDeferredRows = action;
     }
 
-    /** @param notifiesClient whether the action may wake a blocked client, or invalidate its cache */
-    public void onKeyChanged(KeyListener action, Predicate<Key> notifiesClient) {
+    public void onKeyChanged(KeyListener action) {
         onKeyChanged = action;
-        isWatched = notifiesClient;
-    }
-
-    /** Whether a client may be notified when the key changes. */
-    public boolean isWatched(Key key) {
-        return isWatched.test(key);
     }
 
     /** Sets the action for each entry that changes a slot's number of unpurged tombstones, with the change. It must not write. */

@@ -68,6 +68,7 @@ public final class WriteAdmission {
     /** Starts or stops refusing puts. Deletes are always accepted (rule W4). */
     public void diskFull(boolean full) {
         diskFull = full;
+        capacity.diskFull(full);
     }
 
     public boolean diskIsFull() {
@@ -163,7 +164,17 @@ public final class WriteAdmission {
         for (Follower follower : role.followers()) {
             over |= capacity.rejectsPutsAt(follower.peer().storeOverLimit().reported());
         }
-        return over;
+        return over || role.group() != null && !hasMajorityWithSpace(role);
+    }
+
+    /** A value that no majority can store would stop the whole consistency group, deletes included. */
+    private static boolean hasMajorityWithSpace(PrimaryRole role) {
+        int withSpace = 1;
+        for (Follower follower : role.followers()) {
+            withSpace +=
+                    follower.isVoter() && !follower.peer().storeOverLimit().isExhausted() ? 1 : 0;
+        }
+        return withSpace >= role.majority();
     }
 
     /** Refuses an operation that a full store accepts, once half of the reserve is used. */

@@ -59,7 +59,7 @@ public final class WritePath {
                 bounds,
                 ports.memory().budget());
         messages = new UncommittedMessages(broker, replies, ports.memory());
-        log = new SlotLog(rows, views, requestIds, bounds.peerBacklogBytes());
+        log = new SlotLog(rows, roles, views, requestIds, bounds.peerBacklogBytes());
         internal = new InternalWrites(rows, log, messages, clock);
         deferred = new DeferredWrites(rows, log, internal, bounds);
         committer = new Committer(

@@ -289,7 +289,7 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
 
     private boolean canBecomePrimary(Follower follower) {
         return follower.isVoter()
-                && follower.state() == Follower.State.IN_SYNC
+                && follower.isComplete()
                 && follower.reachable()
                 && isHealthy(views.view().member(follower.voter().node()));
     }

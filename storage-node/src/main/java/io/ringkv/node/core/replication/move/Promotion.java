@@ -41,6 +41,7 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
     private final CoordinatorLink coordinator;
     private final PlannedTermSwitch termSwitch;
     private int batchSize = FIRST_BATCH_SLOTS;
+    private boolean promotesGroup;
 
     public Promotion(
             NodeConfig config,
@@ -68,14 +69,18 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
             batchSize = FIRST_BATCH_SLOTS;
             return candidates;
         }
+        List<PrimaryRole> group =
+                primaryRoles.all().stream().filter(role -> role.group() != null).toList();
+        promotesGroup = !group.isEmpty() && group.stream().allMatch(this::isCandidate);
+        if (promotesGroup) {
+            return group;
+        }
         int batchMax = Math.min(batchSize, throttle.batchSize(BATCH_SLOTS));
         for (PrimaryRole role : primaryRoles.all()) {
             if (candidates.size() >= batchMax) {
                 break;
             }
-            if (!role.switchingTerm()
-                    && !role.assignment().next().isEmpty()
-                    && isStillEligible(role)) {
+            if (role.group() == null && isCandidate(role)) {
                 candidates.add(role);
             }
         }
@@ -84,6 +89,17 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
         batchSize =
                 candidates.isEmpty() ? batchSize : Math.min(BATCH_GROWTH * batchSize, BATCH_SLOTS);
         return candidates;
+    }
+
+    private boolean isCandidate(PrimaryRole role) {
+        return !role.switchingTerm()
+                && !role.assignment().next().isEmpty()
+                && isStillEligible(role);
+    }
+
+    @Override
+    public boolean switchesTogether() {
+        return promotesGroup;
     }
 
     /** Whether any slot of this primary has a pending replica set. Usually none has. */
@@ -137,7 +153,7 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
     }
 
     private static boolean isInSync(Follower follower) {
-        return follower.state() == Follower.State.IN_SYNC
+        return follower.isComplete()
                 && follower.matchSequence() >= 0
                 && follower.reachable()
                 && follower.isOnDisk();

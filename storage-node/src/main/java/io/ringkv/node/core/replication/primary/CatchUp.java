@@ -40,6 +40,7 @@ public final class CatchUp implements StatsSource {
     private static final int CONTINUED_TRANSFERS_FORMAT = 3;
 
     private final SlotTable slots;
+    private final RoleTable roles;
     private final DurableView views;
     private final TransferReader reader;
     private final TransferQueues transfers;
@@ -56,6 +57,7 @@ public final class CatchUp implements StatsSource {
 
     public CatchUp(
             SlotTable slots,
+            RoleTable roles,
             Rows rows,
             NodeBounds bounds,
             MoveThrottle throttle,
@@ -67,6 +69,7 @@ public final class CatchUp implements StatsSource {
         this.discardedWrites = new DiscardedWrites(differences);
         this.views = views;
         this.slots = slots;
+        this.roles = roles;
         this.reader =
                 new TransferReader(rows, bounds.transferChunkBytes(), bounds.singleChunkBytes());
         this.transfers = new TransferQueues(bounds, throttle, installing);
@@ -204,6 +207,15 @@ public final class CatchUp implements StatsSource {
         termBumps.clear();
         discardedWrites.endTurn();
         transfers.endTurn(now);
+    }
+
+    /** Takes the next steps for the followers in the consistency group. Some of them wait for the turn's sync. */
+    public void advanceGroup(long now) {
+        GroupRole group = roles.group();
+        if (group != null && group.advance(now, views.view(), replyCacheSync)) {
+            recheckSoon();
+            queryFollowers(now);
+        }
     }
 
     /** Whether the next event loop turn should start at once, to continue reading a chunk. */

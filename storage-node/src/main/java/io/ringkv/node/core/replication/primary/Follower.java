@@ -34,6 +34,7 @@ public final class Follower {
     private final int index;
     private final Peer peer;
     private final List<Follower> outOfSync;
+    private @Nullable GroupFollower inGroup;
     private boolean inOutOfSyncList;
     private State state = State.OUT_OF_SYNC;
     private long validFrom = Long.MAX_VALUE;
@@ -60,7 +61,38 @@ public final class Follower {
         this.index = index;
         this.peer = peer;
         this.outOfSync = followersOutOfSync.of(peer);
+        GroupRole group = role.group();
+        this.inGroup = group == null ? null : group.add(this);
         addToOutOfSyncList();
+    }
+
+    void leaveGroup() {
+        inGroup = null;
+        countMatch();
+    }
+
+    boolean mayCatchUp() {
+        return inGroup == null || inGroup.allowsCatchUp();
+    }
+
+    /** Whether the replica gets the records of all slots of the consistency group. */
+    public boolean followsGroup() {
+        return inGroup != null && inGroup.getsAllRecords();
+    }
+
+    /** Whether the replica is in sync, and in the consistency group also with all other slots. */
+    public boolean isComplete() {
+        return state == State.IN_SYNC && (inGroup == null || inGroup.counts());
+    }
+
+    private void enter(State next) {
+        boolean wasInSync = state == State.IN_SYNC;
+        state = next;
+        if (inGroup != null && wasInSync && next != State.IN_SYNC) {
+            inGroup.slotOutOfSync();
+        } else if (inGroup != null && !wasInSync && next == State.IN_SYNC) {
+            inGroup.slotInSync();
+        }
     }
 
     private void addToOutOfSyncList() {
@@ -118,7 +150,7 @@ public final class Follower {
     }
 
     void markQueried() {
-        state = State.REPORT_REQUESTED;
+        enter(State.REPORT_REQUESTED);
         timesQueried++;
     }
 
@@ -129,7 +161,7 @@ public final class Follower {
 
     /** Starts a slot transfer. Refusals from this stream position on concern that transfer. */
     void startTransferAt(long streamPosition, SlotTransfer newTransfer) {
-        state = State.COPYING;
+        enter(State.COPYING);
         sentFrom = streamPosition;
         validFrom = Long.MAX_VALUE;
         transfer = newTransfer;
@@ -160,7 +192,7 @@ public final class Follower {
      * there on.
      */
     void inSyncFrom(long streamPosition) {
-        state = State.IN_SYNC;
+        enter(State.IN_SYNC);
         timesSynced++;
         role.followerSynced(this);
         sentFrom = Math.min(sentFrom, streamPosition);
@@ -171,7 +203,7 @@ public final class Follower {
 
     /** Returns a number that changes whenever the replica gets in sync again; 0 while it is not in sync. */
     public int syncPeriod() {
-        return state == State.IN_SYNC ? timesSynced : 0;
+        return isComplete() ? timesSynced : 0;
     }
 
     /** Whether a refusal of this stream position still matters, because no later transfer has repaired the replica. */
@@ -199,7 +231,7 @@ public final class Follower {
 
     /** Stops sending to the replica, and queries it again at the given time. */
     public void outOfSync(long retryAtNanos) {
-        state = State.OUT_OF_SYNC;
+        enter(State.OUT_OF_SYNC);
         addToOutOfSyncList();
         validFrom = Long.MAX_VALUE;
         sentFrom = Long.MAX_VALUE;
@@ -242,7 +274,13 @@ public final class Follower {
             peer.syncs().markNeeded();
         }
         matchSequence = Math.max(matchSequence, sequence);
-        role.replicatedThrough(this, sequence);
+        countMatch();
+    }
+
+    void countMatch() {
+        if (inGroup == null || inGroup.counts()) {
+            role.replicatedThrough(this, matchSequence);
+        }
     }
 
     /** Whether the replica's data survives a power failure. A learner must first have fsynced its transfer. */

@@ -50,7 +50,7 @@ public final class FollowersOutOfSync {
     }
 
     private static boolean canQuery(Follower follower) {
-        return follower.role().hasRecoveredState() && follower.reachable();
+        return follower.role().hasRecoveredState() && follower.reachable() && follower.mayCatchUp();
     }
 
     /** Drops the followers of ended roles. */

@@ -42,6 +42,7 @@ public final class PrimaryRole extends WriteQuorum {
     private List<Follower> followers = List.of();
 
     private @Nullable StoredRequestIds storedIds;
+    private @Nullable GroupRole group;
     private Phase phase = Phase.PROMISES;
     private @Nullable SlotReport recovered;
     private boolean isOnDisk;
@@ -128,6 +129,15 @@ public final class PrimaryRole extends WriteQuorum {
 
     public long term() {
         return assignment.term();
+    }
+
+    /** Returns null unless the slot is part of the consistency group. */
+    public @Nullable GroupRole group() {
+        return group;
+    }
+
+    void group(@Nullable GroupRole newGroup) {
+        group = newGroup;
     }
 
     public Phase phase() {
@@ -233,7 +243,7 @@ public final class PrimaryRole extends WriteQuorum {
     public boolean majorityInSync() {
         int inSync = 1;
         for (Follower follower : followers) {
-            boolean counts = follower.isVoter() && follower.state() == Follower.State.IN_SYNC;
+            boolean counts = follower.isVoter() && follower.isComplete();
             inSync += counts ? 1 : 0;
         }
         return inSync >= majority();

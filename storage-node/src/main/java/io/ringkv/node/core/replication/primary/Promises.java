@@ -2,13 +2,18 @@ package io.ringkv.node.core.replication.primary;
 
 import io.ringkv.node.core.request.retry.SlotReplies;
 import io.ringkv.node.core.storage.slot.SlotReport;
+import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Majority;
+import io.ringkv.protocol.view.TermReplicaSet;
+import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The promises that replicas have made for one slot during term recovery, in the order of their arrival. There are few
@@ -60,12 +65,45 @@ public final class Promises {
         return indexOf(voter) >= 0;
     }
 
-    public boolean hasMajorityOf(List<Disk> replicaSet) {
+    /** Whether a term recovery may choose among these promises. */
+    public boolean areEnough(Assignment assignment, View view) {
+        return hasMajorityOfEveryReplicaSet(assignment)
+                && (!assignment.forced() || includeAll(assignment, view::isUp));
+    }
+
+    /**
+     * Whether all voters that match have promised, in every replica set. A forced term waits for all that are UP, because a majority of
+     * suspect stores may lack writes that the others have.
+     */
+    public boolean includeAll(Assignment assignment, Predicate<Disk> isNeeded) {
+        return Stream.concat(
+                        assignment.voters().stream(),
+                        assignment.priorReplicaSets().stream()
+                                .flatMap(prior -> prior.voters().stream()))
+                .filter(isNeeded)
+                .allMatch(this::has);
+    }
+
+    /**
+     * Sets older than the highest promised synced term are skipped. The replica in sync with that term has everything that its
+     * primary had recovered from a majority of each of them.
+     */
+    private boolean hasMajorityOfEveryReplicaSet(Assignment assignment) {
+        List<TermReplicaSet> priorSets = assignment.priorReplicaSets();
+        boolean enough = hasMajorityOf(assignment.voters());
+        for (int i = 0; enough && i < priorSets.size(); i++) {
+            TermReplicaSet prior = priorSets.get(i);
+            enough = prior.term() < newestSyncedTerm() || hasMajorityOf(prior.voters());
+        }
+        return enough;
+    }
+
+    private boolean hasMajorityOf(List<Disk> replicaSet) {
         return promises.size() >= Majority.of(replicaSet.size())
                 && Majority.of(replicaSet, this::has);
     }
 
-    public long newestSyncedTerm() {
+    private long newestSyncedTerm() {
         long newest = 0;
         for (int i = 0; i < promises.size(); i++) {
             newest = Math.max(newest, promises.get(i).report.syncedTerm());

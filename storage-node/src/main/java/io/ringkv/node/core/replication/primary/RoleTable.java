@@ -17,6 +17,7 @@ public final class RoleTable {
     private final BitSet written = new BitSet(SlotSet.SLOTS);
 
     private long writes;
+    private @Nullable GroupRole group;
 
     /** Returns null while another node is the slot's primary. */
     public @Nullable PrimaryRole of(int slot) {
@@ -32,6 +33,15 @@ public final class RoleTable {
             }
         }
         return slots;
+    }
+
+    /** Returns null unless this node is the primary of a consistency group. */
+    public @Nullable GroupRole group() {
+        return group;
+    }
+
+    public void group(@Nullable GroupRole newGroup) {
+        group = newGroup;
     }
 
     public void begin(PrimaryRole role) {

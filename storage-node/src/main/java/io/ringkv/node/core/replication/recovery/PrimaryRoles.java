@@ -1,5 +1,6 @@
 package io.ringkv.node.core.replication.recovery;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
@@ -9,6 +10,7 @@ import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.replication.primary.CatchUp;
 import io.ringkv.node.core.replication.primary.Follower;
 import io.ringkv.node.core.replication.primary.FollowersOutOfSync;
+import io.ringkv.node.core.replication.primary.GroupRole;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.scrub.ReadRepairQueue;
@@ -18,6 +20,7 @@ import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
+import io.ringkv.protocol.view.ConsistencyGroup;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.View;
 
@@ -26,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 /**
@@ -38,6 +42,7 @@ public final class PrimaryRoles implements DurableView.Listener, Peers.Listener,
     private final NodeConfig config;
     private final SlotTable slots;
     private final RoleTable table;
+    private final LongFunction<GroupRole> newGroupRole;
     private final Peers peers;
     private final OperationReplies replies;
     private final CatchUp catchUp;
@@ -58,6 +63,7 @@ public final class PrimaryRoles implements DurableView.Listener, Peers.Listener,
             NodeConfig config,
             SlotTable slots,
             RoleTable table,
+            LongFunction<GroupRole> newGroupRole,
             Peers peers,
             OperationReplies replies,
             CatchUp catchUp,
@@ -66,6 +72,7 @@ public final class PrimaryRoles implements DurableView.Listener, Peers.Listener,
         this.config = config;
         this.slots = slots;
         this.table = table;
+        this.newGroupRole = newGroupRole;
         this.peers = peers;
         this.replies = replies;
         this.catchUp = catchUp;
@@ -91,6 +98,8 @@ public final class PrimaryRoles implements DurableView.Listener, Peers.Listener,
     @Override
     public void adopted(long now, View before, View view) {
         replies.epoch(view.epoch());
+        GroupRole oldGroup = table.group();
+        table.group(groupRoleIn(view));
         int started = 0;
         int ended = 0;
         for (Slot slot : slots.of(view.changedSince(before))) {
@@ -108,6 +117,9 @@ public final class PrimaryRoles implements DurableView.Listener, Peers.Listener,
             }
             ended += termEnded ? 1 : 0;
         }
+        if (oldGroup != null && !view.group().exists()) {
+            oldGroup.dissolve();
+        }
         if (ended > 0) {
             roles.removeIf(PrimaryRole::hasEnded);
             followersOutOfSync.removeEnded();
@@ -116,6 +128,17 @@ public final class PrimaryRoles implements DurableView.Listener, Peers.Listener,
             journal.event("epoch " + view.epoch() + ": primary of " + roles.size() + " slots, "
                     + started + " terms start here, " + ended + " end");
         }
+    }
+
+    private @Nullable GroupRole groupRoleIn(View view) {
+        Assignment log = view.assignment(Slots.TRANSACTION_LOG);
+        if (log == null || !view.group().exists() || !isMine(log)) {
+            return null;
+        }
+        GroupRole current = table.group();
+        return current != null && current.term() == log.term()
+                ? current
+                : newGroupRole.apply(log.term());
     }
 
     private boolean isMine(Assignment assignment) {
@@ -130,6 +153,10 @@ public final class PrimaryRoles implements DurableView.Listener, Peers.Listener,
                 new PrimaryRole(table, slot, assignment, self, replies, config.rules(), markBusy);
         InvariantViolation.require(
                 role.inOwnReplicaSet(), "a primary is a voter of its own replica set");
+        GroupRole group = table.group();
+        if (group != null && ConsistencyGroup.SLOTS.contains(slot.number())) {
+            group.add(role);
+        }
         List<Follower> voters = new ArrayList<>();
         for (int i = 0; i < assignment.voters().size(); i++) {
             Disk voter = assignment.voters().get(i);
@@ -177,6 +204,10 @@ public final class PrimaryRoles implements DurableView.Listener, Peers.Listener,
 
     @Override
     public void lost(long now, Peer peer) {
+        GroupRole group = table.group();
+        if (group != null) {
+            group.lost(peer);
+        }
         markOutOfSync(now, follower -> follower.peer() == peer);
         if (recovery != null) {
             recovery.peerLost(peer);

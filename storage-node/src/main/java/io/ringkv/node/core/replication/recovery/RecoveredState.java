@@ -43,6 +43,20 @@ record RecoveredState(
                 : new RecoveredState(source, best, null, commonVersion(own, best, format));
     }
 
+    /** Returns the state of a given replica, which may be behind this node in this slot (rule S5). */
+    static RecoveredState of(
+            Disk source, SlotReport report, Promises promises, Disk self, int format) {
+        SlotReport own = promises.of(self);
+        if (source.equals(self)
+                || own != null && !own.transferring() && own.reached().equals(report.reached())) {
+            SlotReport local = own == null ? report : own;
+            return new RecoveredState(self, local, findConflicting(promises, local), null);
+        }
+        boolean isBehind = own != null && isAhead(report, own, true);
+        return new RecoveredState(
+                source, report, null, isBehind ? commonVersion(own, report, format) : null);
+    }
+
     private static boolean isAhead(SlotReport report, SlotReport best, boolean byTerm) {
         if (byTerm && report.syncedTerm() != best.syncedTerm()) {
             return report.syncedTerm() > best.syncedTerm();

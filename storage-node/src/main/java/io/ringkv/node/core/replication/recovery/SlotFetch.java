@@ -177,7 +177,9 @@ final class SlotFetch {
          */
         private void stage(TransferChunk chunk) {
             Slot slot = role.slot();
-            long term = Objects.requireNonNull(role.recovered()).syncedTerm();
+            // A partial replica of the consistency group may have a later term than its source.
+            long term = Math.max(
+                    slot.syncedTerm(), Objects.requireNonNull(role.recovered()).syncedTerm());
             if (!staged.add(slot, term, chunk, false)) {
                 finish(true, onFailure);
             } else if (chunk.last()) {

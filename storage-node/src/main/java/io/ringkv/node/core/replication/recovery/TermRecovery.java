@@ -8,9 +8,11 @@ import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.replication.primary.CatchUp;
 import io.ringkv.node.core.replication.primary.Follower;
+import io.ringkv.node.core.replication.primary.GroupRole;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.replica.GrantedLeases;
+import io.ringkv.node.core.replication.replica.ReplicaReports;
 import io.ringkv.node.core.request.retry.CacheUpdate;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.node.core.request.retry.SlotReplies;
@@ -21,6 +23,8 @@ import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.core.storage.transfer.StagedTransfers;
 import io.ringkv.node.core.storage.transfer.TransferInstaller;
 import io.ringkv.node.core.storage.transfer.TransferWriter;
+import io.ringkv.node.port.Journal;
+import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -28,8 +32,9 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.SlotTerms;
-import io.ringkv.protocol.view.TermReplicaSet;
 import io.ringkv.protocol.view.View;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -59,6 +64,7 @@ public final class TermRecovery implements StatsSource {
     private final DurableEffects durableEffects;
     private final ReplyCache replyCache;
     private final CatchUp catchUp;
+    private final Journal journal;
     private final SlotFetch fetch;
     private final Consumer<PrimaryRole> activated;
     private final List<PrimaryRole> recovering = new ArrayList<>();
@@ -74,6 +80,8 @@ public final class TermRecovery implements StatsSource {
     /** Whether a term may have become active, or a role may have ended. */
     private boolean changed;
 
+    private @Nullable GroupRecovery groupRecovery;
+
     public TermRecovery(
             NodeConfig config,
             RoleTable roles,
@@ -87,6 +95,7 @@ public final class TermRecovery implements StatsSource {
             DurableEffects durableEffects,
             ReplyCache replyCache,
             CatchUp catchUp,
+            Journal journal,
             Consumer<PrimaryRole> activated) {
         this.config = config;
         this.self = config.disk();
@@ -98,9 +107,16 @@ public final class TermRecovery implements StatsSource {
         this.durableEffects = durableEffects;
         this.replyCache = replyCache;
         this.catchUp = catchUp;
+        this.journal = journal;
         this.activated = activated;
         this.fetch = new SlotFetch(
-                peers, writer, staged, installer, this::recovered, this::startOver, config.rules());
+                peers,
+                writer,
+                staged,
+                installer,
+                role -> fetched(role, true),
+                role -> fetched(role, false),
+                config.rules());
         installer.whenFinished(this::recheck);
     }
 
@@ -111,7 +127,7 @@ public final class TermRecovery implements StatsSource {
         // interval.
         requestedAt.clear();
         peersWithAllPromises.clear();
-        if (!config.rules().isEnabled(Rule.T1)) {
+        if (!config.rules().isEnabled(Rule.T1) && role.group() == null) {
             recovered(role);
             return;
         }
@@ -153,59 +169,51 @@ public final class TermRecovery implements StatsSource {
      * promise anything to itself either. Without its own promise, the choice would ignore the content of its disk.
      */
     private void chooseIfEnough(PrimaryRole role) {
-        if (!leases.mustHoldBackPromises()
-                && hasMajorityOfEveryReplicaSet(role)
-                && hasAllPromisesIfForced(role)) {
-            choose(role);
-        }
-    }
-
-    /**
-     * In a forced term, suspect stores (which may have lost recent writes) count. A majority of such stores may lack
-     * writes that the others have. The primary therefore waits for the promise of every voter that the coordinator
-     * reports as UP.
-     */
-    private boolean hasAllPromisesIfForced(PrimaryRole role) {
         View view = views.view();
-        Assignment current = view.assignment(role.slot().number());
-        if (current == null || !current.forced()) {
-            return true;
+        // A term can stop being forced, so the role's own assignment may be outdated.
+        Assignment current = Objects.requireNonNull(view.assignment(role.slotNumber()));
+        if (groupDecidingFor(role) == null
+                && !leases.mustHoldBackPromises()
+                && role.promises().areEnough(current, view)) {
+            obtain(
+                    role,
+                    RecoveredState.among(
+                            role.promises(),
+                            self,
+                            role.slotNumber(),
+                            config.rules().isEnabled(Rule.T2),
+                            view.format()));
         }
-        return hasPromisesOfAllUpVoters(role, view, role.assignment().voters())
-                && role.assignment().priorReplicaSets().stream()
-                        .allMatch(replicaSet ->
-                                hasPromisesOfAllUpVoters(role, view, replicaSet.voters()));
     }
 
-    private static boolean hasPromisesOfAllUpVoters(
-            PrimaryRole role, View view, List<Disk> replicaSet) {
-        return replicaSet.stream()
-                .allMatch(voter -> !view.isUp(voter) || role.promises().has(voter));
-    }
-
-    /**
-     * Whether a majority of each replica set has promised. Sets older than the highest promised synced term are
-     * skipped. The replica in sync with that term has everything that its primary had recovered from a majority of each
-     * of them.
-     */
-    private static boolean hasMajorityOfEveryReplicaSet(PrimaryRole role) {
-        List<TermReplicaSet> priorSets = role.assignment().priorReplicaSets();
-        boolean enough = role.promises().hasMajorityOf(role.assignment().voters());
-        for (int i = 0; enough && i < priorSets.size(); i++) {
-            TermReplicaSet prior = priorSets.get(i);
-            enough = prior.term() < role.promises().newestSyncedTerm()
-                    || role.promises().hasMajorityOf(prior.voters());
+    private @Nullable GroupRecovery groupRecovery() {
+        GroupRole current = roles.group();
+        if (current == null) {
+            groupRecovery = null;
+        } else if (groupRecovery == null || !groupRecovery.isCurrentFor(current)) {
+            groupRecovery = new GroupRecovery(current, this, config, peers, journal);
         }
-        return enough;
+        return groupRecovery;
     }
 
-    private void choose(PrimaryRole role) {
-        RecoveredState recoveredState = RecoveredState.among(
-                role.promises(),
-                self,
-                role.slot().number(),
-                config.rules().isEnabled(Rule.T2),
-                views.view().format());
+    private @Nullable GroupRecovery groupDecidingFor(PrimaryRole role) {
+        GroupRecovery group = role.group() == null ? null : groupRecovery();
+        return group != null && group.decidesForSlots() ? group : null;
+    }
+
+    private void fetched(PrimaryRole role, boolean succeeded) {
+        GroupRecovery group = groupDecidingFor(role);
+        if (group != null) {
+            group.fetched(succeeded);
+        } else if (succeeded) {
+            recovered(role);
+        } else {
+            startOver(role);
+        }
+    }
+
+    /** Gets the chosen state onto this node. */
+    void obtain(PrimaryRole role, RecoveredState recoveredState) {
         role.recovered(recoveredState.report());
         boolean isLocal = recoveredState.source().equals(self);
         Disk conflicting = recoveredState.conflicting();
@@ -216,7 +224,7 @@ public final class TermRecovery implements StatsSource {
             role.phase(PrimaryRole.Phase.FETCHING);
             fetch.mergeFrom(role, conflicting);
         } else if (isLocal || recoveredState.report().sameContentAs(role.slot().report())) {
-            recovered(role);
+            fetched(role, true);
         } else {
             role.phase(PrimaryRole.Phase.FETCHING);
             fetch.start(role, recoveredState.source(), recoveredState.commonVersion());
@@ -224,7 +232,7 @@ public final class TermRecovery implements StatsSource {
     }
 
     /** Makes the recovered state, which this node now has, the initial state of this term. */
-    private void recovered(PrimaryRole role) {
+    void recovered(PrimaryRole role) {
         Slot slot = role.slot();
         replyCache.startTerm(
                 slot,
@@ -233,17 +241,26 @@ public final class TermRecovery implements StatsSource {
                 role.promises().replies());
         rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
         role.phase(PrimaryRole.Phase.SYNCING);
-        recovered.add(role);
         changed = true;
-        durableEffects.afterTurn(() -> storedLocally(role));
         durableEffects.afterSync(role::onDisk);
+        GroupRole group = role.group();
+        if (group == null) {
+            syncReplicas(role);
+        } else {
+            group.slotRecovered(this::storedLocally);
+        }
+        role.promises().clear();
+    }
+
+    private void syncReplicas(PrimaryRole role) {
+        recovered.add(role);
+        durableEffects.afterTurn(() -> storedLocally(role));
         for (Follower follower : role.followers()) {
             SlotReport report = role.promises().of(follower.voter());
             if (report != null) {
                 catchUp.decide(follower, report);
             }
         }
-        role.promises().clear();
     }
 
     private void storedLocally(PrimaryRole role) {
@@ -254,7 +271,8 @@ public final class TermRecovery implements StatsSource {
     }
 
     /** Collects promises again after a fetch has lost its source. */
-    private void startOver(PrimaryRole role) {
+    void startOver(PrimaryRole role) {
+        changed = true;
         role.phase(PrimaryRole.Phase.PROMISES);
         role.promises().clear();
         peersWithAllPromises.clear();
@@ -266,6 +284,9 @@ public final class TermRecovery implements StatsSource {
         requestedAt.remove(peer);
         peersWithAllPromises.remove(peer);
         Disk voter = peer.disk();
+        if (groupRecovery != null) {
+            groupRecovery.lost(voter);
+        }
         for (PrimaryRole role : recovering) {
             if (role.phase() == PrimaryRole.Phase.PROMISES) {
                 role.promises().remove(voter);
@@ -280,6 +301,10 @@ public final class TermRecovery implements StatsSource {
         }
         if (changed) {
             changed = false;
+            GroupRecovery group = groupRecovery();
+            if (group != null && !leases.mustHoldBackPromises()) {
+                group.chooseIfEnough(views.view());
+            }
             recovering.removeIf(this::activateIfSynced);
         }
         requestPromises(now);
@@ -382,6 +407,9 @@ public final class TermRecovery implements StatsSource {
     private final class PromiseHandler implements Peer.ReplyHandler {
         private final Disk voter;
 
+        /** A later attempt needs the reports of all its slots, which this request may not have named. */
+        private final @Nullable GroupRecovery attempt = groupRecovery();
+
         PromiseHandler(Disk voter) {
             this.voter = voter;
         }
@@ -393,12 +421,20 @@ public final class TermRecovery implements StatsSource {
                 return;
             }
             long term = reply.longField("epoch", 0);
-            reply.items()
-                    .forEach(item ->
-                            addReplies(CacheUpdate.decode(Objects.requireNonNull(item.block()))));
-            for (SlotReport report : SlotReport.decode(block)) {
+            List<SlotReport> reports = SlotReport.decode(block);
+            for (Item item : reply.items()) {
+                byte[] content = Objects.requireNonNull(item.block());
+                if (!item.word(0).equals(ReplicaReports.GROUP_ITEM)) {
+                    addReplies(CacheUpdate.decode(content));
+                } else if (attempt != null && attempt == groupRecovery()) {
+                    attempt.promised(voter, SlotReport.decode(content).get(0), reports);
+                }
+            }
+            for (SlotReport report : reports) {
                 PrimaryRole role = roles.of(report.slot());
-                if (role != null && role.term() <= term) {
+                if (role != null
+                        && role.term() <= term
+                        && (role.group() == null || attempt == groupRecovery())) {
                     promised(role, voter, report);
                 }
             }

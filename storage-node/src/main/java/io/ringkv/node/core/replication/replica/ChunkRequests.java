@@ -63,6 +63,7 @@ public final class ChunkRequests {
     private final TransferReader reader;
     private final Differences differences;
     private final Fence fence;
+    private final GroupReplica group;
     private final Network network;
     private final Deque<PendingChunk> pending = new ArrayDeque<>();
     private final Map<Fetch, Remainder> remainders = new LinkedHashMap<>();
@@ -75,12 +76,14 @@ public final class ChunkRequests {
             TransferReader reader,
             Differences differences,
             Fence fence,
+            GroupReplica group,
             Network network) {
         this.slots = slots;
         this.writer = writer;
         this.reader = reader;
         this.differences = differences;
         this.fence = fence;
+        this.group = group;
         this.network = network;
     }
 
@@ -153,7 +156,7 @@ public final class ChunkRequests {
 
     private boolean isValid(InboundPeer from, Slot slot, long term) {
         return fence.isCurrent(from, slot.number(), term)
-                && !slot.suspect()
+                && (!slot.suspect() || group.isCompleteIn(slot.number()))
                 && !slot.isInstalling();
     }
 

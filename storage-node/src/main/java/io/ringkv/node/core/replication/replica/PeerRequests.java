@@ -18,6 +18,7 @@ public final class PeerRequests {
     private final ReplicaStream stream;
     private final ReplicaReports reports;
     private final ReplyCache replyCache;
+    private final GroupReplica group;
     private final ChunkRequests chunks;
 
     public PeerRequests(
@@ -26,12 +27,14 @@ public final class PeerRequests {
             ReplicaStream stream,
             ReplicaReports reports,
             ReplyCache replyCache,
+            GroupReplica group,
             ChunkRequests chunks) {
         this.network = network;
         this.handshakes = handshakes;
         this.stream = stream;
         this.reports = reports;
         this.replyCache = replyCache;
+        this.group = group;
         this.chunks = chunks;
     }
 
@@ -50,6 +53,7 @@ public final class PeerRequests {
                     replyCache.apply(CacheUpdate.decode(heldReplies));
                 }
             }
+            case SYNC_GROUP -> group.handle(from, sequence, request);
             case CONFIRM -> reports.confirm(now, from, sequence, request);
             case TAKE_OVER -> reports.promise(now, from, sequence, request);
             case DIGEST -> reports.digest(from, sequence, request);

@@ -28,9 +28,13 @@ import java.util.List;
  * state of its own. A replica gives it only for the term in its adopted, durable view.
  */
 public final class ReplicaReports {
+    /** The item of a promise that reports on the consistency group. */
+    public static final String GROUP_ITEM = "GROUP";
+
     private final SlotTable slots;
     private final ReplyCache replyCache;
     private final Fence fence;
+    private final GroupReplica group;
     private final GrantedLeases leases;
     private final DurableView views;
     private final RowDigests rowDigests;
@@ -43,6 +47,7 @@ public final class ReplicaReports {
             SlotTable slots,
             ReplyCache replyCache,
             Fence fence,
+            GroupReplica group,
             GrantedLeases leases,
             DurableView views,
             RowDigests rowDigests,
@@ -53,6 +58,7 @@ public final class ReplicaReports {
         this.slots = slots;
         this.replyCache = replyCache;
         this.fence = fence;
+        this.group = group;
         this.leases = leases;
         this.views = views;
         this.rowDigests = rowDigests;
@@ -104,6 +110,10 @@ public final class ReplicaReports {
                     reports.stream().map(each -> slots.get(each.slot())).toList();
             reply = reply.withItem(
                     Item.of("REPLIES").withBlock(replyCache.copyOf(promised).encode()));
+        }
+        if (withReplies && reports.stream().anyMatch(each -> group.contains(each.slot()))) {
+            reply = reply.withItem(
+                    Item.of(GROUP_ITEM).withBlock(SlotReport.encode(List.of(group.report()))));
         }
         Reply report = reply.withBlock(SlotReport.encode(reports));
         durableEffects.afterTurn(() -> network.sendReply(from.connection(), sequence, report));

@@ -29,6 +29,7 @@ import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;
+import io.ringkv.protocol.view.ConsistencyGroup;
 
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +55,7 @@ public final class ReplicaStream implements StatsSource {
     private final TransferInstaller installer;
     private final ReplyCache replyCache;
     private final Fence fence;
+    private final GroupReplica group;
     private final DurableEffects durableEffects;
     private final StoreCapacity capacity;
     private final Network network;
@@ -73,6 +75,7 @@ public final class ReplicaStream implements StatsSource {
             TransferInstaller installer,
             ReplyCache replyCache,
             Fence fence,
+            GroupReplica group,
             DurableEffects durableEffects,
             StoreCapacity capacity,
             Network network,
@@ -84,6 +87,7 @@ public final class ReplicaStream implements StatsSource {
         this.installer = installer;
         this.replyCache = replyCache;
         this.fence = fence;
+        this.group = group;
         this.durableEffects = durableEffects;
         this.capacity = capacity;
         this.network = network;
@@ -125,6 +129,7 @@ public final class ReplicaStream implements StatsSource {
             ReplicatedRecord first = records.get(i);
             int end = rules.isEnabled(Rule.G1) ? endOfOperation(records, i) : i + 1;
             if (!tryApply(from, records.subList(i, end))) {
+                group.refused(from, first.slot(), first.term());
                 refusals.add(refuse(first.slot(), first.term(), from.nextPosition() + i));
             }
             i = end;
@@ -154,6 +159,7 @@ public final class ReplicaStream implements StatsSource {
         ReplicatedRecord[] records = new ReplicatedRecord[received.size()];
         long bytes = 0;
         boolean hasDeltas = false;
+        boolean spansSlots = false;
         for (int i = 0; i < records.length; i++) {
             ReplicatedRecord record = resolve(received.get(i));
             if (record == null) {
@@ -162,25 +168,34 @@ public final class ReplicaStream implements StatsSource {
             records[i] = record;
             bytes += permanentBytes(record);
             hasDeltas |= received.get(i).delta() != null;
-            if (record.slot() != records[0].slot()
-                    || record.term() != records[0].term()
-                    || record.row().sequence() != records[0].row().sequence() + i) {
+            spansSlots |= record.slot() != records[0].slot();
+            if (i > 0 && !canFollow(records[i - 1], record)) {
                 throw new IllegalArgumentException(
                         "the records of one operation are not consecutive");
             }
         }
-        if (!accepts(from, records[0], bytes)) {
+        int firstSlot = records[0].slot();
+        if (!group.accepts(firstSlot, spansSlots) || !accepts(from, records[0], bytes)) {
             return false;
         }
+        group.applying(firstSlot);
         for (ReplicatedRecord record : records) {
             apply(slots.get(record.slot()), record);
         }
+        group.applied(firstSlot, records.length);
         applied += records.length;
         if (hasDeltas) {
             // The size of the message does not bound the rows that its deltas produce.
             rows.flushIfLarge();
         }
         return true;
+    }
+
+    private static boolean canFollow(ReplicatedRecord previous, ReplicatedRecord record) {
+        return record.term() == previous.term()
+                && (record.slot() == previous.slot()
+                        ? record.row().sequence() == previous.row().sequence() + 1
+                        : ConsistencyGroup.SLOTS.contains(record.slot()));
     }
 
     /** Returns the record with its row; null if this replica lacks the row that its delta applies to. */
@@ -208,7 +223,7 @@ public final class ReplicaStream implements StatsSource {
     }
 
     /** Deletes count as 0 bytes, since a purge removes their tombstones. */
-    private static int permanentBytes(ReplicatedRecord record) {
+    private int permanentBytes(ReplicatedRecord record) {
         Row row = record.row();
         if (PageKeys.isGroupIntent(record.key())) {
             // A refusal would leave the group undecided. Our acknowledgement stops further groups.
@@ -227,6 +242,14 @@ public final class ReplicaStream implements StatsSource {
                     : Math.max(0, row.length() - record.replacedBytes());
         }
         StoredRequestId id = record.storedId();
+        if (row.isNote()
+                && id != null
+                && id.bytes() <= SMALL_INTENT_BYTES
+                && group.contains(record.slot())) {
+            // Refusing the reply to a delete or a pop would stop all slots of the consistency
+            // group.
+            return 0;
+        }
         boolean storesResult = row.isNote() && id != null && id.result() != RequestResult.DELETED;
         return row.isPut() || storesResult ? record.key().length + row.bytes().length : 0;
     }
@@ -302,6 +325,7 @@ public final class ReplicaStream implements StatsSource {
                 || slot.syncedTerm() > bumped.syncedTerm()) {
             return false;
         }
+        group.bumping(bumped);
         markSynced(slot, bumped.syncedTerm(), bumped.position());
         return true;
     }
@@ -310,6 +334,7 @@ public final class ReplicaStream implements StatsSource {
         if (slot.syncedTerm() > term || slot.isInstalling() || writer.recounts().isRunning(slot)) {
             return false;
         }
+        group.changing(slot.number());
         boolean isContinued = StagedTransfers.CONTINUED_MODE.equals(mode);
         if (isContinued
                 || StagedTransfers.MODE.equals(mode)

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntPredicate;
 
 /**
  * The replies to the requests that their clients' nodes may still retry. The cache is in memory only, and is a part of each
@@ -29,6 +30,12 @@ import java.util.Objects;
  * cannot tell whether a request has been applied, it says so (rule R2).
  */
 public final class ReplyCache {
+
+    /** Takes the replies that must be replicated atomically with a write. */
+    @FunctionalInterface
+    public interface Replicated {
+        void addReply(int slot, CachedReply reply);
+    }
 
     /** The most replies in one entry of a log, or in one update. */
     public static final int MESSAGE_BYTES_MAX = 32 << 20;
@@ -98,10 +105,9 @@ public final class ReplyCache {
      *
      * @param isInGroup whether the pipeline spans the slots of the consistency group. Each reply is kept under its own slot, where
      *     its retry goes (rule O5)
-     * @param replicated gets what the write's log entry must carry
      */
     public void addLogged(
-            Attempt write, int slot, boolean isInGroup, Reply reply, List<CachedReply> replicated) {
+            Attempt write, int slot, boolean isInGroup, Reply reply, Replicated replicated) {
         SessionReplies session = use(write.session());
         long spaceBytes = MESSAGE_BYTES_MAX - reply.blockBytes();
         boolean isKept = reply.blockBytes() <= MemoryBudget.SMALL_BYTES
@@ -118,12 +124,20 @@ public final class ReplyCache {
                         earlier.number(),
                         ownSlot,
                         fits ? Objects.requireNonNull(earlier.unlogged()) : OVERTAKEN);
-                if (ownSlot == slot) {
-                    replicated.add(cached);
-                }
+                replicated.addReply(ownSlot, cached);
             }
         }
-        replicated.add(log(write, write.number(), slot, isKept ? reply : NOT_KEPT));
+        replicated.addReply(slot, log(write, write.number(), slot, isKept ? reply : NOT_KEPT));
+    }
+
+    /** Whether all slots match under which a write in the consistency group would log earlier replies. */
+    public boolean allUnloggedBefore(Attempt write, IntPredicate slotMatches) {
+        for (SessionReplies.Entry earlier : use(write.session()).unloggedBefore(write, 0, true)) {
+            if (!slotMatches.test(slotOf(earlier.state()))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private CachedReply log(Attempt write, long number, int slot, Reply reply) {

@@ -250,10 +250,6 @@ public final class WaitQueues implements WaiterGate {
         return byKey.size();
     }
 
-    public boolean hasWaiters(Key key) {
-        return byKey.containsKey(key);
-    }
-
     public void cancel(long connection, long id) {
         Entry entry = entries.remove(new WaiterId(connection, id));
         if (entry == null) {

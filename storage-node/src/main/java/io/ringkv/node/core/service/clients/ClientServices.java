@@ -112,7 +112,7 @@ public final class ClientServices implements StatsSource {
         replies.filterScriptReplies(caches::trackScripts);
         replies.onBatchExecuted(this::executed);
         requests.writes.commands.admitWaitersWith(waitQueues);
-        requests.writes.log.onKeyChanged(this::keyChanged, this::isWatched);
+        requests.writes.log.onKeyChanged(this::keyChanged);
         requests.writes.internal.onFlush(flushed -> allKeysChanged());
         broker.subscribers().invalidateWith(caches::send);
         peers.listen(broker);
@@ -126,12 +126,6 @@ public final class ClientServices implements StatsSource {
 
     private void invalidateLocal(Push push) {
         caches.invalidate(push);
-    }
-
-    private boolean isWatched(Key key) {
-        return waitQueues.hasWaiters(key)
-                || trackedKeys.isTracked(key)
-                || broker.table().count(Topic.Kind.KEY_PREFIX) > 0;
     }
 
     private void keyChanged(PrimaryRole role, Key key, Row row, long writer) {

@@ -123,10 +123,6 @@ public final class TrackedKeys {
         }
     }
 
-    boolean isTracked(Key key) {
-        return byKey.containsKey(key);
-    }
-
     /** @param writer the id of a client that is not told, and so keeps the key tracked; 0 for none */
     public void keyChanged(Key key, long writer) {
         Readers readers = byKey.isEmpty() ? null : byKey.get(key);

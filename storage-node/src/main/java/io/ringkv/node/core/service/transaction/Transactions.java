@@ -82,16 +82,10 @@ public final class Transactions implements StatsSource {
                         config,
                         log,
                         locks,
-                        participant,
                         participants,
                         new RowFetcher(participants, requests.writes.requestIds),
                         new OnePhaseCommit(
-                                views,
-                                roles,
-                                rows,
-                                requests.writes.internal,
-                                durableEffects,
-                                participant),
+                                views, roles, requests.writes, durableEffects, participant),
                         scans,
                         requests.writes.background,
                         ports.memory(),
@@ -138,12 +132,12 @@ public final class Transactions implements StatsSource {
     /** Call this method before the roles serve any request. */
     public void startServing(long now, List<PrimaryRole> roles) {
         locks.recover(now, roles);
-        manager.viewAdopted();
+        manager.recheck();
     }
 
     public void viewAdopted() {
         locks.viewAdopted();
-        manager.viewAdopted();
+        manager.recheck();
     }
 
     public void abandon(long connection) {

@@ -302,7 +302,7 @@ public final class Rows {
 
     /** @param addition runs before each batch is written, and may add rows that must be stored atomically with it */
     public void beforeWriting(Consumer<StoreBatch> addition) {
-        beforeWriting = addition;
+        beforeWriting = beforeWriting.andThen(addition);
     }
 
     /** Adds a slot's metadata to this turn's batch. */

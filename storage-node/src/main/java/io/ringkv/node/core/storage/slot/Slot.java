@@ -44,6 +44,7 @@ public final class Slot {
     private long repliesSince = NO_REPLIES;
     private int repliesGeneration;
     private boolean suspect;
+    private boolean staysSuspect;
     private boolean hasRefusedWrites;
     private long digest;
     private long bytes;
@@ -273,7 +274,12 @@ public final class Slot {
      * Whether the slot may lack its newest writes. It is then excluded from quorums until a primary brings it in sync.
      */
     public boolean suspect() {
-        return suspect;
+        return suspect || staysSuspect;
+    }
+
+    void keepSuspect(boolean keeps) {
+        staysSuspect = keeps;
+        changes.metadataChanged(number);
     }
 
     public void markSuspect() {
@@ -284,6 +290,7 @@ public final class Slot {
     /** Counts this slot for quorums although it may lack writes, because too few trustworthy replicas are left. */
     public void acceptSuspect() {
         suspect = false;
+        staysSuspect = false;
         changes.metadataChanged(number);
     }
 
@@ -393,7 +400,7 @@ public final class Slot {
     }
 
     public SlotReport report() {
-        return new SlotReport(number, syncedTerm, position, transferring, suspect, digest);
+        return new SlotReport(number, syncedTerm, position, transferring, suspect(), digest);
     }
 
     /** Returns everything that {@link #encodeMetadata} leaves out. */

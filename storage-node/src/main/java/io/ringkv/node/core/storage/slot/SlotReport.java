@@ -1,6 +1,7 @@
 package io.ringkv.node.core.storage.slot;
 
 import io.ringkv.protocol.record.Bytes;
+import io.ringkv.protocol.record.Version;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,10 @@ public record SlotReport(
         boolean suspect,
         long digest) {
     private static final int BYTES = 2 + 8 + 8 + 1 + 8;
+
+    public Version reached() {
+        return new Version(syncedTerm, position);
+    }
 
     public static byte[] encode(List<SlotReport> reports) {
         byte[] block = new byte[reports.size() * BYTES];

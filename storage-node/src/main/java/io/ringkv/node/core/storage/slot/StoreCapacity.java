@@ -48,6 +48,7 @@ public final class StoreCapacity {
 
     private boolean nothingEvictable;
     private boolean full;
+    private boolean isDiskFull;
     private boolean isDiskExhausted;
     private long coldestIdleMs;
 
@@ -75,6 +76,10 @@ public final class StoreCapacity {
         double values = 2.0 * config.bounds().limits().valueBytesMax();
         evictionLagMax =
                 MILLION / EVICTION_LAG_DIVISOR + (long) (values / limit.bytesMax() * MILLION);
+    }
+
+    public void diskFull(boolean isFull) {
+        isDiskFull = isFull;
     }
 
     public void diskExhausted(boolean isExhausted) {
@@ -140,7 +145,9 @@ public final class StoreCapacity {
     public Reply withOverLimit(Reply reply) {
         long overLimit = overLimit();
         Reply result = coldestIdleMs == 0 ? reply : reply.with(IDLE_FIELD, coldestIdleMs);
-        result = hasSpaceFor(reserveBytes / 2) ? result : result.with(EXHAUSTED_FIELD, 1);
+        result = !isDiskFull && hasSpaceFor(reserveBytes / 2)
+                ? result
+                : result.with(EXHAUSTED_FIELD, 1);
         return overLimit == 0 ? result : result.with(OVER_LIMIT_FIELD, overLimit);
     }
 

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -37,7 +36,7 @@ class ReplyCacheTest {
         final ReplyCache cache = new ReplyCache(slots, Rules.ALL, memory);
 
         void write(long number) {
-            cache.addLogged(attempt(number), SLOT, false, REPLY, new ArrayList<>());
+            cache.addLogged(attempt(number), SLOT, false, REPLY, (any, reply) -> {});
         }
 
         @Nullable

@@ -4,6 +4,7 @@ import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.buffer.PageWrite;
 import io.ringkv.node.core.execution.write.SlotChanges;
+import io.ringkv.node.core.replication.primary.LogEnd;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.service.transaction.participant.DurableWrites;
 import io.ringkv.node.core.service.transaction.wire.BatchOutcome;
@@ -13,7 +14,6 @@ import io.ringkv.node.core.service.transaction.wire.Wire;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Commits a batch alone, in one phase or in two, publishes its messages, and unlocks its slots.
+ * Commits a batch in one phase or in two, publishes its messages, and unlocks its slots.
  * If it aborts, it takes the replies from the transactions.
  */
 final class BatchCommit {
@@ -38,7 +38,7 @@ final class BatchCommit {
         PREPARING,
         /** The log stores the decision. */
         DECIDING,
-        /** This node stores the changes of a one-phase commit. */
+        /** The replicas store the changes of a one-phase commit. */
         STORING,
         PUBLISHING,
         /** The slots are unlocked. */
@@ -70,7 +70,11 @@ final class BatchCommit {
     private DurableWrites.@Nullable Wait decision;
     private boolean isLocal = true;
     private boolean writes;
-    private boolean isStoring;
+
+    /** Set by a one-phase commit. */
+    private @Nullable LogEnd written;
+
+    private boolean allowsNextBatch;
     private boolean isDelivered;
 
     BatchCommit(
@@ -109,8 +113,7 @@ final class BatchCommit {
         long bytes = 0;
         for (LockedSlot slot : used) {
             rows += Math.max(1, slot.changes.rows().size());
-            bytes +=
-                    slot.changes.rows().values().stream().mapToLong(Row::length).sum();
+            bytes += slot.changes.bytes();
             if (slot.staging != null || rows > rowsPerTurn() || bytes > 16L * ROUND_BYTES) {
                 return true;
             }
@@ -127,7 +130,25 @@ final class BatchCommit {
     }
 
     boolean hasEnded() {
-        return phase == Phase.ENDED && !isStoring;
+        return phase == Phase.ENDED && !isStoring();
+    }
+
+    private boolean isStoring() {
+        return written != null && !isStored(written) && !written.role().hasEnded();
+    }
+
+    private static boolean isStored(LogEnd end) {
+        return end.role().committed() >= end.sequence();
+    }
+
+    /** Whether the term has ended before the replicas had a one-phase commit. The next primary has all of it or nothing. */
+    boolean isInDoubt() {
+        return written != null && !isStored(written) && written.role().hasEnded();
+    }
+
+    /** Whether the batch only waits for its replicas, which get the next one after it. */
+    boolean allowsNextBatch() {
+        return allowsNextBatch;
     }
 
     /** A power cut before the decision is on disk loses a batch as a whole, so a local one replies as other writes do. */
@@ -141,15 +162,18 @@ final class BatchCommit {
             case PREPARING -> services.participants().isIdle();
             case DECIDING -> Objects.requireNonNull(decision).isDurable();
             case STORING ->
-                !isStoring
-                        && used.stream()
-                                .allMatch(slot -> services.messages().areDelivered(slot.number));
+                isInDoubt()
+                        || !isStoring()
+                                && used.stream()
+                                        .allMatch(slot ->
+                                                services.messages().areDelivered(slot.number));
             case PUBLISHING -> isDelivered;
             case ENDED -> false;
         };
     }
 
-    void advance(long now) {
+    /** @param followsOthers whether earlier batches still wait for their replicas */
+    void advance(long now, boolean followsOthers) {
         if (logRole.hasEnded() && !isDecided()) {
             abort(now);
         } else if (logRole.hasEnded() && phase == Phase.DECIDING) {
@@ -161,7 +185,7 @@ final class BatchCommit {
                 isReady();
                 services.participants().collect(now)) {
             switch (phase) {
-                case NEW -> start(now);
+                case NEW -> start(now, followsOthers);
                 case PREPARING -> {
                     if (refused.isEmpty() && !unprepared.isEmpty()) {
                         prepare(now);
@@ -169,26 +193,50 @@ final class BatchCommit {
                         decide(now);
                     }
                 }
-                case DECIDING, STORING -> publish();
+                case DECIDING -> publish();
+                case STORING -> {
+                    if (isInDoubt()) {
+                        services.messages().reportGap(slots.messages);
+                        unlock(now, BatchOutcome.COMMITTED);
+                    } else {
+                        publish();
+                    }
+                }
                 default -> unlock(now, BatchOutcome.COMMITTED);
             }
         }
     }
 
-    private void start(long now) {
-        if (!isLocal || !services.onePhase().isPossible(now, slots.batch, used)) {
+    /** Only the consistency group orders a batch after those that are not committed yet. */
+    private void start(long now, boolean followsOthers) {
+        OnePhaseCommit onePhase = services.onePhase();
+        boolean isInGroup = onePhase.isInGroup(used);
+        if (isLocal
+                && !used.isEmpty()
+                && (followsOthers ? isInGroup : writes)
+                && onePhase.isPossible(now, slots.batch, used)) {
+            commitInOnePhase(now);
+            allowsNextBatch = isInGroup && !publishes;
+        } else if (followsOthers) {
+            abort(now);
+        } else {
             prepare(now);
-            return;
         }
+    }
+
+    private void commitInOnePhase(long now) {
         if (publishes) {
             used.forEach(slot -> slot.changes.messages().clear());
-        } else if (services.config().durability() != Durability.FSYNC) {
+        } else if (services.config().durability() != Durability.FSYNC
+                && services.onePhase()
+                        .roleOf(used.iterator().next())
+                        .followers()
+                        .isEmpty()) {
             // The replies leave in this turn, so this node will not retry its own transactions.
             dropOwnRequestIds();
         }
-        isStoring = true;
         phase = Phase.STORING;
-        services.onePhase().write(used, () -> isStoring = false);
+        written = services.onePhase().write(used);
         if (!publishes) {
             unlock(now, BatchOutcome.COMMITTED);
         }

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.service.transaction.manager;
 
-import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.service.transaction.participant.DurableWrites;
 import io.ringkv.node.core.service.transaction.participant.TransactionLog;
@@ -19,19 +18,18 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Ends a {@link CommitGroup}: has its intents synced, commits the batches before the first that has lost one, and unlocks
- * the slots (rule X14). The next manager does the same for a group that it finds in the log.
+ * Ends a commit group that version 0.4.0 has left in the transaction log: has its intents synced, commits the batches before the
+ * first that has lost one, and unlocks the slots (rule X14).
  */
 final class GroupDecision {
     private final ManagerServices services;
     private final PrimaryRole logRole;
     private final TransactionLog.Group group;
-    private final Set<String> nodes;
+    private final Set<String> nodes = new LinkedHashSet<>();
     private final Set<Integer> unsynced = new LinkedHashSet<>();
 
     /** For each slot, the number of its last intent that is on the disks of a majority. */
@@ -41,29 +39,13 @@ final class GroupDecision {
     private int committed;
     private int queries;
     private boolean mayQuery = true;
-    private boolean isFinal;
-    private boolean hasEnded;
 
-    /** @param nodes the primaries that are known to have locks of the group */
-    GroupDecision(
-            ManagerServices services,
-            PrimaryRole logRole,
-            TransactionLog.Group group,
-            Set<String> nodes) {
+    GroupDecision(ManagerServices services, PrimaryRole logRole, TransactionLog.Group group) {
         this.services = services;
         this.logRole = logRole;
         this.group = group;
-        this.nodes = nodes;
+
         group.batches().forEach(unsynced::addAll);
-    }
-
-    boolean hasEnded() {
-        return hasEnded;
-    }
-
-    /** Returns the number of committed batches, or nothing if the decision is left to the next manager. */
-    OptionalInt committed() {
-        return isFinal ? OptionalInt.of(committed) : OptionalInt.empty();
     }
 
     /** Has the slots that were unavailable queried again. */
@@ -79,26 +61,29 @@ final class GroupDecision {
         return services.participants().hasReplies() || decision != null && decision.isDurable();
     }
 
-    void advance(long now) {
+    /** Returns whether the group has ended, or is left to the next manager. */
+    boolean advance(long now) {
         Participants participants = services.participants();
 
         if (logRole.hasEnded()) {
             participants.dropCalls();
-            hasEnded = true;
-        } else if (decision == null && participants.collect(now)) {
+            return true;
+        }
+        if (decision == null && participants.collect(now)) {
             if (unsynced.isEmpty()) {
-                committed = countCompleteBatches();
+                committed = countCompleteBatches(group.batches(), synced);
                 decision = services.log().decideGroup(logRole, group, committed);
             } else if (mayQuery) {
                 query(now);
             }
         } else if (decision != null && decision.isDurable()) {
             decision.abandon();
-            isFinal = true;
-            hasEnded = true;
+
             services.log().closeBatch();
             participants.sendOutcome(now, group.id(), new BatchOutcome(committed, false), nodes);
+            return true;
         }
+        return false;
     }
 
     private void query(long now) {
@@ -133,12 +118,11 @@ final class GroupDecision {
         }
     }
 
-    private int countCompleteBatches() {
+    static int countCompleteBatches(List<List<Integer>> batches, Map<Integer, Integer> synced) {
         int complete = 0;
-        for (List<Integer> slots : group.batches()) {
+        for (List<Integer> slots : batches) {
             for (int slot : slots) {
-                if (synced.getOrDefault(slot, 0) <= complete
-                        && logRole.rules().isEnabled(Rule.X14)) {
+                if (synced.getOrDefault(slot, 0) <= complete) {
                     return complete;
                 }
             }

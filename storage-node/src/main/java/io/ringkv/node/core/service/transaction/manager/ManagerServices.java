@@ -9,7 +9,6 @@ import io.ringkv.node.core.execution.script.Scripts;
 import io.ringkv.node.core.execution.write.BackgroundRunner;
 import io.ringkv.node.core.execution.write.UncommittedMessages;
 import io.ringkv.node.core.service.scan.Scans;
-import io.ringkv.node.core.service.transaction.participant.Participant;
 import io.ringkv.node.core.service.transaction.participant.SlotLocks;
 import io.ringkv.node.core.service.transaction.participant.TransactionLog;
 import io.ringkv.protocol.memory.MemoryAccount;
@@ -23,7 +22,7 @@ public record ManagerServices(
         NodeConfig config,
         TransactionLog log,
         SlotLocks locks,
-        Participant local,
+
         Participants participants,
         RowFetcher fetcher,
         OnePhaseCommit onePhase,

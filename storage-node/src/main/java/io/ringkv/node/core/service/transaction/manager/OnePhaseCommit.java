@@ -1,55 +1,83 @@
 package io.ringkv.node.core.service.transaction.manager;
 
 import io.ringkv.node.core.cluster.peer.DurableView;
-import io.ringkv.node.core.execution.write.InternalWrites;
+import io.ringkv.node.core.execution.write.WritePath;
+import io.ringkv.node.core.replication.primary.LogEnd;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.service.transaction.participant.Participant;
 import io.ringkv.node.core.storage.rows.DurableEffects;
-import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.record.Version;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 
 /**
- * Commits a batch whose slots exist only in this node's store. One batch of the store is atomic, so it needs neither intents
- * nor a decision (rule X12). With replicas, each slot would recover from a majority of its own.
+ * Commits a batch without intents or a decision. Its slots must be in the consistency group, or exist only in this node's
+ * store (rule X12). Other slots would each recover from a majority of their own.
  */
 public record OnePhaseCommit(
         DurableView views,
         RoleTable roles,
-        Rows rows,
-        InternalWrites writes,
+        WritePath writes,
         DurableEffects effects,
         Participant participant) {
+    /** Each replica gets the batch in one message. */
+    private static final long REPLICATED_BYTES_MAX = 4 << 20;
+
     boolean isPossible(long now, Version batch, Collection<LockedSlot> slots) {
+        boolean hasFollowers = false;
         for (LockedSlot slot : slots) {
             PrimaryRole role = roles.of(slot.number);
             if (role == null
-                    || !role.followers().isEmpty()
                     || !role.active()
                     || slot.state == null
                     || participant.lockIfUnchanged(now, slot.number, batch, slot.state.position())
                             == null) {
                 return false;
             }
+            hasFollowers |= !role.followers().isEmpty();
         }
-        return !views.isChanging();
+        if (isInGroup(slots)) {
+            return !hasFollowers
+                    || slots.stream().mapToLong(slot -> slot.changes.bytes()).sum()
+                            <= REPLICATED_BYTES_MAX;
+        }
+        return !hasFollowers && !views.isChanging();
     }
 
-    /** @param onStored runs once the changes, and all that the batch has read, are as durable as configured */
-    void write(Collection<LockedSlot> slots, Runnable onStored) {
-        rows.atomically(() -> {
+    boolean isInGroup(Collection<LockedSlot> slots) {
+        return views.hasConsistencyGroup()
+                && slots.stream().allMatch(slot -> views.view().group().contains(slot.number));
+    }
+
+    PrimaryRole roleOf(LockedSlot slot) {
+        return Objects.requireNonNull(roles.of(slot.number));
+    }
+
+    /** Returns a record whose commit implies that of the changes, and of all that the batch has read. */
+    LogEnd write(Collection<LockedSlot> slots) {
+        List<LogEnd> before =
+                slots.stream().map(slot -> LogEnd.of(roleOf(slot))).toList();
+        writes.log.atomically(() -> {
             for (LockedSlot slot : slots) {
                 if (!slot.changes.isEmpty()) {
-                    writes.commit(Objects.requireNonNull(roles.of(slot.number)), slot.changes);
-                    // A view may move this slot, with its half, to another disk.
-                    views.syncBeforeNextView(effects);
+                    writes.internal.commit(roleOf(slot), slot.changes);
                 }
             }
         });
-        writes.reportFlushes();
-        effects.afterTurn(onStored);
+        writes.internal.reportFlushes();
+        if (!isInGroup(slots)) {
+            // A view may move one slot, with its half, to another disk.
+            views.syncBeforeNextView(effects);
+        }
+        for (LogEnd end : before) {
+            if (end.role().lastSequence() > end.sequence()) {
+                return LogEnd.of(end.role());
+            }
+        }
+        writes.log.appendNote(before.get(0).role(), List.of());
+        return LogEnd.of(before.get(0).role());
     }
 }

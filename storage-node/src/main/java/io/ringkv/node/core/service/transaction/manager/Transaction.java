@@ -1,7 +1,6 @@
 package io.ringkv.node.core.service.transaction.manager;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.node.core.execution.buffer.ReplyVersions;
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.model.DataRequest;
@@ -71,8 +70,8 @@ public final class Transaction {
     private final Forwarded header;
     boolean isInBatch;
 
-    /** Whether its batch has joined the commit group, and waits for the replicas. */
-    boolean isInGroup;
+    /** Whether its batch only waits for the replicas. */
+    boolean isCommitting;
 
     /** What it needed when it last ran out of memory. */
     long wantedBytes;
@@ -154,11 +153,6 @@ public final class Transaction {
 
     void retryLater(long now) {
         notBefore = now + RETRY_NANOS;
-    }
-
-    /** Whether it must not read the intents of a commit group, whose rows have no versions yet and cannot be scanned. */
-    boolean mustAwaitGroup() {
-        return isLong || ReplyVersions.areUsedBy(request.action());
     }
 
     /** Whether it is one of the commands that relaxed splits by slot, other than {@code MGET}. */

@@ -13,27 +13,25 @@ import java.util.List;
 final class TransactionBatch {
     private final ManagerServices services;
     private final PrimaryRole logRole;
-    private final CommitGroup group;
+
     private final List<Transaction> transactions;
     private final LockedSlots slots;
     private final Evaluator evaluator;
     private final Evaluation evaluation;
     private @Nullable BatchCommit commit;
-    private boolean isTakenByGroup;
 
     /** @param transactions short ones, or a single long one */
     TransactionBatch(
             long now,
             ManagerServices services,
             PrimaryRole logRole,
-            CommitGroup group,
             List<Transaction> transactions) {
         this.services = services;
         this.logRole = logRole;
-        this.group = group;
+
         this.transactions = transactions;
         this.slots = new LockedSlots(
-                group.id(),
+                services.log().openBatch(),
                 services.config().bounds(),
                 services.views().view().format(),
                 services.memory());
@@ -68,13 +66,13 @@ final class TransactionBatch {
         return commit != null && commit.isDecided();
     }
 
-    /** Whether the replies are final, except those that the group has taken. The transactions without one wait for another batch. */
+    /** Whether the replies are final. The transactions without one wait for another batch. */
     boolean canReply() {
-        return isTakenByGroup || commit != null && commit.canReply();
+        return commit != null && commit.canReply();
     }
 
     boolean hasEnded() {
-        return isTakenByGroup || commit != null && commit.hasEnded();
+        return commit != null && commit.hasEnded();
     }
 
     /** Whether {@link #advance} can go on at once. */
@@ -83,18 +81,30 @@ final class TransactionBatch {
                 || (commit == null ? evaluation.isReady() : commit.isReady());
     }
 
-    /** Takes the steps that wait for nothing. */
-    void advance(long now) {
-        if (commit == null && !isTakenByGroup && evaluation.advance(now)) {
+    /**
+     * Takes the steps that wait for nothing.
+     *
+     * @param followsOthers whether earlier batches still wait for their replicas
+     */
+    void advance(long now, boolean followsOthers) {
+        if (commit == null && evaluation.advance(now)) {
             services.participants().queueForBusySlots(transactions);
-            isTakenByGroup = group.tryTake(now, slots, evaluation.evaluated());
-            commit = isTakenByGroup
-                    ? null
-                    : new BatchCommit(services, logRole, slots, evaluation.evaluated());
+            commit = new BatchCommit(services, logRole, slots, evaluation.evaluated());
         }
         if (commit != null) {
-            commit.advance(now);
+            commit.advance(now, followsOthers);
         }
+    }
+
+    /** Whether the next batch may start. A transaction that has to run again must not be overtaken. */
+    boolean allowsNextBatch() {
+        return commit != null
+                && commit.allowsNextBatch()
+                && transactions.stream().allMatch(each -> each.reply != null);
+    }
+
+    boolean isInDoubt() {
+        return commit != null && commit.isInDoubt();
     }
 
     /** Call this method once the batch has ended. */
@@ -103,7 +113,8 @@ final class TransactionBatch {
         slots.release();
         evaluator.release();
         for (Transaction each : transactions) {
-            each.isInBatch = each.isInGroup;
+            each.isInBatch = false;
+            each.isCommitting = false;
             each.slots = List.of();
             if (services.views().hasConsistencyGroup()) {
                 services.groupScripts()

@@ -13,7 +13,9 @@ import io.ringkv.protocol.view.Majority;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -32,6 +34,9 @@ public final class TransactionManager implements StatsSource {
 
     private static final int BATCH_TRANSACTIONS_MAX = 256;
     private static final int BATCH_KEYS_MAX = 1_024;
+
+    /** With more batches in flight, concurrent clients would share fewer of them. */
+    private static final int COMMITTING_MAX = 3;
 
     private static final Reply NOT_MANAGER =
             Reply.error(ErrorCode.NOT_PRIMARY, "another node is the transaction manager");
@@ -60,11 +65,11 @@ public final class TransactionManager implements StatsSource {
 
     private @Nullable TransactionBatch batch;
 
-    /** The group of the open batch, or one that has batches and no decision yet. It stays empty if its first batch commits alone. */
-    private @Nullable CommitGroup group;
+    /** The earlier batches, which only wait for the replicas of the consistency group. */
+    private final Deque<TransactionBatch> committing = new ArrayDeque<>(COMMITTING_MAX);
 
-    /** Whether transactions have had to wait for the last group. Only then does the next one wait for further batches. */
-    private boolean isUnderLoad;
+    /** Set while a commit group of version 0.4.0 is undecided. */
+    private @Nullable GroupDecision inheritedGroup;
 
     /** Whether a transaction may be ready that was not when the queue was last searched. */
     private boolean hasChanged;
@@ -112,28 +117,24 @@ public final class TransactionManager implements StatsSource {
         transaction.respond.accept(error);
     }
 
-    public void viewAdopted() {
+    public void recheck() {
         hasChanged = true;
-        closeGroup();
-    }
-
-    private void closeGroup() {
-        if (group != null) {
-            group.close();
+        if (inheritedGroup != null) {
+            inheritedGroup.retry();
         }
     }
 
     public void tick(long now) {
         recent.update(now, completed, waitedNanos);
-        hasChanged = true;
-        closeGroup();
+        recheck();
         if (batch == null) {
             services.engine().scripts().shrinkCache();
         }
         PrimaryRole role = services.log().role();
         boolean canCommit = role != null
                 && services.log().isWritable(now, role)
-                && (group == null || !group.isStalled());
+                && (inheritedGroup == null || !inheritedGroup.isStalled())
+                && (committing.isEmpty() || role.majorityInSync());
         Set<Transaction.Stream> stalled = new LinkedHashSet<>();
         for (Transaction each : List.copyOf(queue)) {
             if (!canCommit
@@ -156,7 +157,7 @@ public final class TransactionManager implements StatsSource {
     }
 
     private boolean awaitsCommit(Transaction inBatch) {
-        return inBatch.isInGroup || Objects.requireNonNull(batch).isDecided();
+        return inBatch.isCommitting || Objects.requireNonNull(batch).isDecided();
     }
 
     private void checkTimeout(long now, Transaction transaction, boolean isStalled) {
@@ -181,75 +182,88 @@ public final class TransactionManager implements StatsSource {
 
     public boolean hasPendingWork() {
         return batch == null
-                ? canOpenBatch() || group != null && group.isReady()
-                : batch.hasEnded() || batch.isReady();
+                ? canOpenBatch() || inheritedGroup != null && inheritedGroup.isReady()
+                : batch.hasEnded() && committing.isEmpty() || batch.isReady();
     }
 
     private boolean canOpenBatch() {
-        return hasChanged && !queue.isEmpty() && (group == null || group.acceptsBatch());
+        return hasChanged
+                && !queue.isEmpty()
+                && inheritedGroup == null
+                && committing.size() < COMMITTING_MAX;
     }
 
-    /** Advances the open batch, or else its group, and opens the next batch. */
+    /** Advances the open batch, and opens the next one. */
     public void advance(long now) {
-        if (batch != null) {
-            batch.advance(now);
-        }
+        advanceBatch(now);
         sendReplies(now);
-        if (group == null) {
-            recoverGroup();
+        if (batch == null) {
+            decideInheritedGroup(now);
         }
-        // After the end of a group, the rest of the turn finds its slots unlocked.
-        if (batch == null && !advanceGroup(now) && canOpenBatch()) {
+        if (batch == null && canOpenBatch()) {
             hasChanged = false;
             open(now);
         }
     }
 
-    /** Returns whether the group has just ended. */
-    private boolean advanceGroup(long now) {
-        if (group == null || !group.advance(now)) {
-            return false;
+    private void advanceBatch(long now) {
+        TransactionBatch open = batch;
+        if (open == null) {
+            return;
         }
-        sendReplies(now);
-        group = null;
-        groups++;
-        isUnderLoad = !queue.isEmpty();
-        hasChanged = true;
-        return true;
+        open.advance(now, !committing.isEmpty());
+        if (open.allowsNextBatch()) {
+            open.transactions().forEach(each -> each.isCommitting = true);
+            committing.add(open);
+            batch = null;
+            hasChanged = queue.stream().anyMatch(each -> !each.isCommitting);
+        }
     }
 
-    private void recoverGroup() {
+    private void decideInheritedGroup(long now) {
         PrimaryRole role = services.log().role();
-        TransactionLog.Group undecided =
-                role == null || !role.serves() ? null : services.log().reopenGroup();
-        if (role != null && undecided != null) {
-            group = new CommitGroup(services, role, undecided);
-            group.close();
+        if (inheritedGroup == null && role != null && role.serves()) {
+            TransactionLog.Group undecided = services.log().reopenGroup();
+            inheritedGroup =
+                    undecided == null ? null : new GroupDecision(services, role, undecided);
+        }
+        if (inheritedGroup != null && inheritedGroup.advance(now)) {
+            inheritedGroup = null;
+            groups++;
+            hasChanged = true;
+            decideInheritedGroup(now);
         }
     }
 
     /** Sends the replies that are final. It writes nothing, so it can follow the turn's commits. */
     public void sendReplies(long now) {
-        if (group != null) {
-            group.takeFinished(each -> reply(now, each));
+        while (!committing.isEmpty() && tryFinish(now, committing.element())) {
+            committing.remove();
         }
-        TransactionBatch open = batch;
-        if (open == null || !open.canReply()) {
-            return;
-        }
-        open.transactions().forEach(each -> reply(now, each));
-        if (open.hasEnded()) {
-            open.close();
-            batches++;
+        if (committing.isEmpty() && batch != null && tryFinish(now, batch)) {
             batch = null;
-            group = group == null || group.isEmpty() ? null : group;
-            hasChanged = queue.stream().anyMatch(each -> !each.isInGroup);
         }
     }
 
-    private void reply(long now, Transaction transaction) {
-        Reply reply = transaction.reply;
-        if (reply != null && !transaction.isInGroup && queue.remove(transaction)) {
+    private boolean tryFinish(long now, TransactionBatch oldest) {
+        if (oldest.canReply()) {
+            oldest.transactions()
+                    .forEach(each -> reply(
+                            now,
+                            each,
+                            each.reply != null && oldest.isInDoubt() ? TERM_ENDED : each.reply));
+        }
+        if (!oldest.hasEnded()) {
+            return false;
+        }
+        oldest.close();
+        batches++;
+        hasChanged = queue.stream().anyMatch(each -> !each.isCommitting);
+        return true;
+    }
+
+    private void reply(long now, Transaction transaction, @Nullable Reply reply) {
+        if (reply != null && queue.remove(transaction)) {
             completed++;
             waitedNanos += now - transaction.arrivedAt;
             transaction.respond.accept(reply.isOk() ? reply.with("acks", acks()) : reply);
@@ -276,7 +290,7 @@ public final class TransactionManager implements StatsSource {
         Set<Transaction.Stream> blocked = new LinkedHashSet<>();
         long keys = 0;
         for (Transaction each : queue) {
-            if (each.isInGroup) {
+            if (each.isCommitting) {
                 continue;
             }
             if (each.notBefore > now
@@ -300,25 +314,9 @@ public final class TransactionManager implements StatsSource {
                 break;
             }
         }
-        if (!next.isEmpty()) {
-            start(now, role, next);
-        }
-    }
-
-    private void start(long now, PrimaryRole role, List<Transaction> transactions) {
-        if (group == null) {
-            group = new CommitGroup(
-                    services,
-                    role,
-                    new TransactionLog.Group(services.log().openBatch(), new ArrayList<>()));
-        } else if (transactions.stream().anyMatch(Transaction::mustAwaitGroup)) {
-            group.close();
-            return;
-        }
-        batch = new TransactionBatch(now, services, role, group, transactions);
-        batch.advance(now);
-        if (!isUnderLoad) {
-            closeGroup();
+        if (!next.isEmpty() && (committing.isEmpty() || !next.get(0).isLong)) {
+            batch = new TransactionBatch(now, services, role, next);
+            advanceBatch(now);
         }
     }
 

@@ -162,7 +162,7 @@ public final class Participant {
             List<byte[]> found = new ArrayList<>(request.keys().size());
             for (int i = 0; i < request.keys().size() && bytes <= replyBytesMax; i++) {
                 Key key = request.keys().get(i);
-                Row row = find(lock, key);
+                Row row = rows.find(request.slot(), key);
                 accessTimes.recordAccess(now, key);
                 found.add(row == null ? LockReply.ABSENT : row.bytes());
                 bytes += found.get(i).length;
@@ -182,22 +182,6 @@ public final class Participant {
         return new LockResult(replies, busy);
     }
 
-    /** A row of an intent has no version yet, so it gets one that is newer than any that a client has seen. */
-    private @Nullable Row find(SlotLock lock, Key key) {
-        int slot = lock.role.slotNumber();
-        Row changed =
-                lock.groupChanges == null ? null : lock.groupChanges.rows().get(key);
-        if (changed == null) {
-            return rows.find(slot, key);
-        }
-        return changed.isPage()
-                ? changed
-                : changed.withVersion(
-                        slot,
-                        key.bytes(),
-                        new Version(lock.role.term(), lock.role.lastSequence() + 1));
-    }
-
     private byte[] resultOf(SlotLock lock, LockRequest.IdQuery query) {
         Slot slot = lock.role.slot();
         RequestIds ids = requests.writes.requestIds;
@@ -205,9 +189,7 @@ public final class Participant {
         ids.acknowledge(query.id(), query.settled());
         StoredRequestId stored =
                 ids.find(slot, key, rows.findReplaced(slot.number(), key), query.id());
-        if (stored == null && lock.groupChanges != null) {
-            stored = lock.groupChanges.findResult(key, query.id());
-        }
+
         return stored == null ? LockReply.ABSENT : stored.encode();
     }
 

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.service.transaction.participant;
 
-import io.ringkv.node.core.execution.write.SlotChanges;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.service.transaction.wire.BatchOutcome;
 import io.ringkv.node.core.storage.rows.Key;
@@ -18,10 +17,6 @@ public final class SlotLock {
 
     /** The {@code Intent.number} of the last intent. */
     int lastNumber;
-
-    /** What the intents of this node's open commit group change. The group's later batches read it. */
-    @Nullable
-    SlotChanges groupChanges;
 
     /** Set while the intent waits for its turn to be replaced. */
     @Nullable
@@ -41,11 +36,9 @@ public final class SlotLock {
         return intents > 0;
     }
 
-    /** Whether a batch may take the lock: a later one unless there is an intent, and otherwise only the next of the same group. */
+    /** A later batch may take the lock, unless it has an intent. */
     boolean admits(Version other) {
-        return hasIntent()
-                ? groupChanges != null && outcome == null && batch.equals(other)
-                : batch.compareTo(other) <= 0;
+        return !hasIntent() && batch.compareTo(other) <= 0;
     }
 
     Key intentKey(int index) {

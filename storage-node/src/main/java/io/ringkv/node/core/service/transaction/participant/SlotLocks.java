@@ -109,15 +109,6 @@ public final class SlotLocks {
         countIntent(lock);
     }
 
-    /** Appends the intent of one batch of a commit group. */
-    public void writeIntent(SlotLock lock, int number, SlotChanges changes) {
-        lock.lastNumber = number;
-        writeIntent(lock, new Intent(lock.batch, changes, false, number).encode());
-
-        lock.groupChanges = Objects.requireNonNullElseGet(lock.groupChanges, SlotChanges::new);
-        lock.groupChanges.addAll(changes);
-    }
-
     private void countIntent(SlotLock lock) {
         requests.intents.add(lock.intents++ == 0 ? 1 : 0);
     }
@@ -126,21 +117,6 @@ public final class SlotLocks {
     int lastNumber(int slot, Version group) {
         SlotLock lock = locks.get(slot);
         return lock != null && lock.batch.equals(group) ? lock.lastNumber : 0;
-    }
-
-    /** Whether a request, a scan or a backup waits for a locked slot. */
-    public boolean areAwaited() {
-        return requests.intents.hasWaiters() || requests.data.waitsForAny(locks::containsKey);
-    }
-
-    /** Whether a client may be notified when these changes are applied. */
-    public boolean notifiesClients(SlotChanges changes) {
-        for (Key key : changes.rows().keySet()) {
-            if (requests.writes.log.isWatched(key)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** Locks the slots whose term starts with an intent, before they serve anything. */
@@ -237,7 +213,7 @@ public final class SlotLocks {
         return workFor(changes);
     }
 
-    public static long workFor(SlotChanges changes) {
+    private static long workFor(SlotChanges changes) {
         long work = 0;
         for (Row row : changes.rows().values()) {
             work += 1 + row.length() / BYTES_PER_ROW;
@@ -245,18 +221,8 @@ public final class SlotLocks {
         return work;
     }
 
-    public int workPerTurn() {
-        return rowsPerTurn;
-    }
-
     private SlotChanges committedChanges(SlotLock lock, BatchOutcome outcome) {
-        if (lock.groupChanges != null && lock.lastNumber <= outcome.lastCommitted()) {
-            // Most clients have their replies by now.
-            lock.groupChanges
-                    .results()
-                    .removeIf(result -> requests.writes.requestIds.isAcknowledged(result.id()));
-            return lock.groupChanges;
-        }
+
         SlotChanges changes = new SlotChanges();
         for (int i = 0; outcome.commits() && i < lock.intents; i++) {
             Intent intent = read(lock.role.slotNumber(), lock.intentKey(i).bytes());

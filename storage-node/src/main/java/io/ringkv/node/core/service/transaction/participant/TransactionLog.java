@@ -30,7 +30,7 @@ import java.util.Set;
  * previous batch's rows; so the log needs no cleanup. The batches with very many slots share one row, which lists each with
  * the slots in which it is the last of them.
  *
- * <p>An undecided {@code CommitGroup} has a row for each batch, which lists the slots of its intents.
+ * <p>An undecided commit group of version 0.4.0 has a row for each batch, which lists the slots of its intents.
  */
 public final class TransactionLog {
     /** The field of an outcome with the term of the manager. */
@@ -120,17 +120,6 @@ public final class TransactionLog {
         }
         writes.internal.write(role, changes);
         return durableWrites.await(role);
-    }
-
-    /** Records the next batch of the open group. */
-    public void addBatch(PrimaryRole role, Group group, List<Integer> slots) {
-        SlotChanges changes = new SlotChanges();
-        put(
-                changes,
-                keyOf(FIRST_GROUP_ROW + group.batches.size()),
-                Wire.encode(new BatchSlots(group.id, slots)::write));
-        writes.internal.write(role, changes);
-        group.batches.add(slots);
     }
 
     /** Commits the first batches of the open group, and aborts the others, once the result is durable. */

@@ -21,7 +21,7 @@ import java.util.List;
  * Each list starts with its size, and each field without a width with its length, in four bytes.
  *
  * @param isPublishedByManager if so, the slot needs the messages only to report a gap if the manager fails
- * @param number the batch's place in its {@code CommitGroup}, counted from 1; 0 for a batch that commits alone
+ * @param number the batch's place in a commit group of version 0.4.0, counted from 1; otherwise 0
  */
 public record Intent(Version batch, SlotChanges changes, boolean isPublishedByManager, int number) {
     private static final int PUBLISHED = 1;

@@ -10,7 +10,6 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Eviction;
-import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.simulation.cluster.PageAudit;
 import io.ringkv.simulation.cluster.SimCluster;
@@ -39,7 +38,7 @@ import java.util.stream.Stream;
 
 /** Sequential transactions in a colocated database 0, on disks that take long to sync. */
 @Tag("thorough")
-class CommitGroupScenarioTest {
+class ColocatedTransactionScenarioTest {
     private static final long SYNC_NANOS = 100_000_000;
 
     private final Script script =
@@ -103,36 +102,10 @@ class CommitGroupScenarioTest {
         return List.of(-transfers, transfers).toString();
     }
 
-    private boolean hasIntents(int count) {
-        int slot = Slots.of(b.getBytes(StandardCharsets.UTF_8));
-        byte[] row =
-                cluster.disks().of(manager).findRow(slot, PageKeys.groupIntent(slot, count - 1));
-        return row != null && Row.of(row).isPage();
-    }
-
-    /** Returns with three acknowledged transfers that no disk has synced, well before a tick closes their group. */
-    private void openGroup() {
-        double closesAt;
-        do {
-            assertThat(transfers).isLessThan(100);
-            closesAt = manager.nextTickAt() / 1e9;
-            transfer();
-        } while (!hasIntents(3) || closesAt - script.now() < 0.01);
-    }
-
-    @Test
-    void a_read_sees_the_transactions_of_an_open_group() {
-        openGroup();
-        assertThat(call("GET " + b)).isEqualTo(Integer.toString(transfers));
-        openGroup();
-        call("MULTI", "DEL " + a, "GET " + b, "EXEC");
-        assertThat(call("DBSIZE")).isEqualTo("1");
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void the_next_manager_commits_what_was_acknowledged(boolean isGraceful) {
-        openGroup();
+        transfer();
         if (isGraceful) {
             cluster.stop(manager);
         } else {
@@ -145,21 +118,20 @@ class CommitGroupScenarioTest {
 
     @Test
     void a_transaction_whose_reply_is_lost_runs_once() {
-        openGroup();
+        transfer();
         script.cutOneWay(manager, schedules.nodeOfA);
         RedisClient other = schedules.transfer(script.redis(schedules.nodeOfA));
-        runUntil(() -> hasIntents(4));
-        script.seconds(0.005);
+        script.seconds(0.05);
         cluster.kill(manager);
         assertThat(schedules.replyOf(other)).isEqualTo(Integer.toString(++transfers));
         transfer();
     }
 
     @Test
-    void a_watched_key_that_the_group_has_changed_aborts_the_transaction() {
+    void a_watched_key_that_another_transaction_has_changed_aborts_the_transaction() {
         RedisClient watcher = script.redis(manager).send("WATCH {" + a + "}:watched");
         schedules.replyOf(watcher);
-        openGroup();
+        transfer();
         call("MULTI", "SET {" + a + "}:watched 1", "GET " + b, "EXEC");
         watcher.send("MULTI").send("INCR " + b).send("EXEC");
         runUntil(() -> watcher.received().size() == 4);
@@ -171,7 +143,7 @@ class CommitGroupScenarioTest {
         String list = "{" + a + "}:list";
         RedisClient worker = script.redis(manager).send("BLPOP " + list + " 0");
         script.seconds(0.1);
-        openGroup();
+        transfer();
         call("MULTI", "RPUSH " + list + " job", "GET " + b, "EXEC");
         assertThat(call("MULTI", "LPOP " + list, "EXISTS " + b, "EXEC")).isEqualTo("[nil, 1]");
         assertThat(schedules.replyOf(worker)).contains("job");
@@ -191,14 +163,14 @@ class CommitGroupScenarioTest {
     }
 
     @Test
-    void a_transaction_behind_a_group_without_a_majority_times_out_and_is_not_applied() {
-        openGroup();
+    void a_transaction_is_not_applied_once_the_majority_is_known_to_be_gone() {
+        transfer();
         script.cut(manager, schedules.nodeOfA);
         script.cut(manager, schedules.nodeOfB);
         // After a failover, the node would not know what the old manager had done.
         script.cut(manager, cluster.coordinators().first());
         script.cut(schedules.nodeOfA, schedules.nodeOfB);
-        script.seconds(0.2);
+        script.seconds(3);
         assertThat(script.call(manager, batchOfBothKeys(Verb.DELETE)).toString())
                 .contains("nothing was applied");
         script.heal();
@@ -208,9 +180,9 @@ class CommitGroupScenarioTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"PUBLISH news 1", "DBSIZE", "COPY $b copy DB 1", "COPY $b copy DB 15"})
-    void a_transaction_that_cannot_join_runs_once_after_the_group(String command) {
+    void a_transaction_that_needs_more_than_the_group_runs_once(String command) {
         script.redis(manager).send("SUBSCRIBE news");
-        openGroup();
+        transfer();
         transfers++;
         assertThat(call("MULTI", "DECR " + a, "INCR " + b, command.replace("$b", b), "EXEC"))
                 .matches("\\[" + -transfers + ", " + transfers + ", [12]]");
@@ -232,33 +204,29 @@ class CommitGroupScenarioTest {
 
     @Test
     void a_batch_of_verbs_reports_the_versions_of_acknowledged_writes() {
-        openGroup();
+        transfer();
         Request batch = batchOfBothKeys(Verb.GET);
         assertThat(script.call(manager, batch).items().get(1).field("v"))
                 .isEqualTo(script.call(manager, batch.parts().get(1)).field("v"));
     }
 
     @Test
-    void replicas_that_run_out_of_space_do_not_stop_the_transactions_of_other_slots() {
-        openGroup();
-        List<SimHost> replicas = List.of(schedules.nodeOfA, schedules.nodeOfB);
-        replicas.forEach(node -> cluster.diskExhausted(node, true));
-        List<String> others = script.keys("other", 2);
-        call("MULTI", "SET " + a + " " + "x".repeat(4_000), "GET " + others.get(0), "EXEC");
-        assertThat(call("MULTI", "DEL " + others.get(0), "DEL " + others.get(1), "EXEC"))
-                .isEqualTo("[0, 0]");
-        replicas.forEach(node -> cluster.diskExhausted(node, false));
+    void replicas_that_run_out_of_space_stop_values_but_not_deletes() {
+        transfer();
+        List.of(schedules.nodeOfA, schedules.nodeOfB)
+                .forEach(node -> cluster.diskExhausted(node, true));
+        script.seconds(1);
+
+        assertThat(call("MULTI", "SET " + a + " x", "GET " + b, "EXEC")).contains("OOM");
+        assertThat(call("MULTI", "DEL " + a, "DEL " + b, "EXEC")).isEqualTo("[1, 1]");
     }
 
     @Test
-    void a_transaction_that_no_replica_can_store_fails_before_the_queue_timeout() {
-        openGroup();
-        script.seconds(0.05);
-        List<SimHost> replicas = List.of(schedules.nodeOfA, schedules.nodeOfB);
-        replicas.forEach(node -> cluster.diskExhausted(node, true));
-        assertThat(call("MULTI", "SET " + a + " " + "x".repeat(4_000), "GET " + b, "EXEC"))
-                .contains("nothing was applied");
-        replicas.forEach(node -> cluster.diskExhausted(node, false));
+    void a_transaction_waits_for_no_sync() {
+        cluster.nodes().forEach(node -> cluster.disks().of(node).delaySyncs(1_000 * SYNC_NANOS));
+
+        IntStream.range(0, 20).forEach(i -> transfer());
+        assertThat(call("GET " + b)).isEqualTo("20");
     }
 
     @Test

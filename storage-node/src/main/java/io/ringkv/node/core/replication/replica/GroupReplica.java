@@ -1,0 +1,176 @@
+package io.ringkv.node.core.replication.replica;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.InboundPeer;
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.replication.primary.GroupFollower;
+import io.ringkv.node.core.storage.rows.DurableEffects;
+import io.ringkv.node.core.storage.slot.GroupState;
+import io.ringkv.node.core.storage.slot.Slot;
+import io.ringkv.node.core.storage.slot.SlotReport;
+import io.ringkv.node.core.storage.slot.SlotTable;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.view.View;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * This node as a follower in the consistency group. Between the two requests {@code SYNC_GROUP}, its slots catch up
+ * separately. After the second it takes all records of the group, or no more.
+ */
+public final class GroupReplica implements DurableView.Listener {
+    private enum Mode {
+        STOPPED,
+        CATCHING_UP,
+        FOLLOWING
+    }
+
+    private static final Reply REFUSED = Reply.error(
+            ErrorCode.STALE_EPOCH, "this replica of the consistency group is not in that state");
+
+    private final GroupState state;
+    private final SlotTable slots;
+    private final DurableView views;
+    private final Fence fence;
+    private final DurableEffects effects;
+    private final Network network;
+    private final Rules rules;
+    private Mode mode = Mode.STOPPED;
+
+    /** Whether the primary has started its term with the state that this replica has. */
+    private boolean hasRecoveredState;
+
+    public GroupReplica(
+            GroupState state,
+            SlotTable slots,
+            DurableView views,
+            Fence fence,
+            DurableEffects effects,
+            Network network,
+            Rules rules) {
+        this.state = state;
+        this.slots = slots;
+        this.views = views;
+        this.fence = fence;
+        this.effects = effects;
+        this.network = network;
+        this.rules = rules;
+    }
+
+    @Override
+    public void adopted(long now, View before, View view) {
+        if (before.group().since() != view.group().since()) {
+            state.keepSuspect(false);
+        }
+    }
+
+    void handle(InboundPeer from, long sequence, Request request) {
+        Consumer<Reply> respond = reply -> network.sendReply(from.connection(), sequence, reply);
+        Version position = Version.parse(String.valueOf(request.option(Option.VERSION)));
+        if (position == null
+                || !views.view().group().exists()
+                || !fence.isCurrent(
+                        from, Slots.TRANSACTION_LOG, request.longOption(Option.TERM, 0))) {
+            respond.accept(REFUSED);
+        } else if (GroupFollower.BEGIN.equals(request.option(Option.MODE))) {
+            respond.accept(Reply.ok().withBlock(SlotReport.encode(List.of(begin(position)))));
+        } else if (!tryComplete(position)) {
+            respond.accept(REFUSED);
+        } else if (rules.isEnabled(Rule.S7)) {
+            effects.afterSync(() -> respond.accept(Reply.ok()));
+        } else {
+            respond.accept(Reply.ok());
+        }
+    }
+
+    private SlotReport begin(Version recovered) {
+        SlotReport report = report();
+        mode = Mode.CATCHING_UP;
+        hasRecoveredState = report.reached().equals(recovered);
+        state.keepSuspect(report.suspect());
+        return report;
+    }
+
+    /** No slot is ahead of its primary, so equal sums show that all are in sync. */
+    private boolean tryComplete(Version position) {
+        long records = 0;
+        for (Slot slot : slots.of(views.view().groupSlots())) {
+            if (slot.syncedTerm() != position.term()
+                    || slot.transferring()
+                    || slot.transferTerm() != 0) {
+                return false;
+            }
+            records += slot.position();
+        }
+        if (records != position.sequence()) {
+            return false;
+        }
+        state.markComplete(position);
+        mode = Mode.FOLLOWING;
+        return true;
+    }
+
+    SlotReport report() {
+        return state.report(views.view());
+    }
+
+    boolean contains(int slot) {
+        return views.view().group().contains(slot);
+    }
+
+    boolean isCompleteIn(int slot) {
+        return contains(slot) && state.isCompleteIn(views.view().group());
+    }
+
+    /** @param spansSlots whether the operation has records for further slots, which are not checked separately */
+    boolean accepts(int slot, boolean spansSlots) {
+        return contains(slot)
+                ? mode == Mode.FOLLOWING || mode == Mode.CATCHING_UP && !spansSlots
+                : !spansSlots;
+    }
+
+    /** Call this before the records of an operation are applied. */
+    void applying(int slot) {
+        if (mode != Mode.FOLLOWING) {
+            changing(slot);
+        }
+    }
+
+    void applied(int slot, int records) {
+        if (mode == Mode.FOLLOWING && contains(slot)) {
+            state.advance(records);
+        }
+    }
+
+    /** A later record could depend on the refused one (rule S2). */
+    void refused(InboundPeer from, int slot, long term) {
+        if (mode == Mode.FOLLOWING
+                && contains(slot)
+                && fence.isCurrent(from, slot, term)
+                && rules.isEnabled(Rule.S2)) {
+            mode = Mode.STOPPED;
+        }
+    }
+
+    /** A term bump leaves the rows as they are, but may bring the replies to writes that other slots lack. */
+    void bumping(SlotReport bumped) {
+        if (!hasRecoveredState || bumped.position() > 0) {
+            changing(bumped.slot());
+        }
+    }
+
+    /** Call this before a slot changes outside the order of the group. */
+    void changing(int slot) {
+        if (contains(slot)) {
+            state.markPartial();
+        }
+    }
+}
