@@ -118,6 +118,9 @@ public final class Formats {
     /** The first format whose replicas take cached replies before the message that brings them in sync. */
     public static final int REPLIES_BEFORE_SYNC = 5;
 
+    /** The first format whose heartbeats report the capacity of the store, on which colocation then depends. */
+    public static final int STORE_CAPACITY = 5;
+
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 
     private Formats() {}

@@ -127,6 +127,8 @@ public enum Option {
     REQUEST_RATE(OptionKind.NUMBER),
     /** The share of one core that the sender's event loop uses. */
     CPU_PERCENT(OptionKind.NUMBER),
+    STORE_CAPACITY(OptionKind.NUMBER),
+    EVICTS(OptionKind.FLAG),
     /** How many shards the sender's node is configured with; 1 by default. */
     SHARDS(OptionKind.NUMBER),
     /** Nodes that the sender could reach neither directly nor through other nodes, as comma-separated ids. */

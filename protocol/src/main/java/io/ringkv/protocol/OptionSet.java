@@ -170,6 +170,8 @@ final class OptionSet {
             Option.TRANSACTION_RATE,
             Option.REQUEST_RATE,
             Option.CPU_PERCENT,
+            Option.STORE_CAPACITY,
+            Option.EVICTS,
             Option.SHARDS,
             Option.USERS);
     static final OptionSet SLOWLOG = of(Option.PACKED);

@@ -4,6 +4,7 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.NodeCapacity;
 import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SuspectScope;
@@ -35,7 +36,8 @@ public sealed interface Heartbeat {
                 heartbeat.longOption(Option.USERS, 0),
                 Setup.of(heartbeat),
                 Health.of(heartbeat),
-                ShardLoad.of(heartbeat));
+                ShardLoad.of(heartbeat),
+                NodeCapacity.of(heartbeat));
     }
 
     private static OptionWriter writerFor(Heartbeat heartbeat) {
@@ -63,7 +65,8 @@ public sealed interface Heartbeat {
             long usersVersion,
             Setup setup,
             Health health,
-            ShardLoad load)
+            ShardLoad load,
+            NodeCapacity capacity)
             implements Heartbeat {
         /**
          * Leaves out what the coordinator does not know, because it would refuse the request.
@@ -79,6 +82,9 @@ public sealed interface Heartbeat {
             }
             if (coordinatorFormat >= Formats.COLOCATION) {
                 load.addTo(heartbeat.builder());
+            }
+            if (coordinatorFormat >= Formats.STORE_CAPACITY) {
+                capacity.addTo(heartbeat.builder());
             }
             return heartbeat.builder();
         }

@@ -6,6 +6,7 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.NodeCapacity;
 import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SuspectScope;
@@ -34,7 +35,8 @@ class TypedFormsTest {
                     List.of("n2", "n3"),
                     List.of("n4"),
                     SlotSet.parse("1-5,9")),
-            new ShardLoad(11, 12, 13));
+            new ShardLoad(11, 12, 13),
+            new NodeCapacity(14, true));
 
     private static Map<Option, String> optionsOf(Request request) {
         return IntStream.range(0, request.optionCount())

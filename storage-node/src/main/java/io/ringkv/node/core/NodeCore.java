@@ -178,6 +178,10 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.views.setStartupView(saved);
     }
 
+    public void diskBytesLeft(long bytes) {
+        parts.capacity.diskBytesLeft(bytes);
+    }
+
     /** While the disk is nearly full, this node refuses puts as a primary. */
     public void diskFull(boolean full) {
         parts.requests.writes.admission.diskFull(full);

@@ -19,6 +19,7 @@ import io.ringkv.node.core.storage.slot.GroupState;
 import io.ringkv.node.core.storage.slot.LaggingSlots;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.node.core.storage.slot.SlotTable;
+import io.ringkv.node.core.storage.slot.StoreCapacity;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.port.Percentiles;
 import io.ringkv.protocol.Item;
@@ -40,6 +41,7 @@ final class NodeInfo {
     private final GroupState groupState;
     private final RoleTable roles;
     private final Rows rows;
+    private final StoreCapacity capacity;
     private final DurableView views;
     private final RequestPath requests;
     private final SuspectSlots suspectSlots;
@@ -54,6 +56,7 @@ final class NodeInfo {
             GroupState groupState,
             RoleTable roles,
             Rows rows,
+            StoreCapacity capacity,
             DurableView views,
             RequestPath requests,
             SuspectSlots suspectSlots,
@@ -64,6 +67,7 @@ final class NodeInfo {
         this.groupState = groupState;
         this.roles = roles;
         this.rows = rows;
+        this.capacity = capacity;
         this.views = views;
         this.requests = requests;
         this.suspectSlots = suspectSlots;
@@ -203,6 +207,7 @@ final class NodeInfo {
                 suspectSlots.storeState(),
                 requests.writes.admission.full(),
                 lagging,
-                requests.load.lastSecond());
+                requests.load.lastSecond(),
+                capacity.estimate());
     }
 }

@@ -83,6 +83,7 @@ final class NodeParts {
     final Network network;
     final MemoryAccount memory;
     final Rows rows;
+    final StoreCapacity capacity;
     final NodeConfig config;
     final DurableView views;
     final Peers peers;
@@ -166,8 +167,7 @@ final class NodeParts {
 
         ReadRepairQueue readRepairQueue = new ReadRepairQueue();
         RoleTable roleTable = new RoleTable();
-        StoreCapacity capacity =
-                new StoreCapacity(config, rows, slots.bytes(), ports.shared().storeBytes());
+        capacity = new StoreCapacity(config, rows, slots.bytes(), ports.shared().storeBytes());
         AccessTimes accessTimes = new AccessTimes(config);
         settings = new SettingChanges(config, network, capacity, accessTimes);
         viewFetch = new ViewFetch(views);
@@ -343,6 +343,7 @@ final class NodeParts {
                 groupState,
                 roleTable,
                 rows,
+                capacity,
                 views,
                 requests,
                 suspectSlots,

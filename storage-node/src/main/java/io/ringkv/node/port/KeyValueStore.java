@@ -59,6 +59,11 @@ public interface KeyValueStore extends AutoCloseable {
         return 0;
     }
 
+    /** Returns which part of the node's memory for keys is in use, from 0 to 1; 0 if that memory has no limit. */
+    default double memoryUse() {
+        return 0;
+    }
+
     /**
      * Returns the space for further values. It is unlimited for a store on a disk, whose free space is monitored
      * instead.

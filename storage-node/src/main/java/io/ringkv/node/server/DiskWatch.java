@@ -106,6 +106,7 @@ final class DiskWatch implements AutoCloseable {
                     nowFull ? "refused, deletes are still accepted" : "accepted again");
             loop.execute(actor -> ((NodeCore) actor).diskFull(nowFull));
         }
+        loop.execute(actor -> ((NodeCore) actor).diskBytesLeft(usage.usable()));
         checkExhaustion(nowFull, space.usage().usable());
     }
 

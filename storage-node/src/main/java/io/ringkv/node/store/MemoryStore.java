@@ -146,6 +146,11 @@ public final class MemoryStore implements KeyValueStore {
     }
 
     @Override
+    public double memoryUse() {
+        return (double) heapBytes / heapBytesMax;
+    }
+
+    @Override
     public long bytesLeft() {
         return Math.max(0, heapBytesMax - heapBytes);
     }

@@ -11,6 +11,7 @@ public final class HeartbeatReader {
         node.writes = report.writes();
         node.usersVersion = report.usersVersion();
         node.load = report.load();
+        node.capacity = report.capacity();
 
         Heartbeat.Setup setup = report.setup();
         node.format = setup.format();

@@ -5,6 +5,7 @@ import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Majority;
 import io.ringkv.protocol.view.Member;
+import io.ringkv.protocol.view.NodeCapacity;
 import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotSizes;
@@ -57,6 +58,7 @@ public final class NodeStates {
         public SlotSizes sizes = SlotSizes.NONE;
 
         public ShardLoad load = ShardLoad.NONE;
+        public NodeCapacity capacity = NodeCapacity.UNLIMITED;
 
         public SuspectScope storeState = SuspectScope.NONE;
         /** The reason that the node itself reported why it should not be a primary; null for none. */

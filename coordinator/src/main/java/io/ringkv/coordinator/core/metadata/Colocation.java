@@ -1,5 +1,7 @@
 package io.ringkv.coordinator.core.metadata;
 
+import io.ringkv.protocol.Formats;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.Locale;
@@ -8,11 +10,12 @@ import java.util.Locale;
  * Whether database 0 belongs with the transaction log, and why.
  *
  * @param reversals how often the policy has spread it again since an operator changed the mode
+ * @param isByCapacity false in an upgraded cluster, where {@code auto} keeps the thresholds of version 0.4.0 until it is set again
  */
-public record Colocation(State state, int reversals) {
-    public static final Colocation OFF = new Colocation(State.OFF, 0);
-    public static final Colocation ON = new Colocation(State.ON, 0);
-    public static final Colocation AUTO = new Colocation(State.UNDECIDED, 0);
+public record Colocation(State state, int reversals, boolean isByCapacity) {
+    public static final Colocation OFF = new Colocation(State.OFF, 0, false);
+    public static final Colocation ON = new Colocation(State.ON, 0, false);
+    public static final Colocation AUTO = new Colocation(State.UNDECIDED, 0, true);
 
     /** The last decision: the first two are an operator's, and the others belong to {@code auto}.
      * The metadata log stores these names. */
@@ -26,6 +29,7 @@ public record Colocation(State state, int reversals) {
         RELAXED(false, "cross-slot was set to relaxed"),
         QUIET(false, "cross-slot transactions stopped"),
         SATURATED(false, "other requests saturated its primary"),
+        TOO_LARGE(false, "it needed 80 % of the capacity of one of its nodes"),
         OUTGROWN(false, "the cluster got more nodes than replicas");
 
         private final boolean isColocated;
@@ -57,18 +61,21 @@ public record Colocation(State state, int reversals) {
 
     /** Applies a decision of the policy. */
     public Colocation withState(State next) {
-        return new Colocation(next, next.isColocated ? reversals : reversals + 1);
+        return new Colocation(next, next.isColocated ? reversals : reversals + 1, isByCapacity);
     }
 
     /** Applies an operator's setting. Returns null if there is no such mode. */
-    public @Nullable Colocation withMode(String mode) {
+    public @Nullable Colocation withMode(String mode, int format) {
         return switch (mode.toLowerCase(Locale.ROOT)) {
             case "auto" ->
-                switch (state) {
-                    case OFF -> AUTO;
-                    case ON -> withState(State.KEPT);
-                    default -> this;
-                };
+                new Colocation(
+                        switch (state) {
+                            case OFF -> State.UNDECIDED;
+                            case ON -> State.KEPT;
+                            default -> state;
+                        },
+                        reversals,
+                        format >= Formats.STORE_CAPACITY);
             case "on" -> ON;
             case "off" -> OFF;
             default -> null;

@@ -158,9 +158,13 @@ public record Target(
             text.append(" =").append(member.zone());
         }
         leaving.forEach((id, kind) -> text.append(" -").append(id).append(' ').append(kind));
-        // Coordinators before format 4 cannot read this word.
+        // Coordinators before format 4 cannot read the word with &, and before format 5 that with
+        // %.
         if (!colocation.equals(Colocation.OFF)) {
-            text.append(" &").append(colocation.state()).append(' ').append(colocation.reversals());
+            text.append(colocation.isByCapacity() ? " %" : " &")
+                    .append(colocation.state())
+                    .append(' ')
+                    .append(colocation.reversals());
         }
         return (primaryRegion.isEmpty() ? text : text.append(" @").append(primaryRegion))
                 .toString();
@@ -187,9 +191,11 @@ public record Target(
                 leaving.put(word.substring(1), Leaving.valueOf(line.word()));
             } else if (word.startsWith("@")) {
                 primaryRegion = word.substring(1);
-            } else if (word.startsWith("&")) {
-                colocation =
-                        new Colocation(Colocation.State.valueOf(word.substring(1)), line.number());
+            } else if (word.startsWith("&") || word.startsWith("%")) {
+                colocation = new Colocation(
+                        Colocation.State.valueOf(word.substring(1)),
+                        line.number(),
+                        word.startsWith("%"));
             } else {
                 throw line.malformed();
             }

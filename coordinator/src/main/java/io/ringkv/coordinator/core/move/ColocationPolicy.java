@@ -4,6 +4,8 @@ import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.Colocation.State;
 import io.ringkv.protocol.view.ShardLoad;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.function.BooleanSupplier;
 
 /**
@@ -59,9 +61,11 @@ final class ColocationPolicy {
         return dominantSeconds >= DOMINANT_SECONDS;
     }
 
-    /** Whether it is too soon to colocate again. */
-    boolean isBackingOff() {
-        return current.state() == State.SATURATED && seconds < patience(current.reversals() - 1);
+    /** Whether it is too soon to colocate again. The estimate of a capacity may differ between the two placements. */
+    boolean isBackingOff(boolean isStrict) {
+        return (current.state() == State.TOO_LARGE
+                        || current.state() == State.SATURATED && !isStrict)
+                && seconds < patience(current.reversals() - 1);
     }
 
     private static long patience(int reversals) {
@@ -71,36 +75,34 @@ final class ColocationPolicy {
     /**
      * Returns the next setting, which is usually the current one.
      *
-     * @param isFullyReplicated whether every node holds every slot
-     * @param isCheap whether a change could start now, and would copy little
-     * @param isSmall whether database 0 has so little data that a wrong decision is quickly undone
+     * @param fits whether database 0 fits on one replica set, and could move there now
+     * @param isSmall whether it has so little data that a wrong decision is quickly undone
      */
-    Colocation decide(
-            boolean isStrict,
-            boolean isFullyReplicated,
-            BooleanSupplier isCheap,
-            BooleanSupplier isSmall) {
+    Colocation decideWhileSpread(boolean isStrict, BooleanSupplier fits, BooleanSupplier isSmall) {
+        if (!current.isAuto() || isBackingOff(isStrict)) {
+            return current;
+        }
+        if (isStrict) {
+            return fits.getAsBoolean() ? current.withState(State.STRICT) : current;
+        }
+        boolean colocates = dominantSeconds
+                        >= (current.reversals() == 0 ? DOMINANT_SECONDS_IF_SMALL : DOMINANT_SECONDS)
+                && fits.getAsBoolean()
+                && (transactionsDominate() || isSmall.getAsBoolean());
+        return colocates ? current.withState(State.DOMINATED) : current;
+    }
+
+    /**
+     * @param outgrown why database 0 no longer fits; null if it does
+     * @param isCheap whether it could spread now, and would copy little
+     */
+    Colocation decideWhileColocated(
+            boolean isStrict, @Nullable State outgrown, BooleanSupplier isCheap) {
         if (!current.isAuto()) {
             return current;
         }
-        if (!current.isColocated() && isStrict) {
-            return isFullyReplicated && isCheap.getAsBoolean()
-                    ? current.withState(State.STRICT)
-                    : current;
-        }
-        if (!current.isColocated()) {
-            boolean colocates = isFullyReplicated
-                    && dominantSeconds
-                            >= (current.reversals() == 0
-                                    ? DOMINANT_SECONDS_IF_SMALL
-                                    : DOMINANT_SECONDS)
-                    && !isBackingOff()
-                    && isCheap.getAsBoolean()
-                    && (transactionsDominate() || isSmall.getAsBoolean());
-            return colocates ? current.withState(State.DOMINATED) : current;
-        }
-        if (!isFullyReplicated) {
-            return current.withState(State.OUTGROWN);
+        if (outgrown != null) {
+            return current.withState(outgrown);
         }
         if (isStrict) {
             return current.withState(State.STRICT);

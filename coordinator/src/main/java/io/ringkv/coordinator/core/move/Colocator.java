@@ -5,8 +5,6 @@ import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
-import io.ringkv.coordinator.core.placement.PlacedSlots;
-import io.ringkv.coordinator.core.placement.Plan;
 import io.ringkv.hashing.Shards;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Item;
@@ -19,7 +17,6 @@ import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -29,8 +26,6 @@ import java.util.function.Consumer;
  */
 public final class Colocator {
     private static final long SAMPLE_NANOS = 1_000_000_000L;
-    private static final long COPY_BYTES_MAX = 1L << 30;
-    private static final long SMALL_DATABASE_BYTES = 16L << 20;
 
     /** The size of a slot is unknown until its new primary has reported it, which it does every ten seconds. */
     private static final long SIZES_KNOWN_NANOS = 11_000_000_000L;
@@ -38,6 +33,7 @@ public final class Colocator {
     private final Metadata metadata;
     private final NodeStates nodeStates;
     private final Moves moves;
+    private final DatabaseSize size;
     private final Consumer<String> journal;
     private Colocation known = Colocation.OFF;
     private boolean isMoving;
@@ -52,6 +48,7 @@ public final class Colocator {
         this.metadata = metadata;
         this.nodeStates = nodeStates;
         this.moves = moves;
+        this.size = new DatabaseSize(metadata, nodeStates, moves);
         this.journal = journal;
     }
 
@@ -89,15 +86,30 @@ public final class Colocator {
             sampledAt = now;
             sample();
         }
-        // A node that joins ends the colocation at once, before any data moves to the wrong place.
-        Colocation next = policy.decide(
-                metadata.users().settings().isStrict(),
-                isFullyReplicated(),
-                () -> isDue && isSettled(now) && copiesLittle(),
-                this::isSmall);
+        Colocation next = known.isColocated()
+                ? policy.decideWhileColocated(
+                        isStrict(),
+                        reasonToSpread(isDue),
+                        () -> isDue && isSettled(now) && size.copiesLittle())
+                : policy.decideWhileSpread(
+                        isStrict(),
+                        () -> isDue && isSettled(now) && size.obstacle() == null,
+                        size::isSmall);
         return next.equals(known)
                 ? List.of()
                 : List.of(new MetadataRecord.TargetSet(metadata.target().withColocation(next)));
+    }
+
+    private boolean isStrict() {
+        return metadata.users().settings().isStrict();
+    }
+
+    /** A node that joins is noticed at once, before any data moves to the wrong place. */
+    private Colocation.@Nullable State reasonToSpread(boolean isDue) {
+        if (size.hasTooManyNodes()) {
+            return Colocation.State.OUTGROWN;
+        }
+        return isDue && size.isTooLarge() ? Colocation.State.TOO_LARGE : null;
     }
 
     private void sample() {
@@ -105,9 +117,7 @@ public final class Colocator {
         if (metadata.target().members().size() > 1) {
             policy.sample(load());
         }
-        obstacle = !known.isColocated()
-                        && !metadata.users().settings().isStrict()
-                        && policy.transactionsDominate()
+        obstacle = !known.isColocated() && (isStrict() || policy.transactionsDominate())
                 ? findObstacle()
                 : null;
         if (isMoving && hasArrived()) {
@@ -129,14 +139,6 @@ public final class Colocator {
                 manager == null ? 0 : nodeStates.of(manager.id()).load.cpuPercent());
     }
 
-    private boolean isFullyReplicated() {
-        Target target = metadata.target();
-        return target.members().stream()
-                        .filter(member -> Shards.indexOf(member.id()) == 0)
-                        .count()
-                <= target.replicas();
-    }
-
     private boolean isSettled(long now) {
         return now - epochSince >= SIZES_KNOWN_NANOS
                 && canMove()
@@ -150,39 +152,18 @@ public final class Colocator {
                         .allMatch(member -> member.isUp() || !target.isOnRing(member.id()));
     }
 
-    private boolean copiesLittle() {
-        View view = metadata.view();
-        Target opposite = metadata.target()
-                .withColocation(known.isColocated() ? Colocation.OFF : Colocation.ON);
-        return new Plan(
-                                view,
-                                PlacedSlots.compute(opposite, view.virtualNodes()),
-                                0,
-                                nodeStates.slotBytes(view))
-                        .bytes()
-                < COPY_BYTES_MAX;
-    }
-
-    private boolean isSmall() {
-        return Arrays.stream(nodeStates.slotBytes(metadata.view()), 0, Slots.COUNT)
-                        .sum()
-                < SMALL_DATABASE_BYTES;
-    }
-
     private @Nullable String findObstacle() {
         if (!known.isAuto()) {
             return known.reason();
         }
-        if (!isFullyReplicated()) {
-            return "the cluster has more nodes than replicas";
-        }
-        if (policy.isBackingOff()) {
+
+        if (policy.isBackingOff(isStrict())) {
             return known.reason() + " the last time";
         }
         if (!canMove()) {
             return "moves are paused, or a node is down";
         }
-        return copiesLittle() ? null : "colocation would copy 1 GiB or more";
+        return size.obstacle();
     }
 
     private boolean hasArrived() {
@@ -230,13 +211,14 @@ public final class Colocator {
     /** Returns what happened and why; null if there is nothing to say. */
     @Nullable
     String note() {
+        if (isStrict()) {
+            return strictNote();
+        }
         if (obstacle != null) {
             return "cross-slot transactions dominate database 0, but it stays spread, because "
                     + obstacle;
         }
-        if (metadata.users().settings().isStrict()) {
-            return strictNote();
-        }
+
         return isMoving || known.isColocated() || known.reversals() > 0 ? description() : null;
     }
 
@@ -247,17 +229,20 @@ public final class Colocator {
         }
         String cost = metadata.view().group().isOpen()
                 ? "it runs on one event loop, as in Redis"
-                : "with cross-slot strict, a pipeline waits for a reply at each change of slot";
-        return description() + "; " + cost
-                + ". To scale out instead: kv config set cross-slot relaxed";
+                : "with cross-slot strict, that makes pipelines and commands on several keys slow";
+        String place = obstacle == null || isMoving
+                ? description()
+                : "database 0 is spread over the ring, because " + obstacle;
+        return place + "; " + cost + ". To scale out instead: kv config set cross-slot relaxed";
     }
 
     public Reply addedTo(Reply health) {
         Reply status = health.with(
                 "cross-slot", metadata.users().settings().crossSlot().toString());
         String note = note();
-        Item item =
-                obstacle == null ? Item.of("NOTE") : Item.of("NOTE").with("colocation", "blocked");
+        Item item = obstacle == null || isStrict()
+                ? Item.of("NOTE")
+                : Item.of("NOTE").with("colocation", "blocked");
         return note == null ? status : status.withItem(item.withText(note));
     }
 }

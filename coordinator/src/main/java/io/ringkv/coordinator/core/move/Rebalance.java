@@ -73,7 +73,8 @@ public final class Rebalance {
         }
         String mode = request.option(Option.COLOCATE);
         if (mode != null) {
-            Colocation colocation = target.colocation().withMode(mode);
+            Colocation colocation =
+                    target.colocation().withMode(mode, metadata.view().format());
             if (colocation == null) {
                 return Decision.refused("--colocate accepts auto, on and off, not " + mode);
             }

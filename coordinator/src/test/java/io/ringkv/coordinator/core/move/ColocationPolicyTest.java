@@ -30,8 +30,11 @@ class ColocationPolicyTest {
     private State after(int seconds, ShardLoad load) {
         for (int i = 0; i < seconds; i++) {
             policy.sample(load);
-            Colocation next =
-                    policy.decide(isStrict, isFullyReplicated, () -> isCheap, () -> isSmall);
+            Colocation next = current.isColocated()
+                    ? policy.decideWhileColocated(
+                            isStrict, isFullyReplicated ? null : State.OUTGROWN, () -> isCheap)
+                    : policy.decideWhileSpread(
+                            isStrict, () -> isFullyReplicated && isCheap, () -> isSmall);
             if (!next.equals(current)) {
                 restart(next);
             }

@@ -8,6 +8,8 @@ import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.view.Member;
+import io.ringkv.protocol.view.NodeCapacity;
 import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SlotSizes;
@@ -58,9 +60,57 @@ class ColocatorTest {
 
     @ParameterizedTest
     @CsvSource({"1073741823, moving to one primary", "1073741824, would copy 1 GiB"})
-    void it_copies_less_than_a_gibibyte(long bytes, String note) {
+    void an_upgraded_cluster_copies_less_than_a_gibibyte(long bytes, String note) {
+        set(cluster.metadata
+                .target()
+                .withColocation(new Colocation(Colocation.State.UNDECIDED, 0, false)));
+        colocator.metadataChanged();
         cluster.nodeStates.of("n1").sizes = SlotSizes.decode(SlotSizes.encode(new long[] {bytes}));
         assertThat(noteAfterAMinute()).contains(note);
+    }
+
+    private void report(long gibibytes, boolean evicts) {
+        for (Member member : cluster.metadata.view().members()) {
+            cluster.nodeStates.of(member.id()).sizes =
+                    SlotSizes.decode(SlotSizes.encode(new long[] {gibibytes << 30}));
+            cluster.nodeStates.of(member.id()).capacity = new NodeCapacity(10L << 30, evicts);
+        }
+    }
+
+    @Test
+    void with_more_nodes_than_replicas_the_capacity_decides() {
+        cluster.join("n2");
+        cluster.apply(cluster.membership.form(SlotSet.ALL));
+
+        report(6, false);
+        assertThat(noteAfterAMinute()).contains("stays spread", "more than half");
+        report(4, false);
+        assertThat(noteAfterAMinute()).contains("moving to one primary");
+        report(7, false);
+        assertThat(noteAfterAMinute()).contains("moving to one primary");
+        report(10, true);
+        assertThat(noteAfterAMinute()).contains("moving to one primary");
+        report(9, false);
+        assertThat(noteAfterAMinute()).contains("stays spread");
+    }
+
+    @Test
+    void a_database_that_every_node_holds_is_colocated_at_any_size() {
+        report(9, false);
+        assertThat(noteAfterAMinute()).contains("moving to one primary");
+    }
+
+    @Test
+    void an_upgraded_cluster_spreads_for_a_further_node() {
+        set(cluster.metadata
+                .target()
+                .withColocation(new Colocation(Colocation.State.DOMINATED, 0, false)));
+        colocator.metadataChanged();
+        cluster.join("n2");
+        cluster.apply(cluster.membership.form(SlotSet.ALL));
+
+        assertThat(noteAfterAMinute())
+                .contains("stays spread, because the cluster has more nodes than replicas");
     }
 
     @Test

@@ -174,17 +174,13 @@ class ColocationScenarioTest {
     }
 
     @Test
-    void auto_spreads_for_a_fourth_node_and_says_why_it_cannot_act() {
-        script.colocate();
-        cluster.coordinators().colocate("auto");
+    void auto_colocates_with_more_nodes_than_replicas() {
         cluster.startNode(cluster.addNode(), StoreHealth.EMPTY);
-        transferUntil(
-                () -> hasLogged("is spread over the ring, because the cluster got more nodes"));
+        script.seconds(20);
+        cluster.coordinators().colocate("auto");
 
-        double until = script.now() + 15;
-        transferUntil(() -> script.now() > until);
+        transferUntil(() -> cluster.view().group().isOpen());
 
-        assertThat(status())
-                .contains("stays spread, because the cluster has more nodes than replicas");
+        assertThat(status()).contains("colocated on", "dominated");
     }
 }

@@ -203,6 +203,11 @@ public final class LogStore implements KeyValueStore {
 
     /** Returns the free index memory when it gets scarce. Disk space is monitored elsewhere. */
     @Override
+    public double memoryUse() {
+        return 1 - (double) config.indexBytesLeft() / config.indexBytesMax();
+    }
+
+    @Override
     public long bytesLeft() {
         long left = config.indexBytesLeft();
         long reserved = config.indexBytesMax() / RESERVE_DIVISOR;

@@ -6,6 +6,7 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.request.Heartbeat;
+import io.ringkv.protocol.view.NodeCapacity;
 import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.SuspectScope;
@@ -22,7 +23,8 @@ public final class HeartbeatContent {
             SuspectScope suspectScope,
             boolean diskFull,
             SlotSet laggingSlots,
-            ShardLoad load) {}
+            ShardLoad load,
+            NodeCapacity capacity) {}
 
     private final NodeConfig config;
     private final DurableView views;
@@ -102,7 +104,8 @@ public final class HeartbeatContent {
                         suspects.get(),
                         unconnected.get(),
                         state.laggingSlots),
-                state.load);
+                state.load,
+                state.capacity);
         return report.toBuilder(coordinatorFormat);
     }
 }

@@ -426,6 +426,10 @@ public final class Rows {
         return store.bytesOnDisk();
     }
 
+    public double memoryUse() {
+        return store.memoryUse();
+    }
+
     public long indexBytes() {
         return store.indexBytes();
     }

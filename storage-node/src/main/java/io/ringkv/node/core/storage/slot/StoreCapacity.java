@@ -6,6 +6,7 @@ import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.shared.SharedStoreBytes;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.access.Eviction;
+import io.ringkv.protocol.view.NodeCapacity;
 
 /**
  * The free capacity under this node's store limit. Replicas of other primaries' slots use it too, and only those
@@ -35,6 +36,9 @@ public final class StoreCapacity {
 
     private static final int NEARLY_FULL_DIVISOR = 4;
 
+    /** Below this, the memory of an empty index would distort an estimate. */
+    private static final double MEMORY_USE_MIN = 0.1;
+
     private final NodeConfig config;
     private final Rows rows;
     private final StoredBytes stored;
@@ -48,6 +52,7 @@ public final class StoreCapacity {
 
     private boolean nothingEvictable;
     private boolean full;
+    private long diskBytesLeft = Long.MAX_VALUE;
     private boolean isDiskFull;
     private boolean isDiskExhausted;
     private long coldestIdleMs;
@@ -76,6 +81,23 @@ public final class StoreCapacity {
         double values = 2.0 * config.bounds().limits().valueBytesMax();
         evictionLagMax =
                 MILLION / EVICTION_LAG_DIVISOR + (long) (values / limit.bytesMax() * MILLION);
+    }
+
+    public void diskBytesLeft(long bytes) {
+        diskBytesLeft = bytes;
+    }
+
+    /** Assumes that further keys need as much memory per byte as the stored ones. */
+    public NodeCapacity estimate() {
+        double used = (double) ofAllShards.sum();
+        double memoryUse = rows.memoryUse();
+        double byMemory = memoryUse < MEMORY_USE_MIN || used == 0
+                ? Double.POSITIVE_INFINITY
+                : used / memoryUse;
+        return new NodeCapacity(
+                Math.min(
+                        limit.bytesMax(), (long) Math.min(byMemory, used + (double) diskBytesLeft)),
+                evicts());
     }
 
     public void diskFull(boolean isFull) {
