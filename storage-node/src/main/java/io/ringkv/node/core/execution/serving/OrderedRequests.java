@@ -38,6 +38,9 @@ final class OrderedRequests {
     private static final int GROUP = Forwards.GROUP;
     private static final int MANAGER = -2;
 
+    /** The manager, for a {@link PipelineBatch}. Nothing follows that, because its requests may return. */
+    private static final int BATCH = -3;
+
     /** Each request may use a time slice, and other connections should not wait for a whole pipeline. */
     private static final int REQUESTS_PER_TURN = 64;
 
@@ -260,8 +263,31 @@ final class OrderedRequests {
                 ready.add(pipeline);
                 return;
             }
-            pipeline.sendsTo(destination);
-            sendFirst(now, pipeline);
+            PipelineBatch batch = pipeline.inFlight() == 0 && !views.hasConsistencyGroup()
+                    ? PipelineBatch.takeFrom(pipeline.waiting)
+                    : null;
+            pipeline.sendsTo(batch == null ? destination : BATCH);
+            if (batch == null) {
+                sendNow(now, pipeline, pipeline.waiting.remove());
+            } else {
+                sendBatch(now, pipeline, batch);
+            }
+        }
+    }
+
+    /** A refusal may concern only one of the requests, such as a write to a full store. They are then sent one by one. */
+    private void sendBatch(long now, Pipeline pipeline, PipelineBatch batch) {
+        Operation transaction = batch.toOperation(reply -> {
+            if (!batch.tryComplete(reply, replies)) {
+                for (int i = batch.operations().size() - 1; i >= 0; i--) {
+                    Operation returned = batch.operations().get(i);
+                    pipeline.waiting.addFirst(outsideGroup(returned, scopeOf(returned)));
+                }
+                ready.add(pipeline);
+            }
+        });
+        if (replies.tryAdmit(transaction)) {
+            sendNow(now, pipeline, transaction);
         }
     }
 
@@ -281,8 +307,7 @@ final class OrderedRequests {
                         || peers.servingPrimaryOf(assignment) != null);
     }
 
-    private void sendFirst(long now, Pipeline pipeline) {
-        Operation queued = pipeline.waiting.remove();
+    private void sendNow(long now, Pipeline pipeline, Operation queued) {
         long waitedNanos = pipeline.progressAt - queued.arrivedAt();
         Operation operation = waitedNanos > 0 ? queued.extendedBy(waitedNanos) : queued;
         if (pipeline.dropsRequests

@@ -1,0 +1,80 @@
+package io.ringkv.simulation.scenario.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.config.Rules;
+import io.ringkv.protocol.access.CrossSlot;
+import io.ringkv.simulation.cluster.SimCluster;
+import io.ringkv.simulation.scenario.RedisClient;
+import io.ringkv.simulation.scenario.Script;
+import io.ringkv.simulation.world.SimHost;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Deep pipelines with {@code cross-slot strict}, while database 0 is spread. */
+class SpreadPipelineScenarioTest {
+    private final Script script = new Script(Rules.ALL);
+    private final SimCluster cluster = script.cluster();
+    private final List<String> keys = script.keys("key", 100);
+    private final SimHost manager =
+            cluster.member(cluster.view().primaryOf(Slots.TRANSACTION_LOG).id());
+    private final SimHost other =
+            cluster.nodes().stream().filter(node -> node != manager).findFirst().orElseThrow();
+
+    SpreadPipelineScenarioTest() {
+        script.set(CrossSlot.STRICT);
+    }
+
+    /** Sends the commands for each key in turn, with the key in place of $. */
+    private RedisClient send(String... commands) {
+        RedisClient client = script.redis(other);
+        keys.forEach(key ->
+                Stream.of(commands).forEach(command -> client.send(command.replace("$", key))));
+        return client;
+    }
+
+    private void expect(RedisClient client, String... firstWords) {
+        script.waitFor(
+                "all replies", () -> client.received().size() == keys.size() * firstWords.length);
+        assertThat(client.received().stream().map(reply -> reply.split(" ", -1)[0]))
+                .containsExactlyElementsOf(
+                        keys.stream().flatMap(key -> Stream.of(firstWords)).toList());
+    }
+
+    @Test
+    void a_few_transactions_carry_the_pipeline_and_each_command_has_its_own_reply() {
+        expect(
+                send("GET $", "SET $ 1", "LPOP $", "INCR $", "GET $"),
+                "nil",
+                "OK",
+                "WRONGTYPE",
+                "2",
+                "2");
+        assertThat(script.stat(manager, "transactions")).isBetween(2L, 10L);
+    }
+
+    @Test
+    void a_full_store_refuses_only_the_commands_that_need_space() {
+        expect(send("SET $ 1"), "OK");
+        cluster.nodes().forEach(node -> cluster.diskFull(node, true));
+        script.seconds(2);
+
+        expect(send("SET $ 2", "GET $", "DEL $"), "OOM", "1", "1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 10, 15, 20, 25, 30})
+    void each_command_runs_once_if_the_manager_dies(int millis) {
+        RedisClient client = send("GET $", "INCR $", "INCR $");
+        script.seconds(millis / 1e3);
+        cluster.kill(manager);
+
+        expect(client, "nil", "1", "2");
+    }
+}
