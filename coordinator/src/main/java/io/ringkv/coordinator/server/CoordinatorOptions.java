@@ -46,7 +46,7 @@ public final class CoordinatorOptions {
             names = "--cross-slot",
             paramLabel = "strict|relaxed",
             description =
-                    "For a new cluster: strict behaves like one Redis, and keeps database 0 on one event loop; relaxed spreads it over all shards and nodes (default: relaxed; strict for a kv server without --peers, unless --shards or --replicas is above 1).")
+                    "For a new cluster: strict behaves like one Redis, and keeps database 0 on one event loop; relaxed spreads it over all shards and nodes (default: relaxed; strict for kv server, unless --shards is above 1).")
     private @Nullable String crossSlot;
 
     @Option(
@@ -153,7 +153,7 @@ public final class CoordinatorOptions {
      * @param process the address on which the process listens, which {@code --peers} names
      * @param coordinator the address of its coordinator, which may be the same
      * @param replicas the default for a new cluster
-     * @param replacesOneRedis whether it is a server without peers that was not asked to scale out
+     * @param replacesOneRedis whether it is a {@code kv server} that was not asked to scale out
      */
     public record ProcessIdentity(
             String id,
@@ -212,11 +212,7 @@ public final class CoordinatorOptions {
                 0,
                 SlotSet.ALL,
                 Colocation.AUTO,
-                crossSlot(
-                        problems,
-                        replacesOneRedis && replicaCount == 1
-                                ? CrossSlot.STRICT
-                                : CrossSlot.RELAXED));
+                crossSlot(problems, replacesOneRedis ? CrossSlot.STRICT : CrossSlot.RELAXED));
     }
 
     private CrossSlot crossSlot(Problems problems, CrossSlot byDefault) {

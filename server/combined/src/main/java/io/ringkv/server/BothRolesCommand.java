@@ -84,8 +84,7 @@ public final class BothRolesCommand implements ServerCommand {
                 id,
                 process.forRole("node", process.port(), process.advertise()),
                 CoordinatorOrder.of(coordinatorListen, all, self));
-        boolean replacesOneRedis =
-                all.size() <= 1 && Objects.requireNonNullElse(storage.shards(), 1) == 1;
+        boolean replacesOneRedis = Objects.requireNonNullElse(storage.shards(), 1) == 1;
         settings = new BothSettings(
                 process.dataDir(),
                 coordinator.read(

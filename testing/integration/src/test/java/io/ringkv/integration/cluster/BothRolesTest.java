@@ -81,6 +81,8 @@ class BothRolesTest {
                     "--data-dir=" + dir.resolve("s" + i));
         }
         awaitHealthy(3);
+        assertThat(replyText(servers.get(0), "STATUS"))
+                .contains("cross-slot=strict", "database 0 is colocated");
         return servers;
     }
 

@@ -12,6 +12,8 @@ import io.ringkv.integration.harness.Tool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,11 +22,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** {@code cross-slot strict} on a single node, where database 0 is a consistency group. */
+/** {@code cross-slot strict} while database 0 is a consistency group. */
 @Tag("process")
 @Tag("machine")
 @Tag("full")
-class StrictStandaloneTest {
+class StrictGroupTest {
     private static final Map<String, String> STRICT = Map.of("KV_CROSS_SLOT", "strict");
     private static final RealCluster.Machines SMALL_HEAP = new RealCluster.Machines() {
         @Override
@@ -33,17 +35,19 @@ class StrictStandaloneTest {
         }
     };
 
-    @Test
-    void clients_see_one_redis_through_kills_and_power_cuts() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void clients_see_one_redis_through_kills_and_power_cuts(int nodes) throws IOException {
         SimulatedMachines power = new SimulatedMachines("coordinator");
         try (RealCluster cluster = RealCluster.start(
-                1, new RealCluster.Options(STRICT, List.of(), List.of("--shards=2")), power)) {
-            RealServer node = cluster.nodes().get(0);
-            assertNoAnomaly(node, false, () -> {
+                nodes, new RealCluster.Options(STRICT, List.of(), List.of("--shards=2")), power)) {
+
+            assertNoAnomaly(cluster, false, () -> {
+                RealServer node = cluster.primaryOf("any");
                 node.kill9();
                 node.start();
             });
-            assertNoAnomaly(node, true, () -> {
+            assertNoAnomaly(cluster, true, () -> {
                 power.cut(cluster.nodes());
                 power.restore(cluster.nodes());
             });
@@ -65,8 +69,28 @@ class StrictStandaloneTest {
         }
     }
 
-    private static void assertNoAnomaly(RealServer server, boolean mayLoseWrites, Runnable crash) {
-        OneRedisLoad clients = new OneRedisLoad(List.of(server), mayLoseWrites);
+    @Test
+    void clients_see_one_redis_while_the_disk_of_the_primary_is_replaced() throws IOException {
+        try (RealCluster cluster = RealCluster.start(
+                3, new RealCluster.Options(STRICT, List.of(), List.of()), SMALL_HEAP)) {
+            assertNoAnomaly(cluster, false, () -> {
+                RealServer node = cluster.primaryOf("any");
+                node.kill9();
+                Tool.delete(cluster.dir().resolve(node.name()));
+                node.start();
+                cluster.awaitHealthy();
+            });
+        }
+    }
+
+    @FunctionalInterface
+    private interface Crash {
+        void run() throws IOException;
+    }
+
+    private static void assertNoAnomaly(RealCluster cluster, boolean mayLoseWrites, Crash crash)
+            throws IOException {
+        OneRedisLoad clients = new OneRedisLoad(List.copyOf(cluster.nodes()), mayLoseWrites);
         try (clients) {
             for (int i = 0; i < 2; i++) {
                 clients.awaitMore();
