@@ -461,6 +461,12 @@ final class Connections implements Network {
     }
 
     @Override
+    public boolean isRedisClient(long connection) {
+        return table.get(connection) instanceof AcceptedConnection accepted
+                && accepted.isRedisClient(true);
+    }
+
+    @Override
     public List<Long> redisClients(boolean includeReadOnly) {
         return accepted().stream()
                 .filter(connection -> connection.isRedisClient(includeReadOnly))

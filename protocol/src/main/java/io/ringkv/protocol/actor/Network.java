@@ -87,6 +87,10 @@ public interface Network extends ClientNetwork {
         return List.of();
     }
 
+    default boolean isRedisClient(long connection) {
+        return false;
+    }
+
     /** Like {@link #disconnect}, but without the pending replies, and without a log entry. */
     default void abort(long connection) {
         disconnect(connection, null);

@@ -406,6 +406,12 @@ public final class SimNetwork {
         }
 
         @Override
+        public boolean isRedisClient(long connection) {
+            ConnectionEnd end = endpoints.get(connection);
+            return end != null && end.resp != null;
+        }
+
+        @Override
         public List<Long> redisClients(boolean includeReadOnly) {
             return endpoints.values().stream()
                     .filter(end -> end.owner == host && end.open && end.resp != null)

@@ -99,7 +99,8 @@ public final class Rebuild {
                         newest.members(),
                         newest.assignedSlots(),
                         EpochGaps.NONE)
-                .withFormat(newest.format());
+                .withFormat(newest.format())
+                .with(newest.group());
     }
 
     /**

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** What the size of database 0 allows. The nodes' reports of it may be ten seconds old. */
 final class DatabaseSize {
@@ -58,7 +59,7 @@ final class DatabaseSize {
     }
 
     boolean isSmall() {
-        return bytes() < SMALL_BYTES;
+        return sumOfDatabase0(nodeStates.slotBytes(metadata.view())) < SMALL_BYTES;
     }
 
     /** Whether a change to the other placement would be quick. */
@@ -89,16 +90,27 @@ final class DatabaseSize {
                 <= target.replicas();
     }
 
+    /** Whether database 0 needs more than this part of the space that the other databases leave on one of its nodes. */
     private boolean exceeds(double part, Predicate<NodeCapacity> counts) {
-        long bytes = bytes();
-        return moves.placed().of(Slots.TRANSACTION_LOG).stream()
-                .map(id -> nodeStates.of(id).capacity)
-                .filter(counts)
-                .anyMatch(capacity -> bytes > (long) (part * (double) capacity.bytes()));
+        long[] slotBytes = nodeStates.slotBytes(metadata.view());
+        PlacedSlots placed = moves.placed();
+        for (String id : placed.of(Slots.TRANSACTION_LOG)) {
+            NodeCapacity capacity = nodeStates.of(id).capacity;
+            long others = IntStream.range(Slots.COUNT, Slots.ALL)
+                    .filter(slot -> placed.of(slot).stream()
+                            .anyMatch(holder -> Shards.sameNode(holder, id)))
+                    .mapToLong(slot -> slotBytes[slot])
+                    .sum();
+            if (counts.test(capacity)
+                    && sumOfDatabase0(slotBytes)
+                            > (long) (part * (double) (capacity.bytes() - others))) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    private long bytes() {
-        return Arrays.stream(nodeStates.slotBytes(metadata.view()), 0, Slots.COUNT)
-                .sum();
+    private static long sumOfDatabase0(long[] slotBytes) {
+        return Arrays.stream(slotBytes, 0, Slots.COUNT).sum();
     }
 }

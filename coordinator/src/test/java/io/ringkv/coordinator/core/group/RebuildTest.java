@@ -12,6 +12,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.scripted.ScriptedNetwork;
+import io.ringkv.protocol.view.ConsistencyGroup;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.EpochGaps;
 import io.ringkv.protocol.view.SlotSet;
@@ -78,6 +79,16 @@ class RebuildTest {
         for (int slot = 0; slot < SlotSet.SLOTS; slot++) {
             assertThat(result.assignment(slot)).isEqualTo(lost.view().assignment(slot));
         }
+    }
+
+    @Test
+    void the_consistency_group_survives() {
+        ConsistencyGroup group = new ConsistencyGroup(3, true);
+
+        assertThat(rebuildFrom(lost.view().with(group), "n1", "n2", "n3", "n4")
+                        .result()
+                        .group())
+                .isEqualTo(group);
     }
 
     @Test

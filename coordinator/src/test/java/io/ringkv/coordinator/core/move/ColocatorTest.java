@@ -7,6 +7,7 @@ import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.hashing.Shards;
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.NodeCapacity;
@@ -28,6 +29,7 @@ class ColocatorTest {
     private final Colocator colocator =
             new Colocator(cluster.metadata, cluster.nodeStates, cluster.moves, event -> {});
     private final String manager = Shards.id("n1", 1);
+    private final long[] slotBytes = new long[Slots.ALL];
     private long now;
 
     @BeforeEach
@@ -70,9 +72,10 @@ class ColocatorTest {
     }
 
     private void report(long gibibytes, boolean evicts) {
+        slotBytes[0] = gibibytes << 30;
         for (Member member : cluster.metadata.view().members()) {
             cluster.nodeStates.of(member.id()).sizes =
-                    SlotSizes.decode(SlotSizes.encode(new long[] {gibibytes << 30}));
+                    SlotSizes.decode(SlotSizes.encode(slotBytes));
             cluster.nodeStates.of(member.id()).capacity = new NodeCapacity(10L << 30, evicts);
         }
     }
@@ -84,6 +87,10 @@ class ColocatorTest {
 
         report(6, false);
         assertThat(noteAfterAMinute()).contains("stays spread", "more than half");
+        slotBytes[Slots.TRANSACTION_LOG] = 3L << 30;
+        report(4, false);
+        assertThat(noteAfterAMinute()).contains("stays spread");
+        slotBytes[Slots.TRANSACTION_LOG] = 0;
         report(4, false);
         assertThat(noteAfterAMinute()).contains("moving to one primary");
         report(7, false);

@@ -210,11 +210,15 @@ class ColocatedTransactionScenarioTest {
                 .isEqualTo(script.call(manager, batch.parts().get(1)).field("v"));
     }
 
-    @Test
-    void replicas_that_run_out_of_space_stop_values_but_not_deletes() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void replicas_that_run_out_of_space_stop_values_but_not_deletes(boolean oneIsDown) {
         transfer();
         List.of(schedules.nodeOfA, schedules.nodeOfB)
                 .forEach(node -> cluster.diskExhausted(node, true));
+        if (oneIsDown) {
+            cluster.kill(schedules.nodeOfB);
+        }
         script.seconds(1);
 
         assertThat(call("MULTI", "SET " + a + " x", "GET " + b, "EXEC")).contains("OOM");

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.scenario.RedisClient;
@@ -66,6 +68,33 @@ class SpreadPipelineScenarioTest {
         script.seconds(2);
 
         expect(send("SET $ 2", "GET $", "DEL $"), "OOM", "1", "1");
+    }
+
+    @Test
+    void the_replies_of_the_text_protocol_keep_their_versions() {
+        Script.Connection client = script.connect(other);
+        keys.forEach(key -> client.send(
+                Request.builder(Verb.PUT).argument(key).value(new byte[1]).build()));
+
+        script.waitFor("all replies", () -> client.replies.size() == keys.size());
+        assertThat(client.replies)
+                .extracting(reply -> reply.field("v"))
+                .doesNotContainNull()
+                .doesNotContain("0.0");
+    }
+
+    @Test
+    void a_pipeline_on_available_slots_outlasts_a_manager_that_cannot_fail_over() {
+        List<String> available =
+                keys.stream().filter(key -> script.primaryOf(key) != manager).toList();
+        cluster.coordinators().kill();
+        cluster.pause(manager);
+        RedisClient client = script.redis(other);
+        script.seconds(3);
+        available.forEach(key -> client.send("INCR " + key));
+
+        script.waitFor("all replies", () -> client.received().size() == available.size());
+        assertThat(client.received()).containsOnly("1");
     }
 
     @ParameterizedTest

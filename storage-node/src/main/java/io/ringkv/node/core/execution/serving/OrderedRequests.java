@@ -12,7 +12,9 @@ import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.RetryState;
 import io.ringkv.protocol.ErrorClass;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Assignment;
 
 import org.jspecify.annotations.Nullable;
@@ -71,6 +73,9 @@ final class OrderedRequests {
 
         boolean hasProgressed;
         boolean isAbandoned;
+
+        /** Set once a batch has timed out. */
+        boolean lacksManager;
 
         /** Set once a request of a client that has given up was dropped, because the later ones may depend on it. */
         boolean dropsRequests;
@@ -134,6 +139,7 @@ final class OrderedRequests {
     private final DurableView views;
     private final Peers peers;
     private final Forwarder forwarder;
+    private final Network network;
     private final GroupExecutor localGroup;
     private final OperationReplies replies;
     private final Map<Long, Pipeline> pipelines = new LinkedHashMap<>();
@@ -147,6 +153,7 @@ final class OrderedRequests {
             NodeConfig config,
             ClusterLinks cluster,
             Forwarder forwarder,
+            Network network,
             GroupExecutor localGroup,
             OperationReplies replies) {
         this.self = config.id();
@@ -154,6 +161,7 @@ final class OrderedRequests {
         this.views = cluster.views();
         this.peers = cluster.peers();
         this.forwarder = forwarder;
+        this.network = network;
         this.localGroup = localGroup;
         this.replies = replies;
     }
@@ -263,9 +271,8 @@ final class OrderedRequests {
                 ready.add(pipeline);
                 return;
             }
-            PipelineBatch batch = pipeline.inFlight() == 0 && !views.hasConsistencyGroup()
-                    ? PipelineBatch.takeFrom(pipeline.waiting)
-                    : null;
+            PipelineBatch batch =
+                    mayBatch(pipeline) ? PipelineBatch.takeFrom(pipeline.waiting) : null;
             pipeline.sendsTo(batch == null ? destination : BATCH);
             if (batch == null) {
                 sendNow(now, pipeline, pipeline.waiting.remove());
@@ -275,10 +282,22 @@ final class OrderedRequests {
         }
     }
 
+    /** The replies of the text protocol have versions, which a transaction does not know. */
+    private boolean mayBatch(Pipeline pipeline) {
+        return pipeline.inFlight() == 0
+                && !pipeline.lacksManager
+                && !views.hasConsistencyGroup()
+                && isReachable(views.view().assignment(Slots.TRANSACTION_LOG))
+                && network.isRedisClient(pipeline.connection);
+    }
+
     /** A refusal may concern only one of the requests, such as a write to a full store. They are then sent one by one. */
     private void sendBatch(long now, Pipeline pipeline, PipelineBatch batch) {
         Operation transaction = batch.toOperation(reply -> {
             if (!batch.tryComplete(reply, replies)) {
+                // The requests' own slots may be available, so their timeouts start again.
+                pipeline.hasProgressed = true;
+                pipeline.lacksManager = reply.isError(ErrorCode.UNAVAILABLE);
                 for (int i = batch.operations().size() - 1; i >= 0; i--) {
                     Operation returned = batch.operations().get(i);
                     pipeline.waiting.addFirst(outsideGroup(returned, scopeOf(returned)));

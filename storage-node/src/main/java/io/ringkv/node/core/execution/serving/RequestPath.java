@@ -103,6 +103,7 @@ public final class RequestPath implements StatsSource {
                 config,
                 cluster,
                 forwarder,
+                ports.network(),
                 new GroupExecutor(views, storage, held, executor, replies, load),
                 replies);
         data = new DataRequests(

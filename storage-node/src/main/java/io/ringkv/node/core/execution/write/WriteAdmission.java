@@ -164,17 +164,21 @@ public final class WriteAdmission {
         for (Follower follower : role.followers()) {
             over |= capacity.rejectsPutsAt(follower.peer().storeOverLimit().reported());
         }
-        return over || role.group() != null && !hasMajorityWithSpace(role);
+        return over || role.group() != null && needsExhaustedReplica(role);
     }
 
     /** A value that no majority can store would stop the whole consistency group, deletes included. */
-    private static boolean hasMajorityWithSpace(PrimaryRole role) {
+    private static boolean needsExhaustedReplica(PrimaryRole role) {
+        int exhausted = 0;
         int withSpace = 1;
         for (Follower follower : role.followers()) {
-            withSpace +=
-                    follower.isVoter() && !follower.peer().storeOverLimit().isExhausted() ? 1 : 0;
+            if (follower.isVoter() && follower.peer().storeOverLimit().isExhausted()) {
+                exhausted++;
+            } else if (follower.isVoter() && follower.reachable()) {
+                withSpace++;
+            }
         }
-        return withSpace >= role.majority();
+        return exhausted > 0 && withSpace < role.majority();
     }
 
     /** Refuses an operation that a full store accepts, once half of the reserve is used. */

@@ -83,7 +83,9 @@ final class GroupRecovery {
     }
 
     void chooseIfEnough(View view) {
-        if (phase != Phase.PROMISES) {
+        // An installation would go on writing the rows of an earlier primary over the fetched ones.
+        if (phase != Phase.PROMISES
+                || group.roles().stream().anyMatch(role -> role.slot().isInstalling())) {
             return;
         }
         Assignment assignment = Objects.requireNonNull(view.assignment(Slots.TRANSACTION_LOG));
