@@ -9,6 +9,7 @@ import io.ringkv.simulation.scenario.Script;
 import io.ringkv.simulation.world.SimHost;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The schedules of {@link RuleScheduleTest} for the replicas of the consistency group. Each sets one key and deletes another,
@@ -31,7 +32,9 @@ final class GroupSchedules {
     GroupSchedules(Script script) {
         this.script = script;
         cluster = script.cluster();
-        primary = cluster.member(cluster.view().primaryOf(Slots.TRANSACTION_LOG).id());
+        primary = cluster.member(
+                Objects.requireNonNull(cluster.view().primaryOf(Slots.TRANSACTION_LOG))
+                        .id());
         others = cluster.nodes().stream().filter(node -> node != primary).toList();
         written = script.keyOf(primary);
         deleted = script.keyOf(others.get(0));

@@ -26,6 +26,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.regex.MatchResult;
@@ -233,7 +234,7 @@ class GroupFailoverScenarioTest {
                         script.seconds(0.002);
                         down.put(node, end(node, cutsPower));
                     } else if (!node.running() && random.nextInt(200) == 0) {
-                        cluster.startNode(node, down.remove(node));
+                        cluster.startNode(node, Objects.requireNonNull(down.remove(node)));
                     }
                 }
                 if (step == 250) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Deep pipelines with {@code cross-slot strict}, while database 0 is spread. */
@@ -25,7 +26,8 @@ class SpreadPipelineScenarioTest {
     private final SimCluster cluster = script.cluster();
     private final List<String> keys = script.keys("key", 100);
     private final SimHost manager =
-            cluster.member(cluster.view().primaryOf(Slots.TRANSACTION_LOG).id());
+            cluster.member(Objects.requireNonNull(cluster.view().primaryOf(Slots.TRANSACTION_LOG))
+                    .id());
     private final SimHost other =
             cluster.nodes().stream().filter(node -> node != manager).findFirst().orElseThrow();
 
