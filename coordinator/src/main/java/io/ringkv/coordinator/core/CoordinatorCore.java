@@ -15,6 +15,7 @@ import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.WallClock;
+import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.View;
 
 import java.util.List;
@@ -141,6 +142,10 @@ public final class CoordinatorCore implements Actor, LogEvents {
         parts.outbound.tick(parts.now);
         parts.group.tick(parts.now);
         parts.members.tick();
+        Coordinator leader = parts.group.remoteLeader();
+        if (leader != null) {
+            parts.detector.follows(leader.id());
+        }
         if (!parts.proposals.leading()) {
             return;
         }

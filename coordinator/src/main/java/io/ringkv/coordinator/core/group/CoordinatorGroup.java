@@ -51,6 +51,11 @@ public final class CoordinatorGroup {
         }
     }
 
+    /** Returns null if this coordinator leads, or knows no leader. */
+    public @Nullable Coordinator remoteLeader() {
+        return group.get().remoteLeader();
+    }
+
     /** Whether the group has had no leader for longer than an election takes. */
     public boolean isLeaderless(long now) {
         return !group.get().hasLeader() && now - leaderLastSeenAt > ELECTION_NANOS_MAX;

@@ -4,6 +4,8 @@ import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,6 +27,7 @@ public final class FailureDetector {
     private final BiConsumer<String, String> down;
     private final Suspicions suspicions;
     private final Map<String, ReachabilityCheck> checks = new TreeMap<>();
+    private @Nullable String previousLeader;
     private long graceUntil = Long.MAX_VALUE;
     private long detectFrom = Long.MAX_VALUE;
 
@@ -43,10 +46,33 @@ public final class FailureDetector {
         this.suspicions = new Suspicions(nodeStates, view, config.nodeTimeoutNanos() / 2);
     }
 
-    /** Starts a grace period in which no node is declared DOWN, because a new leader has received no heartbeats yet. */
+    /** Starts a grace period in which silence makes no node DOWN, because a new leader has received no heartbeats yet. */
     public void becameLeader(long now) {
         graceUntil = now + config.nodeTimeoutNanos() + CoordinatorConfig.GRACE_NANOS;
         detectFrom = graceUntil;
+    }
+
+    /** Call this while another coordinator leads. */
+    public void follows(String leader) {
+        previousLeader = leader;
+    }
+
+    /**
+     * A {@code kv server} loses its coordinator and its node at once, so no leader has seen that node's connection break. Its
+     * slots must not wait for the grace period. The check starts once enough other nodes have registered to take part.
+     */
+    private void checkPreviousLeader(long now, String id) {
+        List<Member> others = view.get().members().stream()
+                .filter(member -> member.isUp() && !member.node().equals(id))
+                .toList();
+        if (2
+                        * others.stream()
+                                .filter(member -> nodeStates.of(member.id()).connection >= 0)
+                                .count()
+                > others.size()) {
+            previousLeader = null;
+            view.get().shardsOf(id).forEach(shard -> suspect(now, shard.id()));
+        }
     }
 
     /** Whether this coordinator leads but has not yet had the time to hear from all live nodes. */
@@ -130,6 +156,9 @@ public final class FailureDetector {
     }
 
     public void tick(long now) {
+        if (previousLeader != null) {
+            checkPreviousLeader(now, previousLeader);
+        }
         List<Member> monitored = view.get().members().stream()
                 .filter(FailureDetector::isMonitored)
                 .toList();

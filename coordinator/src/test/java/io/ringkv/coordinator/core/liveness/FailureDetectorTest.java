@@ -259,6 +259,17 @@ class FailureDetectorTest {
     }
 
     @Test
+    void a_new_leader_checks_the_node_of_its_predecessor_within_the_grace_period() {
+        detector.follows("n1");
+        cluster.nodeStates.of("n1").connection = -1;
+
+        detector.tick(1);
+        nobodyReachesN1();
+
+        assertThat(down).containsExactly("n1");
+    }
+
+    @Test
     void one_failed_indirect_probe_marks_no_node_down() {
         disconnect("n1");
         failProbesTo("n1");

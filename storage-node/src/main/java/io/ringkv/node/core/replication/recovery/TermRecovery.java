@@ -305,9 +305,19 @@ public final class TermRecovery implements StatsSource {
             if (group != null && !leases.mustHoldBackPromises()) {
                 group.chooseIfEnough(views.view());
             }
-            recovering.removeIf(this::activateIfSynced);
+            if (!onlyGroupWaits()) {
+                recovering.removeIf(this::activateIfSynced);
+            }
         }
         requestPromises(now);
+    }
+
+    /** A catch-up takes many turns, in which no slot of the consistency group can become active. */
+    private boolean onlyGroupWaits() {
+        GroupRole group = roles.group();
+        return group != null
+                && group.roles().size() == recovering.size()
+                && group.roles().get(0).committed() < 0;
     }
 
     /**
