@@ -342,8 +342,8 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "OK");
             case SYNC_GROUP ->
                 help(
-                        "SYNC_GROUP --mode=begin|end --term=n --version=v",
-                        "Begins or ends the catch-up of a replica of the consistency group.",
+                        "SYNC_GROUP --mode=fetch|begin|replay|end --term=n --version=v [--length=n]",
+                        "Takes one step in the catch-up of a replica of the consistency group.",
                         "SYNC_GROUP --mode=end --term=17 --version=17.812",
                         "OK");
             case FORWARD ->

@@ -280,6 +280,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.gossip.tick(now);
         parts.moveThrottle.tick(now, parts.requests.served());
         parts.catchUp.queryFollowers(now);
+        parts.recentRecords.shrink();
         parts.logTail.shrink();
         parts.primaryRoles.expire(now);
         parts.requests.tick(now);

@@ -63,6 +63,7 @@ import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.GroupState;
 import io.ringkv.node.core.storage.slot.LogTail;
+import io.ringkv.node.core.storage.slot.RecentRecords;
 import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
 import io.ringkv.node.core.storage.transfer.Differences;
@@ -97,6 +98,7 @@ final class NodeParts {
     final PrimaryRoles primaryRoles;
     final CatchUp catchUp;
     final LogTail logTail;
+    final RecentRecords recentRecords;
     final StagedTransfers stagedTransfers;
     final TransferInstaller transferInstaller;
     final MoveThrottle moveThrottle;
@@ -216,7 +218,9 @@ final class NodeParts {
                 views,
                 differences,
                 replyCacheSync);
-        GroupState groupState = new GroupState(ports.store(), slots, rows, config.rules());
+        recentRecords = new RecentRecords(config.bounds().logTailBytes() / 2, memory);
+        GroupState groupState =
+                new GroupState(ports.store(), slots, rows, recentRecords, config.rules());
         primaryRoles = new PrimaryRoles(
                 config,
                 slots,
@@ -227,24 +231,6 @@ final class NodeParts {
                 catchUp,
                 readRepairQueue,
                 ports.journal());
-        leases = new GrantedLeases(config);
-        termRecovery = new TermRecovery(
-                config,
-                roleTable,
-                views,
-                peers,
-                leases,
-                rows,
-                writer,
-                stagedTransfers,
-                transferInstaller,
-                durableEffects,
-                replyCache,
-                catchUp,
-                ports.journal(),
-                this::activated);
-        leases.whenExpired(termRecovery::recheck);
-        primaryRoles.setRecovery(termRecovery);
         Fence fence = new Fence(views, config.rules());
         GroupReplica groupReplica = new GroupReplica(
                 groupState, slots, views, fence, durableEffects, network, config.rules());
@@ -261,6 +247,25 @@ final class NodeParts {
                 capacity,
                 network,
                 config.rules());
+        leases = new GrantedLeases(config);
+        termRecovery = new TermRecovery(
+                config,
+                roleTable,
+                views,
+                peers,
+                leases,
+                rows,
+                writer,
+                stagedTransfers,
+                transferInstaller,
+                durableEffects,
+                replyCache,
+                catchUp,
+                stream,
+                ports.journal(),
+                this::activated);
+        leases.whenExpired(termRecovery::recheck);
+        primaryRoles.setRecovery(termRecovery);
         suspectSlots = new SuspectSlots(config, slots, views, ports.disk(), ports.journal());
         RowDigests rowDigests = new RowDigests(slots, rows, fence, views, network);
         reports = new ReplicaReports(

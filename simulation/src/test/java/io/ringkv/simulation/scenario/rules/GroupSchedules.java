@@ -76,6 +76,9 @@ final class GroupSchedules {
         script.redis(primary, "SET " + written + " acknowledged");
         cluster.diskExhausted(others.get(0), true);
         deleteDuringCatchUp(client);
+        // A restart loses the records from which the other replica could catch up.
+        cluster.kill(others.get(0));
+        cluster.startNode(others.get(0), StoreHealth.INTACT);
         killPrimary();
         cluster.startNode(primary, StoreHealth.INTACT);
         script.heal();

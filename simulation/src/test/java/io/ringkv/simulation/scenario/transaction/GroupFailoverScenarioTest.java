@@ -148,6 +148,24 @@ class GroupFailoverScenarioTest {
         assertAtomic(true);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void a_replica_that_has_lagged_needs_no_slot_transfer_in_a_failover(int lagging) {
+        SimHost ahead = replicas.get(3 - lagging);
+        long lookups = script.stat(ahead, "log-tail-lookups");
+        script.cutOneWay(primary, replicas.get(lagging));
+        RedisClient client = script.redis(outside);
+        IntStream.range(0, 3).forEach(i -> sendTransaction(client));
+        script.seconds(0.1);
+
+        cluster.kill(primary);
+        script.seconds(5);
+
+        assertThat(client.received()).containsExactly("0", "1", "2");
+        assertAtomic(true);
+        assertThat(script.stat(ahead, "log-tail-lookups")).isEqualTo(lookups);
+    }
+
     @Test
     void a_partial_replica_makes_it_unsafe_to_stop_another() {
         becomePartial(replicas.get(1));

@@ -4,10 +4,8 @@ import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.storage.slot.SlotReport;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Disk;
 
@@ -21,17 +19,12 @@ import java.util.function.Consumer;
  * only once all of them are in sync (rule S3). From then on they also fall out of sync together (rule S2).
  */
 public final class GroupFollower {
-    /** The mode of the first {@code SYNC_GROUP}. Its version is the position from which the term has started. */
-    public static final String BEGIN = "begin";
-
-    /** The mode of the second. Its version is the primary's position. */
-    private static final String END = "end";
 
     private static final long RETRY_NANOS = 20_000_000L;
 
     private enum State {
         OUT_OF_SYNC,
-        /** The replica reports its position, and this node syncs its own. */
+        /** The replica reports its position and replays what it can, and this node syncs its own. */
         BEGINNING,
         /** Another follower may have to catch up first. */
         WAITING,
@@ -136,22 +129,36 @@ public final class GroupFollower {
                 && (attempt == 0 || now - begunAt >= RETRY_NANOS)) {
             state = State.BEGINNING;
             begunAt = now;
-            send(BEGIN, group.recovered(), this::reported);
+            position = Version.NONE;
+            send(GroupSync.BEGIN.request(group.term(), group.recovered()), this::reported);
         } else if (state == State.CATCHING_UP && slotsInSync == slots.size()) {
             state = State.ENDING;
             replies.sendBeforeSync();
-            send(END, group.state().position(), reply -> {
+            send(GroupSync.END.request(group.term(), group.state().position()), reply -> {
                 state = State.COMPLETE;
                 slots.forEach(Follower::countMatch);
             });
         }
     }
 
-    /** The replica is about to become partial, so a power cut must leave this node at least as advanced (rule S4). */
     private void reported(Reply reply) {
         SlotReport report =
                 SlotReport.decode(Objects.requireNonNull(reply.block())).get(0);
+        Version before = position;
         position = report.transferring() || report.suspect() ? Version.NONE : report.reached();
+        if (position.compareTo(before) > 0
+                && position.term() == group.recovered().term()
+                && position.compareTo(group.recovered()) < 0) {
+            byte[] records = group.state().recent().after(position);
+            if (records.length > 0) {
+                send(
+                        GroupSync.REPLAY.request(group.term(), position).value(records),
+                        this::reported);
+                return;
+            }
+        }
+        // The replica may become partial, so a power cut must leave this node at least as advanced
+        // (rule S4).
         int current = attempt;
         group.afterSync(() -> state = attempt == current ? State.WAITING : state);
     }
@@ -160,26 +167,18 @@ public final class GroupFollower {
         state = State.CATCHING_UP;
     }
 
-    private void send(String mode, Version version, Consumer<Reply> onSuccess) {
+    private void send(Request.Builder request, Consumer<Reply> onSuccess) {
         int current = attempt;
         peer().flush();
-        peer().sendRequest(
-                        Request.builder(Verb.SYNC_GROUP)
-                                .option(Option.MODE, mode)
-                                .option(Option.TERM, group.term())
-                                .option(Option.VERSION, version.toString())
-                                .build(),
-                        new ReplyOrLoss(reply -> {
-                            if (attempt != current
-                                    || first.role().hasEnded()
-                                    || first.role().group() == null) {
-                                return;
-                            }
-                            if (reply.isOk()) {
-                                onSuccess.accept(reply);
-                            } else {
-                                reset();
-                            }
-                        }));
+        peer().sendRequest(request.build(), new ReplyOrLoss(reply -> {
+            if (attempt != current || first.role().hasEnded() || first.role().group() == null) {
+                return;
+            }
+            if (reply.isOk()) {
+                onSuccess.accept(reply);
+            } else {
+                reset();
+            }
+        }));
     }
 }

@@ -1,14 +1,17 @@
 package io.ringkv.node.core.replication.recovery;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.PeerSyncs;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.replication.primary.GroupRole;
+import io.ringkv.node.core.replication.primary.GroupSync;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.Promises;
+import io.ringkv.node.core.replication.replica.ReplicaStream;
 import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.record.Version;
@@ -29,6 +32,7 @@ import java.util.Objects;
 final class GroupRecovery {
     private enum Phase {
         PROMISES,
+        REPLAYING,
         FETCHING,
         SLOT_BY_SLOT,
         FAILED
@@ -38,6 +42,7 @@ final class GroupRecovery {
     private final TermRecovery slots;
     private final NodeConfig config;
     private final Peers peers;
+    private final ReplicaStream stream;
     private final Journal journal;
     private final GroupPromises promises = new GroupPromises();
 
@@ -47,14 +52,21 @@ final class GroupRecovery {
     private Phase phase = Phase.PROMISES;
     private int missingSlots;
     private boolean anyFetchFailed;
+    private boolean hasReplayed;
     private boolean hasReportedWait;
 
     GroupRecovery(
-            GroupRole group, TermRecovery slots, NodeConfig config, Peers peers, Journal journal) {
+            GroupRole group,
+            TermRecovery slots,
+            NodeConfig config,
+            Peers peers,
+            ReplicaStream stream,
+            Journal journal) {
         this.group = group;
         this.slots = slots;
         this.config = config;
         this.peers = peers;
+        this.stream = stream;
         this.journal = journal;
     }
 
@@ -69,7 +81,7 @@ final class GroupRecovery {
     void promised(Disk voter, SlotReport ofGroup, List<SlotReport> ofSlots) {
         promises.add(voter, ofGroup);
         for (SlotReport report : ofSlots) {
-            if (report.suspect() && phase == Phase.PROMISES) {
+            if (report.suspect() && (phase == Phase.PROMISES || phase == Phase.REPLAYING)) {
                 suspectReports
                         .computeIfAbsent(voter, any -> new LinkedHashMap<>())
                         .put(report.slot(), report);
@@ -100,6 +112,10 @@ final class GroupRecovery {
                 config.rules().isEnabled(Rule.S6) ? needed : Version.NONE, config.disk());
         if (source == null && needed.isNone() || !config.rules().isEnabled(Rule.S5)) {
             recoverSlotBySlot();
+        } else if (source != null && !hasReplayed && isPrefix(own, source.report())) {
+            phase = Phase.REPLAYING;
+            hasReplayed = true;
+            replayFrom(peers.of(source.voter().node()), source.report().reached());
         } else if (source != null) {
             recoverFrom(source.voter(), source.report().reached(), view.format());
         } else if (promises.areAll(assignment, view)) {
@@ -111,6 +127,35 @@ final class GroupRecovery {
             journal.event(
                     "database 0 waits for another replica, because its primary failed while a replica was catching up; start the nodes that are down");
         }
+    }
+
+    private static boolean isPrefix(SlotReport own, SlotReport other) {
+        return !own.transferring()
+                && !own.suspect()
+                && own.syncedTerm() == other.syncedTerm()
+                && own.position() < other.position();
+    }
+
+    /** Afterwards the source is chosen again, and is usually this node. */
+    private void replayFrom(Peer source, Version end) {
+        Version before = group.state().position();
+        source.sendRequest(
+                GroupSync.FETCH.request(group.term(), before).build(), new ReplyOrLoss(reply -> {
+                    if (group.roles().get(0).hasEnded()) {
+                        return;
+                    }
+                    byte[] records = reply.block();
+                    if (reply.isOk() && records != null) {
+                        stream.replay(before, records);
+                    }
+                    Version reached = group.state().position();
+                    if (reached.compareTo(before) > 0 && reached.compareTo(end) < 0) {
+                        replayFrom(source, end);
+                    } else {
+                        phase = Phase.PROMISES;
+                        slots.recheck();
+                    }
+                }));
     }
 
     private void recoverSlotBySlot() {

@@ -13,6 +13,7 @@ import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.replica.GrantedLeases;
 import io.ringkv.node.core.replication.replica.ReplicaReports;
+import io.ringkv.node.core.replication.replica.ReplicaStream;
 import io.ringkv.node.core.request.retry.CacheUpdate;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.node.core.request.retry.SlotReplies;
@@ -64,6 +65,7 @@ public final class TermRecovery implements StatsSource {
     private final DurableEffects durableEffects;
     private final ReplyCache replyCache;
     private final CatchUp catchUp;
+    private final ReplicaStream stream;
     private final Journal journal;
     private final SlotFetch fetch;
     private final Consumer<PrimaryRole> activated;
@@ -95,6 +97,7 @@ public final class TermRecovery implements StatsSource {
             DurableEffects durableEffects,
             ReplyCache replyCache,
             CatchUp catchUp,
+            ReplicaStream stream,
             Journal journal,
             Consumer<PrimaryRole> activated) {
         this.config = config;
@@ -107,6 +110,7 @@ public final class TermRecovery implements StatsSource {
         this.durableEffects = durableEffects;
         this.replyCache = replyCache;
         this.catchUp = catchUp;
+        this.stream = stream;
         this.journal = journal;
         this.activated = activated;
         this.fetch = new SlotFetch(
@@ -191,7 +195,7 @@ public final class TermRecovery implements StatsSource {
         if (current == null) {
             groupRecovery = null;
         } else if (groupRecovery == null || !groupRecovery.isCurrentFor(current)) {
-            groupRecovery = new GroupRecovery(current, this, config, peers, journal);
+            groupRecovery = new GroupRecovery(current, this, config, peers, stream, journal);
         }
         return groupRecovery;
     }

@@ -5,7 +5,7 @@ import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.InboundPeer;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.node.core.replication.primary.GroupFollower;
+import io.ringkv.node.core.replication.primary.GroupSync;
 import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.slot.GroupState;
 import io.ringkv.node.core.storage.slot.Slot;
@@ -45,8 +45,8 @@ public final class GroupReplica implements DurableView.Listener {
     private final Rules rules;
     private Mode mode = Mode.STOPPED;
 
-    /** Whether the primary has started its term with the state that this replica has. */
-    private boolean hasRecoveredState;
+    /** The position from which the primary has started its term. */
+    private Version recovered = Version.NONE;
 
     public GroupReplica(
             GroupState state,
@@ -72,7 +72,7 @@ public final class GroupReplica implements DurableView.Listener {
         }
     }
 
-    void handle(InboundPeer from, long sequence, Request request) {
+    void handle(InboundPeer from, long sequence, Request request, ReplicaStream stream) {
         Consumer<Reply> respond = reply -> network.sendReply(from.connection(), sequence, reply);
         Version position = Version.parse(String.valueOf(request.option(Option.VERSION)));
         if (position == null
@@ -80,23 +80,37 @@ public final class GroupReplica implements DurableView.Listener {
                 || !fence.isCurrent(
                         from, Slots.TRANSACTION_LOG, request.longOption(Option.TERM, 0))) {
             respond.accept(REFUSED);
-        } else if (GroupFollower.BEGIN.equals(request.option(Option.MODE))) {
-            respond.accept(Reply.ok().withBlock(SlotReport.encode(List.of(begin(position)))));
-        } else if (!tryComplete(position)) {
+            return;
+        }
+        switch (GroupSync.of(request)) {
+            case FETCH -> respond.accept(Reply.ok().withBlock(state.recent().after(position)));
+            case BEGIN -> {
+                mode = Mode.CATCHING_UP;
+                recovered = position;
+                respond.accept(reportForCatchUp());
+            }
+            case REPLAY -> {
+                stream.replay(position, request.requiredValue());
+                respond.accept(reportForCatchUp());
+            }
+            case END -> end(position, respond);
+        }
+    }
+
+    private Reply reportForCatchUp() {
+        SlotReport report = report();
+        state.keepSuspect(report.suspect());
+        return Reply.ok().withBlock(SlotReport.encode(List.of(report)));
+    }
+
+    private void end(Version position, Consumer<Reply> respond) {
+        if (!tryComplete(position)) {
             respond.accept(REFUSED);
         } else if (rules.isEnabled(Rule.S7)) {
             effects.afterSync(() -> respond.accept(Reply.ok()));
         } else {
             respond.accept(Reply.ok());
         }
-    }
-
-    private SlotReport begin(Version recovered) {
-        SlotReport report = report();
-        mode = Mode.CATCHING_UP;
-        hasRecoveredState = report.reached().equals(recovered);
-        state.keepSuspect(report.suspect());
-        return report;
     }
 
     /** No slot is ahead of its primary, so equal sums show that all are in sync. */
@@ -122,6 +136,10 @@ public final class GroupReplica implements DurableView.Listener {
         return state.report(views.view());
     }
 
+    GroupState state() {
+        return state;
+    }
+
     boolean contains(int slot) {
         return views.view().group().contains(slot);
     }
@@ -137,32 +155,21 @@ public final class GroupReplica implements DurableView.Listener {
                 : !spansSlots;
     }
 
-    /** Call this before the records of an operation are applied. */
-    void applying(int slot) {
-        if (mode != Mode.FOLLOWING) {
-            changing(slot);
-        }
-    }
-
-    void applied(int slot, int records) {
-        if (mode == Mode.FOLLOWING && contains(slot)) {
-            state.advance(records);
-        }
+    /** Whether the slot's records arrive in the order of the group. */
+    boolean follows(int slot) {
+        return mode == Mode.FOLLOWING && contains(slot);
     }
 
     /** A later record could depend on the refused one (rule S2). */
     void refused(InboundPeer from, int slot, long term) {
-        if (mode == Mode.FOLLOWING
-                && contains(slot)
-                && fence.isCurrent(from, slot, term)
-                && rules.isEnabled(Rule.S2)) {
+        if (follows(slot) && fence.isCurrent(from, slot, term) && rules.isEnabled(Rule.S2)) {
             mode = Mode.STOPPED;
         }
     }
 
     /** A term bump leaves the rows as they are, but may bring the replies to writes that other slots lack. */
     void bumping(SlotReport bumped) {
-        if (!hasRecoveredState || bumped.position() > 0) {
+        if (!state.position().equals(recovered) || bumped.position() > 0) {
             changing(bumped.slot());
         }
     }

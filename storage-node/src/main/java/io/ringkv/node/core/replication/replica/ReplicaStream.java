@@ -1,5 +1,6 @@
 package io.ringkv.node.core.replication.replica;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.peer.InboundPeer;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
@@ -9,6 +10,7 @@ import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.AppliedRecord;
+import io.ringkv.node.core.storage.slot.GroupState;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.core.storage.slot.SlotTable;
@@ -29,12 +31,15 @@ import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredRequestId;
+import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.ConsistencyGroup;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The receiving end of a primary's replication stream. It applies records in order, reading old rows only for
@@ -125,6 +130,7 @@ public final class ReplicaStream implements StatsSource {
                     "the number of records in a REPLICATE message does not match its --count");
         }
         prefetch(records);
+        Version before = group.state().position();
         for (int i = 0; i < records.size(); ) {
             ReplicatedRecord first = records.get(i);
             int end = rules.isEnabled(Rule.G1) ? endOfOperation(records, i) : i + 1;
@@ -134,8 +140,45 @@ public final class ReplicaStream implements StatsSource {
             }
             i = end;
         }
+        group.state().recent().add(before, group.state().position(), request.requiredValue());
         from.advance(records.size());
         acknowledge(from, sequence, refusals);
+    }
+
+    /**
+     * Applies records of the consistency group that an earlier primary has sent to another replica, as far as they continue
+     * this one. That primary gets no acknowledgement, so no promise is broken.
+     */
+    public void replay(Version before, byte[] block) {
+        GroupState state = group.state();
+        if (!group.isCompleteIn(Slots.TRANSACTION_LOG) || !state.position().equals(before)) {
+            return;
+        }
+        List<ReplicatedRecord> records = ReplicatedRecord.decodeAll(block);
+        for (int i = 0; i < records.size(); ) {
+            List<ReplicatedRecord> received = records.subList(i, endOfOperation(records, i));
+            Resolved operation = resolveAll(received);
+            if (operation == null
+                    || !continuesSlots(operation)
+                    || !capacity.hasSpaceFor(operation.bytes)) {
+                break;
+            }
+            applyAll(operation, true);
+            i += received.size();
+        }
+        state.recent().add(before, state.position(), block);
+    }
+
+    /** A restart or a term bump may have changed the positions of the slots. */
+    private boolean continuesSlots(Resolved operation) {
+        Set<Slot> seen = new LinkedHashSet<>();
+        for (ReplicatedRecord record : operation.records) {
+            Slot slot = slots.get(record.slot());
+            if (seen.add(slot) && (slot.transferTerm() != 0 || !isNext(slot, record))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** In this short loop the cache misses of many slots overlap. */
@@ -156,6 +199,26 @@ public final class ReplicaStream implements StatsSource {
 
     /** Applies all records of one operation, or none. That is decided before the first one is applied (rule G1). */
     private boolean tryApply(InboundPeer from, List<ReplicatedRecord> received) {
+        Resolved operation = resolveAll(received);
+        int slot = received.get(0).slot();
+        if (operation == null
+                || !group.accepts(slot, operation.spansSlots)
+                || !accepts(from, operation.records[0], operation.bytes)) {
+            return false;
+        }
+        boolean isInOrder = group.follows(slot);
+        if (!isInOrder) {
+            group.changing(slot);
+        }
+        applyAll(operation, isInOrder);
+        return true;
+    }
+
+    /** @param bytes the space that the operation needs */
+    private record Resolved(
+            ReplicatedRecord[] records, long bytes, boolean hasDeltas, boolean spansSlots) {}
+
+    private @Nullable Resolved resolveAll(List<ReplicatedRecord> received) {
         ReplicatedRecord[] records = new ReplicatedRecord[received.size()];
         long bytes = 0;
         boolean hasDeltas = false;
@@ -163,7 +226,7 @@ public final class ReplicaStream implements StatsSource {
         for (int i = 0; i < records.length; i++) {
             ReplicatedRecord record = resolve(received.get(i));
             if (record == null) {
-                return false;
+                return null;
             }
             records[i] = record;
             bytes += permanentBytes(record);
@@ -174,21 +237,21 @@ public final class ReplicaStream implements StatsSource {
                         "the records of one operation are not consecutive");
             }
         }
-        int firstSlot = records[0].slot();
-        if (!group.accepts(firstSlot, spansSlots) || !accepts(from, records[0], bytes)) {
-            return false;
-        }
-        group.applying(firstSlot);
-        for (ReplicatedRecord record : records) {
+        return new Resolved(records, bytes, hasDeltas, spansSlots);
+    }
+
+    private void applyAll(Resolved operation, boolean advancesGroup) {
+        for (ReplicatedRecord record : operation.records) {
             apply(slots.get(record.slot()), record);
         }
-        group.applied(firstSlot, records.length);
-        applied += records.length;
-        if (hasDeltas) {
+        if (advancesGroup) {
+            group.state().advance(operation.records.length);
+        }
+        applied += operation.records.length;
+        if (operation.hasDeltas) {
             // The size of the message does not bound the rows that its deltas produce.
             rows.flushIfLarge();
         }
-        return true;
     }
 
     private static boolean canFollow(ReplicatedRecord previous, ReplicatedRecord record) {
@@ -273,6 +336,10 @@ public final class ReplicaStream implements StatsSource {
         if (slot.transferTerm() == record.term()) {
             return true;
         }
+        return isNext(slot, record);
+    }
+
+    private static boolean isNext(Slot slot, ReplicatedRecord record) {
         return slot.syncedTerm() == record.term()
                 && !slot.transferring()
                 && record.row().sequence() == slot.position() + 1;

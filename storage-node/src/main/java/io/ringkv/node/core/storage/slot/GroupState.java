@@ -26,15 +26,18 @@ public final class GroupState {
 
     private final SlotTable slots;
     private final Rows rows;
+    private final RecentRecords recent;
     private final Rules rules;
     private long term;
     private long records;
     private boolean isPartial = true;
     private boolean isUnsaved;
 
-    public GroupState(KeyValueStore store, SlotTable slots, Rows rows, Rules rules) {
+    public GroupState(
+            KeyValueStore store, SlotTable slots, Rows rows, RecentRecords recent, Rules rules) {
         this.slots = slots;
         this.rows = rows;
+        this.recent = recent;
         this.rules = rules;
         byte[] row = store.get(RowSpace.SLOT, 0, KEY);
         if (row != null) {
@@ -51,6 +54,10 @@ public final class GroupState {
 
     public static boolean isKey(byte[] key) {
         return Arrays.equals(key, KEY);
+    }
+
+    public RecentRecords recent() {
+        return recent;
     }
 
     public Version position() {
