@@ -8,6 +8,7 @@ import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.Tool;
 import io.ringkv.integration.harness.Wire;
+import io.ringkv.protocol.view.ViewCodec;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Tests {@code kv server}, which runs a coordinator and a node in one process: standalone, and as a cluster of three
@@ -81,8 +83,15 @@ class BothRolesTest {
                     "--data-dir=" + dir.resolve("s" + i));
         }
         awaitHealthy(3);
-        assertThat(replyText(servers.get(0), "STATUS"))
-                .contains("cross-slot=strict", "database 0 is colocated");
+        assertThat(replyText(servers.get(0), "STATUS")).contains("cross-slot=strict");
+        Await.until("a consistency group", TIMEOUT, () -> {
+            try (Wire wire = servers.get(0).wire()) {
+                return ViewCodec.decode(
+                                Objects.requireNonNull(wire.call("GET_VIEW").block()))
+                        .group()
+                        .isOpen();
+            }
+        });
         return servers;
     }
 

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ final class LogEntry implements ReplyCache.Replicated {
     private final List<ReplicatedRecord> records = new ArrayList<>(2);
     private final List<CachedReply> replies = new ArrayList<>(1);
 
-    private Map<Integer, List<CachedReply>> repliesOfOtherSlots = Map.of();
+    private Map<Integer, List<CachedReply>> repliesOfOtherSlots = Collections.emptyMap();
     private int bytes;
 
     /** Saves hashing the key of a single record again. */

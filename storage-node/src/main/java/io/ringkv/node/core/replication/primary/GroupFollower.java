@@ -3,6 +3,7 @@ package io.ringkv.node.core.replication.primary;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.replication.replica.GroupSync;
 import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;

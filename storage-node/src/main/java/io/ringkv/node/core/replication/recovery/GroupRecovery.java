@@ -8,9 +8,9 @@ import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.replication.primary.GroupRole;
-import io.ringkv.node.core.replication.primary.GroupSync;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.Promises;
+import io.ringkv.node.core.replication.replica.GroupSync;
 import io.ringkv.node.core.replication.replica.ReplicaStream;
 import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.port.Journal;
@@ -200,7 +200,7 @@ final class GroupRecovery {
         return intact != null
                 ? intact
                 : Objects.requireNonNull(
-                        suspectReports.getOrDefault(source, Map.of()).get(role.slotNumber()));
+                        Objects.requireNonNull(suspectReports.get(source)).get(role.slotNumber()));
     }
 
     private void fetch(List<RecoveredState> states) {

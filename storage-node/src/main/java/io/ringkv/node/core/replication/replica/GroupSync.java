@@ -1,4 +1,4 @@
-package io.ringkv.node.core.replication.primary;
+package io.ringkv.node.core.replication.replica;
 
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
