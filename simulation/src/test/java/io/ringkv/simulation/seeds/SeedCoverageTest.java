@@ -52,6 +52,8 @@ class SeedCoverageTest {
             unreached.addAll(classes);
         }
         assertThat(unreached).as("all cores").hasSizeGreaterThan(200);
+        // Only the data of version 0.4.0 has commit groups, and Format4DataTest opens that.
+        unreached.remove("io.ringkv.node.core.service.transaction.manager.GroupDecision");
         unreached.removeAll(loadedClasses());
         for (long seed = 1; seed <= SEEDS_MAX && !unreached.isEmpty(); seed++) {
             SimSettings settings = SimSettings.draw(seed, SeedsTest.SECONDS, Rules.ALL);
