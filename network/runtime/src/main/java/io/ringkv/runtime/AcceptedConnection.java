@@ -290,6 +290,7 @@ final class AcceptedConnection extends PausableConnection {
             }
             if (found instanceof Request request
                     && sequencer.tryAdmit(
+                            actor,
                             request,
                             pipeline.keepsOrder(),
                             !isServer && negotiator.client().isStrict())) {

@@ -9,7 +9,7 @@ import io.ringkv.protocol.Request;
  * {@code now} is a monotonic clock in nanoseconds, and all output goes through {@link Network}. All calls come from one
  * thread. An event loop turn is any number of calls, followed by {@link #endTurn}.
  */
-public interface Actor {
+public interface Actor extends ScriptKeys {
     /** Starts the process; called once, before any other call. */
     void start(long now);
 
@@ -25,6 +25,11 @@ public interface Actor {
      */
     default void orderedRequest(long now, long connection, long sequence, Request request) {
         request(now, connection, sequence, request);
+    }
+
+    @Override
+    default boolean mayUseUndeclaredKeys(Request eval) {
+        return true;
     }
 
     /** An outbound connection is established. */

@@ -4,6 +4,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Actor;
+import io.ringkv.protocol.actor.ScriptKeys;
 import io.ringkv.redis.command.Args;
 
 import org.jspecify.annotations.Nullable;
@@ -17,8 +18,9 @@ import java.util.function.LongConsumer;
  * <pre>
  *   request                                relaxed        strict
  *   one slot of database 0                 SLOTS          ORDERED
+ *   the same, but maybe undeclared keys    ORDERED        ORDERED
  *   several slots of database 0            TRANSACTIONS   ORDERED
- *   one of databases 1-15                  SLOTS          DATABASE
+ *   one of databases 1-15                  DATABASE       DATABASE
  *   several databases                      TRANSACTIONS   TRANSACTIONS, or ORDERED if it starts in database 0
  *   scan, flush, PUBLISH, users, settings  CLUSTER        CLUSTER
  *   anything else, and level one           SLOTS          SLOTS
@@ -46,6 +48,10 @@ public final class Sequencer {
     // Where the requests in flight have gone
     private Destination destination = Destination.SLOTS;
     private int database;
+
+    /** With relaxed, the slot of the last script that went to {@link Destination#ORDERED}; otherwise -1. */
+    private int scriptSlot = -1;
+
     private Verb verb = Verb.PING;
 
     private @Nullable Request waiting;
@@ -54,19 +60,40 @@ public final class Sequencer {
      * Returns whether the request may go on to {@link #start}. If not, it is kept for {@link #release}, and no further
      * request may be read until then.
      */
-    public boolean tryAdmit(Request request, boolean othersInFlight, boolean isStrict) {
+    public boolean tryAdmit(
+            ScriptKeys scripts, Request request, boolean othersInFlight, boolean isStrict) {
         if (othersInFlight && isStrictDestination() && isIndependent(request)) {
             return true;
         }
-        Destination next = isStrict ? strictDestination(request) : relaxedDestination(request);
+        boolean isOrdered = isStrict
+                || request.database() != 0
+                || needsOrderOfScript(scripts, request, othersInFlight);
+        Destination next = isOrdered ? strictDestination(request) : relaxedDestination(request);
         if (othersInFlight && !mayJoin(next, request)) {
             waiting = request;
             return false;
         }
         destination = next;
         database = next == Destination.DATABASE ? request.database() : 0;
+        scriptSlot = !isStrict && next == Destination.ORDERED ? request.slot() : -1;
         verb = request.verb();
         return true;
+    }
+
+    /** Nothing may overtake a script whose keys are unknown. A request for its slot can follow it without a round trip. */
+    private boolean needsOrderOfScript(
+            ScriptKeys scripts, Request request, boolean othersInFlight) {
+        if (!request.hasKey() || request.has(Option.CROSS_SLOT)) {
+            return false;
+        }
+        return othersInFlight && scriptSlot >= 0 && request.slot() == scriptSlot
+                || mayUseUndeclaredKeys(scripts, request);
+    }
+
+    private static boolean mayUseUndeclaredKeys(ScriptKeys scripts, Request request) {
+        return request.verb() == Verb.BATCH
+                ? request.parts().stream().anyMatch(part -> mayUseUndeclaredKeys(scripts, part))
+                : request.verb() == Verb.EVAL && scripts.mayUseUndeclaredKeys(request);
     }
 
     private boolean isStrictDestination() {

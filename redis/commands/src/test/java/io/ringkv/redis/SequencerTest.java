@@ -24,14 +24,14 @@ class SequencerTest {
     @EnumSource(names = {"SCAN", "COUNT", "DELETE_ALL"})
     void a_keyspace_wide_request_neither_overtakes_a_write_nor_is_overtaken(Verb verb) {
         Request keyspaceWide = Request.of(verb);
-        assertThat(sequencer.tryAdmit(PUT, false, false)).isTrue();
-        assertThat(sequencer.tryAdmit(PUT, true, false)).isTrue();
+        assertThat(tryAdmit(PUT, false, false)).isTrue();
+        assertThat(tryAdmit(PUT, true, false)).isTrue();
 
-        assertThat(sequencer.tryAdmit(keyspaceWide, true, false)).isFalse();
+        assertThat(tryAdmit(keyspaceWide, true, false)).isFalse();
         assertThat(sequencer.release()).isSameAs(keyspaceWide);
-        assertThat(sequencer.tryAdmit(keyspaceWide, false, false)).isTrue();
+        assertThat(tryAdmit(keyspaceWide, false, false)).isTrue();
 
-        assertThat(sequencer.tryAdmit(PUT, true, false)).isFalse();
+        assertThat(tryAdmit(PUT, true, false)).isFalse();
         assertThat(sequencer.heldBytes()).isEqualTo(7);
         assertThat(sequencer.release()).isSameAs(PUT);
         assertThat(sequencer.hasWaitingRequest()).isFalse();
@@ -40,16 +40,15 @@ class SequencerTest {
     @Test
     void list_users_waits_for_set_user() {
         Request change = Request.builder(Verb.SET_USER).argument("a").build();
-        assertThat(sequencer.tryAdmit(change, false, false)).isTrue();
-        assertThat(sequencer.tryAdmit(Request.of(Verb.LIST_USERS), true, false)).isFalse();
+        assertThat(tryAdmit(change, false, false)).isTrue();
+        assertThat(tryAdmit(Request.of(Verb.LIST_USERS), true, false)).isFalse();
     }
 
     @Test
     void the_deletes_of_all_databases_begin_together_and_a_count_waits_for_them() {
-        assertThat(sequencer.tryAdmit(Request.of(Verb.DELETE_ALL), false, false))
-                .isTrue();
-        assertThat(sequencer.tryAdmit(Request.of(Verb.DELETE_ALL), true, false)).isTrue();
-        assertThat(sequencer.tryAdmit(Request.of(Verb.COUNT), true, false)).isFalse();
+        assertThat(tryAdmit(Request.of(Verb.DELETE_ALL), false, false)).isTrue();
+        assertThat(tryAdmit(Request.of(Verb.DELETE_ALL), true, false)).isTrue();
+        assertThat(tryAdmit(Request.of(Verb.COUNT), true, false)).isFalse();
     }
 
     @ParameterizedTest
@@ -61,29 +60,43 @@ class SequencerTest {
     })
     void with_strict_all_commands_on_keys_travel_together(
             String first, String second, boolean joins) throws RespException {
-        assertThat(sequencer.tryAdmit(call(first), false, true)).isTrue();
-        assertThat(sequencer.tryAdmit(call(second), true, true)).isEqualTo(joins);
+        assertThat(tryAdmit(call(first), false, true)).isTrue();
+        assertThat(tryAdmit(call(second), true, true)).isEqualTo(joins);
     }
 
     @ParameterizedTest
     @CsvSource({"0, 1, false", "1, 0, false", "1, 2, false", "1, 1, true"})
     void with_strict_another_database_waits(int first, int second, boolean joins) {
-        assertThat(sequencer.tryAdmit(PUT.in(first), false, true)).isTrue();
-        assertThat(sequencer.tryAdmit(PUT.in(second), true, true)).isEqualTo(joins);
+        assertThat(tryAdmit(PUT.in(first), false, true)).isTrue();
+        assertThat(tryAdmit(PUT.in(second), true, true)).isEqualTo(joins);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void a_change_of_the_setting_waits_for_the_requests_in_flight(boolean wasStrict) {
-        assertThat(sequencer.tryAdmit(PUT, false, wasStrict)).isTrue();
-        assertThat(sequencer.tryAdmit(PUT, true, !wasStrict)).isFalse();
+        assertThat(tryAdmit(PUT, false, wasStrict)).isTrue();
+        assertThat(tryAdmit(PUT, true, !wasStrict)).isFalse();
     }
 
     @Test
     void a_ping_neither_waits_nor_hides_the_requests_before_it() {
-        assertThat(sequencer.tryAdmit(PUT, false, true)).isTrue();
-        assertThat(sequencer.tryAdmit(Request.of(Verb.PING), true, true)).isTrue();
-        assertThat(sequencer.tryAdmit(PUT, true, false)).isFalse();
+        assertThat(tryAdmit(PUT, false, true)).isTrue();
+        assertThat(tryAdmit(Request.of(Verb.PING), true, true)).isTrue();
+        assertThat(tryAdmit(PUT, true, false)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, b, true", "true, b, false", "true, a, true"})
+    void with_relaxed_other_slots_wait_for_a_script_that_may_use_undeclared_keys(
+            boolean mayUseThem, String key, boolean joins) throws RespException {
+        Request script =
+                Request.builder(Verb.EVAL).argument("a").value(new byte[1]).build();
+        assertThat(sequencer.tryAdmit(eval -> mayUseThem, script, false, false)).isTrue();
+        assertThat(tryAdmit(call("SET " + key + " 1"), true, false)).isEqualTo(joins);
+    }
+
+    private boolean tryAdmit(Request request, boolean othersInFlight, boolean isStrict) {
+        return sequencer.tryAdmit(eval -> true, request, othersInFlight, isStrict);
     }
 
     private static Request call(String line) throws RespException {

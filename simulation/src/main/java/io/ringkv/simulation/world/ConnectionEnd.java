@@ -239,7 +239,7 @@ final class ConnectionEnd {
             if (!(in instanceof Request request)) {
                 answer(order.register(null), Reply.ok());
             } else if (sequencer.tryAdmit(
-                    request, order.pending() > 0, server.isStrict() && !isReadOnly())) {
+                    actor, request, order.pending() > 0, server.isStrict() && !isReadOnly())) {
                 sequencer.start(owner.clock(), actor, id, order.register(null), request, true);
             }
         }
@@ -280,7 +280,10 @@ final class ConnectionEnd {
                     }
                     // These clients accept replies out of order, so no request waits for another.
                     if (sequencer.tryAdmit(
-                            request, false, server.isStrict() && !accessControl.isServer())) {
+                            actor,
+                            request,
+                            false,
+                            server.isStrict() && !accessControl.isServer())) {
                         sequencer.start(owner.clock(), actor, id, sequence, request, false);
                     }
                 } else if (in instanceof Refusal refusal) {

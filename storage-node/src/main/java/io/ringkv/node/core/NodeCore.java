@@ -14,6 +14,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.view.View;
+import io.ringkv.redis.command.ScriptCall;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -63,6 +64,12 @@ public final class NodeCore implements Actor, DiskEvents {
     @Override
     public void orderedRequest(long now, long connection, long sequence, Request request) {
         router.data(now, connection, sequence, request, true);
+    }
+
+    @Override
+    public boolean mayUseUndeclaredKeys(Request eval) {
+        return !(eval.parsedValue() instanceof ScriptCall call
+                && parts.requests.scripts.usesOnlyDeclaredKeys(call));
     }
 
     @Override
@@ -184,7 +191,7 @@ public final class NodeCore implements Actor, DiskEvents {
 
     /** While the disk is nearly full, this node refuses puts as a primary. */
     public void diskFull(boolean full) {
-        parts.requests.writes.admission.diskFull(full);
+        parts.capacity.diskFull(full);
         if (full) {
             parts.backups.diskFull();
         }

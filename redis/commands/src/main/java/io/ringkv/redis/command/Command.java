@@ -150,6 +150,22 @@ public final class Command {
         return keys;
     }
 
+    /** Returns the last argument that may be a key, or 0 for none. It is negative if the command may use keys that it does not name. */
+    public int lastKeyArgument() {
+        if (keySpecs.isEmpty()) {
+            return has(Flag.PUBSUB) || name.equals("time") ? 0 : -1;
+        }
+        return declared.usesOtherSlots != null
+                ? -1
+                : keySpecs.stream()
+                        .map(KeySpec::positions)
+                        .mapToInt(keys -> keys.isMovable() || keys.last() < 0
+                                ? Integer.MAX_VALUE
+                                : keys.last())
+                        .max()
+                        .orElseThrow();
+    }
+
     /** Returns the databases that a call accesses. Function libraries belong to none. */
     Databases databases(Args args, int selected) {
         boolean usesSelected = declared.usesDatabase
@@ -184,7 +200,7 @@ public final class Command {
     }
 
     boolean usesOtherSlots(Args args, int database) {
-        return declared.usesOtherSlots.test(args, database);
+        return declared.usesOtherSlots != null && declared.usesOtherSlots.test(args, database);
     }
 
     public boolean readsPatterns() {

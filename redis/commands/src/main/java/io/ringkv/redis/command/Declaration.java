@@ -56,7 +56,9 @@ public final class Declaration {
     String summary = "";
     Parser parser = args -> {};
     boolean readsPatterns;
-    BiPredicate<Args, Integer> usesOtherSlots = (args, database) -> false;
+
+    @Nullable
+    BiPredicate<Args, Integer> usesOtherSlots;
 
     @Nullable
     Merge merge;

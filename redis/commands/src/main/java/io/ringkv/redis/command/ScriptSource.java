@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
 /**
@@ -15,6 +16,7 @@ public final class ScriptSource implements Comparable<ScriptSource> {
     private final boolean isRepetition;
     private int hash;
     private @Nullable String digest;
+    private @Nullable Boolean usesOnlyDeclaredKeys;
 
     public ScriptSource(byte[] bytes) {
         this(bytes, false);
@@ -47,6 +49,16 @@ public final class ScriptSource implements Comparable<ScriptSource> {
         if (known == null) {
             known = sha1.apply(bytes);
             digest = known;
+        }
+        return known;
+    }
+
+    /** Returns the result of the analysis, which runs only the first time. */
+    public boolean usesOnlyDeclaredKeys(Predicate<byte[]> analysis) {
+        Boolean known = usesOnlyDeclaredKeys;
+        if (known == null) {
+            known = analysis.test(bytes);
+            usesOnlyDeclaredKeys = known;
         }
         return known;
     }

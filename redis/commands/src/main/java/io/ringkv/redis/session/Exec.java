@@ -84,7 +84,7 @@ final class Exec implements ReplyHandler {
     private final Deque<Step> afterBatch = new ArrayDeque<>();
 
     private boolean batchPending;
-    private boolean mayCrossSlots;
+
     private boolean hasKeylessParts;
     private long replyBytes;
 
@@ -155,9 +155,9 @@ final class Exec implements ReplyHandler {
                 || request.verb() == Verb.SCRIPT && request.argument(0).equals("LOAD");
     }
 
-    /** Whether later commands could overtake a part: one without keys, or a script's undeclared key. */
+    /** Whether later commands could overtake a part without keys. */
     boolean mustRunAlone() {
-        return batchPending && !afterBatch.isEmpty() || hasKeylessParts || mayCrossSlots;
+        return batchPending && !afterBatch.isEmpty() || hasKeylessParts;
     }
 
     /** Returns the requests to send now; none if no command needs one. */
@@ -193,10 +193,7 @@ final class Exec implements ReplyHandler {
                 database,
                 Request.builder(Verb.BATCH).option(Option.EACH).parts(batch).build());
         first.add(crossesSlots ? KeyRouting.acrossSlots(atomic, client) : atomic);
-        mayCrossSlots = !crossesSlots
-                && ScriptRoutes.appliesTo(client)
-                && !client.isStrict()
-                && batch.stream().anyMatch(request -> request.verb() == Verb.EVAL);
+
         return first;
     }
 

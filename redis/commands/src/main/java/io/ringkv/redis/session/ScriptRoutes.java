@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Remembers which scripts of a connection use undeclared keys in other slots. Only a run shows that, and later commands
- * for those keys would overtake it. So a script's first run pauses the pipeline, and if it leaves its slot, all later
- * runs are cross-slot transactions from the start. With {@code strict} there is no pause, because the node keeps the order.
+ * Remembers which scripts of a connection use undeclared keys in other slots. Their later runs are cross-slot transactions from the start, which
+ * saves a round trip and lets them share a batch. With {@code relaxed}, a pipeline waits for the first run to learn that.
  */
 final class ScriptRoutes {
     private static final int SCRIPTS_MAX = 128;
@@ -21,7 +20,7 @@ final class ScriptRoutes {
     private final Map<Integer, Boolean> leavesSlot = new LinkedHashMap<>(0);
 
     /** The keys of databases 1-15 share a slot, and a cluster client's script cannot leave its slot. */
-    static boolean appliesTo(ClientState client) {
+    private static boolean appliesTo(ClientState client) {
         return client.database() == 0 && !client.clusterMode();
     }
 

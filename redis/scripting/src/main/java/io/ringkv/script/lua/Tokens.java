@@ -1,14 +1,17 @@
 package io.ringkv.script.lua;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
  * Tokenizes a source as Lua 5.1 does. It finds the token at which the compiler stopped, rejects lexical errors that
  * LuaJ accepts, and hides the escapes of Lua 5.2 from LuaJ.
  */
-final class Tokens {
+public final class Tokens {
     private static final String END = "<eof>";
 
     private final byte[] source;
@@ -31,6 +34,19 @@ final class Tokens {
         while (error.isEmpty() && next()) {
             // Scan up to the first lexical error.
         }
+    }
+
+    /** Returns the tokens of a source as they are written, so a string keeps its quotes. */
+    public static List<String> of(byte[] source) {
+        byte[] spaced = Arrays.copyOf(source, source.length + 1);
+        spaced[source.length] = ' ';
+        Tokens scanner = new Tokens(spaced, steps -> {});
+        List<String> tokens = new ArrayList<>();
+        scanner.at = 0;
+        while (scanner.error.isEmpty() && scanner.next()) {
+            tokens.add(scanner.text(scanner.tokenStart, scanner.at));
+        }
+        return tokens;
     }
 
     /** Throws the first lexical error if it starts before {@code end}. */

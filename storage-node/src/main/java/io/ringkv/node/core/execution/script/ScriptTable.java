@@ -16,8 +16,11 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.redis.RedisCommands;
+import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.command.ScriptSource;
+import io.ringkv.script.KeyAnalysis;
 import io.ringkv.script.Script;
 import io.ringkv.script.ScriptException;
 import io.ringkv.script.StoppedException;
@@ -144,9 +147,30 @@ public final class ScriptTable implements Peers.Listener {
         return source == null ? eval : eval.with(call.with(source));
     }
 
+    /** Whether {@link KeyAnalysis} has proved this of the script. It cannot for a function. */
+    public boolean usesOnlyDeclaredKeys(ScriptCall call) {
+        ScriptSource source = call.digest()
+                ? sourceOfDigest(call)
+                : cached.getOrDefault(call.source(), call.source());
+        return call.function() == null
+                && source != null
+                && source.usesOnlyDeclaredKeys(ScriptTable::usesOnlyDeclaredKeys);
+    }
+
+    static boolean usesOnlyDeclaredKeys(byte[] source) {
+        return KeyAnalysis.usesOnlyDeclaredKeys(source, name -> {
+            Command command = RedisCommands.TABLE.named(name.toLowerCase(Locale.ROOT));
+            return command == null ? -1 : command.lastKeyArgument();
+        });
+    }
+
+    private @Nullable ScriptSource sourceOfDigest(ScriptCall call) {
+        return sources.get(new String(call.script(), StandardCharsets.US_ASCII));
+    }
+
     private @Nullable ScriptSource cachedSource(ScriptCall call) {
         if (call.digest()) {
-            return sources.get(new String(call.script(), StandardCharsets.US_ASCII));
+            return sourceOfDigest(call);
         }
         if (cache(call.source(), false)) {
             broadcast(peerRequest(call.script(), false));

@@ -46,7 +46,6 @@ public final class WriteAdmission {
     private final ReplyCache replyCache;
     private final NodeBounds bounds;
     private final MemoryBudget memory;
-    private boolean diskFull;
 
     public WriteAdmission(
             Rows rows,
@@ -65,19 +64,13 @@ public final class WriteAdmission {
         this.bounds = bounds;
     }
 
-    /** Starts or stops refusing puts. Deletes are always accepted (rule W4). */
-    public void diskFull(boolean full) {
-        diskFull = full;
-        capacity.diskFull(full);
-    }
-
     public boolean diskIsFull() {
-        return diskFull;
+        return capacity.isDiskFull();
     }
 
     /** Whether puts are refused because the disk is full or the store's size limit is reached. */
     public boolean full() {
-        return diskFull || capacity.full();
+        return diskIsFull() || capacity.full();
     }
 
     boolean refuseIfNotAdmitted(long now, Operation operation, PrimaryRole role) {
@@ -109,7 +102,9 @@ public final class WriteAdmission {
 
     /** Whether the slot's replicas have space for more values. */
     public boolean hasSpace(PrimaryRole role) {
-        return !diskFull && !isOverLimit(role) && rows.bytesLeft() >= bounds.storeReserveBytes();
+        return !diskIsFull()
+                && !isOverLimit(role)
+                && rows.bytesLeft() >= bounds.storeReserveBytes();
     }
 
     public boolean hasSpaceForIds(PrimaryRole role) {
@@ -143,7 +138,7 @@ public final class WriteAdmission {
 
     /** Refuses the operation if a replica of its slot has no space for more values. */
     private boolean refuseIfFull(Operation operation, PrimaryRole role) {
-        return diskFull || isOverLimit(role)
+        return diskIsFull() || isOverLimit(role)
                 ? refuseAsFull(operation)
                 : refuseIfBelowReserve(operation, bounds.storeReserveBytes());
     }

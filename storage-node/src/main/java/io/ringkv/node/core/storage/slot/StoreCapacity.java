@@ -100,6 +100,11 @@ public final class StoreCapacity {
                 evicts());
     }
 
+    public boolean isDiskFull() {
+        return isDiskFull;
+    }
+
+    /** Starts or stops refusing puts as a primary. Deletes are always accepted (rule W4). */
     public void diskFull(boolean isFull) {
         isDiskFull = isFull;
     }
