@@ -347,8 +347,10 @@ public final class SimCluster {
     /** Sets whether a running node has no disk space left, and so rejects the writes of other primaries. */
     public void diskExhausted(SimHost node, boolean isExhausted) {
         shardsOf(node)
-                .forEach(host ->
-                        host.deliver(actor -> ((NodeCore) actor).diskExhausted(isExhausted)));
+                .forEach(host -> host.deliver(actor -> {
+                    ((NodeCore) actor).diskBytesLeft(isExhausted ? 0 : Long.MAX_VALUE);
+                    ((NodeCore) actor).diskExhausted(isExhausted);
+                }));
     }
 
     /** Sets whether the disk is nearly full, and notifies the node's process. */

@@ -202,7 +202,7 @@ public final class NodeCore implements Actor, DiskEvents {
      * primaries.
      */
     public void diskExhausted(boolean exhausted) {
-        parts.stream.diskExhausted(exhausted);
+        parts.capacity.diskExhausted(exhausted);
         parts.catchUp.recheckSoon();
     }
 

@@ -226,6 +226,20 @@ class ColocatedTransactionScenarioTest {
     }
 
     @Test
+    void a_value_that_is_sent_just_as_the_replicas_run_out_of_space_does_not_stop_deletes() {
+        transfer();
+        for (SimHost replica : List.of(schedules.nodeOfA, schedules.nodeOfB)) {
+            cluster.core(replica).diskBytesLeft(1 << 20);
+            cluster.core(replica).diskExhausted(true);
+        }
+
+        assertThat(call("MULTI", "SET " + a + " x", "GET " + b, "EXEC")).startsWith("[OK");
+        assertThat(call("MULTI", "SET " + a + " y", "GET " + b, "EXEC")).contains("OOM");
+        assertThat(call("MULTI", "DEL " + a, "GET " + b, "EXEC")).startsWith("[1");
+        assertThat(call("DBSIZE")).isEqualTo("1");
+    }
+
+    @Test
     void a_transaction_waits_for_no_sync() {
         cluster.nodes().forEach(node -> cluster.disks().of(node).delaySyncs(1_000 * SYNC_NANOS));
 

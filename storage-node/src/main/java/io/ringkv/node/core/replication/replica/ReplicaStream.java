@@ -106,14 +106,6 @@ public final class ReplicaStream implements StatsSource {
                 .withItem(StatsSource.count("leftovers-dropped", writer.orphanRowsDropped()));
     }
 
-    /**
-     * Starts or stops refusing values because the disk is exhausted. They are refused like out-of-order records, and
-     * the primary sends them again once there is space.
-     */
-    public void diskExhausted(boolean isExhausted) {
-        capacity.diskExhausted(isExhausted);
-    }
-
     /** Handles {@code REPLICATE}. */
     void replicate(InboundPeer from, long sequence, Request request) {
         if (request.has(Option.SLOT)) {
@@ -346,7 +338,8 @@ public final class ReplicaStream implements StatsSource {
     }
 
     private boolean admits(Slot slot, long bytes) {
-        boolean hasSpace = capacity.hasSpaceFor(bytes);
+        boolean hasSpace = capacity.hasSpaceFor(bytes)
+                || group.follows(slot.number()) && capacity.tryTakeLastSpace(bytes);
         if (!hasSpace) {
             slot.markWritesRefused();
         }

@@ -36,6 +36,8 @@ public final class StoreCapacity {
 
     private static final int NEARLY_FULL_DIVISOR = 4;
 
+    private static final int LAST_SPACE_DIVISOR = 4;
+
     /** Below this, the memory of an empty index would distort an estimate. */
     private static final double MEMORY_USE_MIN = 0.1;
 
@@ -55,6 +57,7 @@ public final class StoreCapacity {
     private long diskBytesLeft = Long.MAX_VALUE;
     private boolean isDiskFull;
     private boolean isDiskExhausted;
+    private long bytesSinceExhausted;
     private long coldestIdleMs;
 
     public StoreCapacity(
@@ -109,8 +112,21 @@ public final class StoreCapacity {
         isDiskFull = isFull;
     }
 
+    /** Starts or stops refusing values as a replica. The primary sends them again once there is space. */
     public void diskExhausted(boolean isExhausted) {
         isDiskExhausted = isExhausted;
+        bytesSinceExhausted = 0;
+    }
+
+    /**
+     * Takes space of an exhausted disk for a value that the primary has admitted before it knew. If a majority refused that
+     * value, the whole consistency group would stop, deletes included.
+     */
+    public boolean tryTakeLastSpace(long bytes) {
+        boolean fits = rows.bytesLeft() >= bytes
+                && bytesSinceExhausted + bytes <= diskBytesLeft / LAST_SPACE_DIVISOR;
+        bytesSinceExhausted += fits ? bytes : 0;
+        return fits;
     }
 
     /** Whether this node can take this many bytes as a replica, which may use the reserve. */
