@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.service.transaction.wire.Step;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.CrossSlot;
@@ -70,6 +71,18 @@ class SpreadPipelineScenarioTest {
         script.seconds(2);
 
         expect(send("SET $ 2", "GET $", "DEL $"), "OOM", "1", "1");
+    }
+
+    @Test
+    void replies_that_are_too_long_to_be_stored_together_survive_a_failover() {
+        String value = "x".repeat(12_000);
+        expect(send("SET $ " + value), "OK");
+
+        RedisClient client = send("GETDEL $");
+        script.killAfter(
+                manager, sent -> sent.verb() == Verb.TRANSACTION && Step.of(sent) == Step.COMMIT);
+
+        expect(client, value);
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.RetryState;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Assignment;
@@ -286,6 +287,7 @@ final class OrderedRequests {
     private boolean mayBatch(Pipeline pipeline) {
         return pipeline.inFlight() == 0
                 && !pipeline.lacksManager
+                && views.view().format() >= Formats.CONSISTENCY_GROUPS
                 && !views.hasConsistencyGroup()
                 && isReachable(views.view().assignment(Slots.TRANSACTION_LOG))
                 && network.isRedisClient(pipeline.connection);

@@ -16,7 +16,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Consecutive requests of one connection that run as one cross-slot transaction, because their slots are spread. */
+/** Consecutive requests of one connection that run in a single cross-slot transaction, because their slots are spread. */
 record PipelineBatch(List<Operation> operations) {
     /** A transaction needs two syncs and about three times the CPU, so it must save many round trips. */
     private static final int SLOT_CHANGES_MIN = 32;
@@ -67,7 +67,7 @@ record PipelineBatch(List<Operation> operations) {
     /** Returns the transaction, which has the timeout of the first request. */
     Operation toOperation(Consumer<Reply> onReply) {
         BatchAction batch = new BatchAction(
-                operations.stream().map(Operation::action).toList(), BatchAction.Mode.EACH);
+                operations.stream().map(Operation::action).toList(), BatchAction.Mode.PIPELINE);
         Operation first = operations.get(0);
         return first.with(first.request().with(batch).with(Route.Scope.CROSS_SLOT))
                 .replyingTo(onReply);

@@ -283,7 +283,7 @@ public final class CommandEvaluator {
 
     private Reply batch(BatchAction batch) {
         List<Item> items = new ArrayList<>(batch.parts().size());
-        boolean continuesOnFailure = batch.mode() == BatchAction.Mode.EACH;
+        boolean continuesOnFailure = batch.mode() != BatchAction.Mode.ALL_OR_NOTHING;
         long replyBytes =
                 batch.isLarge() ? (long) PART_REPLY_BYTES * batch.parts().size() : 0;
         for (Action part : batch.parts()) {

@@ -68,7 +68,8 @@ final class ActionCodec {
             BatchAction.Mode.ALL_OR_NOTHING,
             BatchAction.Mode.EACH,
             BatchAction.Mode.FLUSH_DATABASE,
-            BatchAction.Mode.FLUSH_ALL);
+            BatchAction.Mode.FLUSH_ALL,
+            BatchAction.Mode.PIPELINE);
     private static final List<ScriptReport.Scope> REPORTS =
             List.of(ScriptReport.Scope.NONE, ScriptReport.Scope.REFUSALS, ScriptReport.Scope.ALL);
 

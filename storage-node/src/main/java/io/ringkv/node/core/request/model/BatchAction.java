@@ -14,6 +14,8 @@ public record BatchAction(List<Action> parts, Mode mode) implements Action {
         ALL_OR_NOTHING,
         /** Each part has its own result, as in {@code EXEC}. */
         EACH,
+        /** Like {@link #EACH}, for commands that can be sent one by one if their replies are too long to be stored together. */
+        PIPELINE,
         /** Deletes all keys of the database. The only part names the slot that stores the request id. */
         FLUSH_DATABASE,
         /** The same for all databases. */

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.BatchAction;
 import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.ScriptAction;
@@ -52,7 +53,9 @@ public final class StoredReply {
         if (encoded != null && encoded.length <= bytesMax) {
             return encoded;
         }
-        return request.hasIdOfNode() ? encode(request, ReplyCache.NOT_KEPT) : null;
+        boolean canBeSplit = request.action() instanceof BatchAction batch
+                && batch.mode() == BatchAction.Mode.PIPELINE;
+        return request.hasIdOfNode() && !canBeSplit ? encode(request, ReplyCache.NOT_KEPT) : null;
     }
 
     /** Stores the request's fingerprint as the tag of the reply, which versions that do not check it ignore. A node never reuses an id. */

@@ -60,10 +60,7 @@ final class TransactionResult {
     Reply keep(Reply evaluated) {
         Reply refusal = evaluated.isOk() ? refusal() : null;
         if (refusal != null) {
-            // A client retries a refused request under the same id, but a node must get the same
-            // reply.
-            boolean isOfNode = transaction.request.hasIdOfNode();
-            return isOfNode ? keep(refusal) : refusal;
+            return refuse(refusal);
         }
         Reply reply = ReplyVersions.correct(transaction.request, evaluated, this::unlessInFuture);
         boolean writes = evaluated.isOk()
@@ -72,7 +69,7 @@ final class TransactionResult {
         RequestId id = writes || transaction.mustStoreId() ? transaction.id : null;
         byte[] stored = id == null ? null : StoredReply.encodeIfShort(transaction.request, reply);
         if (id != null && stored == null) {
-            return StoredReply.TOO_LONG;
+            return refuse(StoredReply.TOO_LONG);
         }
         if (!evaluated.isOk()) {
             run.discardAllButExpiries();
@@ -86,6 +83,11 @@ final class TransactionResult {
                     .add(new SlotChanges.StoredResult(transaction.firstKey, id, stored));
         }
         return reply;
+    }
+
+    /** A client retries a refused request under the same id, but a node must get the same reply. */
+    private Reply refuse(Reply refusal) {
+        return transaction.request.hasIdOfNode() ? keep(refusal) : refusal;
     }
 
     private static boolean writes(OperationRows rows) {
