@@ -356,8 +356,8 @@ class TransactionScenarioTest {
         assertThat(script.call(
                                 manager,
                                 batch.toBuilder().option(Option.LEVEL, "all").build())
-                        .text())
-                .contains("nothing was applied");
+                        .items())
+                .isEqualTo(first.items());
     }
 
     @Test

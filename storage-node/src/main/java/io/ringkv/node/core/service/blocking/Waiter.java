@@ -146,9 +146,10 @@ final class Waiter extends RetryQueue.Entry<Waiter> {
         // A move waits for its source alone, wherever its destination is.
         boolean isOnePart =
                 args.isInOneSlot(route.database()) || blocking.waitedKeys(args).size() == 1;
-        // A transaction cannot wait for all replicas.
-        boolean isChecked =
-                commits != null && !isOnePart && !(args.writes() && route.level() == Level.ALL);
+        // A transaction at level all needs every node.
+        boolean isChecked = commits != null
+                && !isOnePart
+                && (isStrict || !args.writes() || route.level() != Level.ALL);
         for (int i = 0; i < (isOnePart ? 1 : args.keys().size()); i++) {
             parts.add(new Part(
                     Slots.of(route.database(), args.keys().get(i)),

@@ -14,7 +14,9 @@ import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.memory.Purpose;
@@ -145,11 +147,22 @@ public final class Scans {
         start(now, OperationReplies.LOCAL, request, respond);
     }
 
+    /** Reports whether this many followers of each slot have all earlier writes. The caller bounds the number of waits. */
+    public void awaitFollowers(int count, long deadline, Consumer<Boolean> onResult) {
+        ScanRequest request = ScanRequest.of(
+                Request.builder(Verb.WAIT_SYNC).option(Option.COUNT, count).build());
+        pending.add(new PendingScan(
+                OperationReplies.LOCAL,
+                new ScatterGatherSync(primaries, request, deadline, SyncWaits.ACKS_FIELD),
+                reply -> onResult.accept(reply.longField(SyncWaits.REPLICAS_FIELD, 0) >= count)));
+    }
+
     private ScatterGatherRequest newRequest(long now, ScanRequest request) {
         long timeout = request.header().timeoutOr(config.timing().requestTimeoutNanos());
         return switch (request.verb()) {
             case COUNT -> new ScatterGatherCount(primaries, random, request, now + timeout);
-            case WAIT_SYNC -> new ScatterGatherSync(primaries, request, now + timeout);
+            case WAIT_SYNC ->
+                new ScatterGatherSync(primaries, request, now + timeout, SyncWaits.REPLICAS_FIELD);
             default ->
                 new ScatterGatherScan(
                         primaries, cursorNumbers, request, now, now + timeout, config.bounds());

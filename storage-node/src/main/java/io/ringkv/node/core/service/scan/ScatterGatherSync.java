@@ -9,8 +9,13 @@ import java.util.List;
 
 /** {@code WAIT_SYNC}. A client's writes may be in any slot, so the result is the lowest that any primary reports. */
 final class ScatterGatherSync extends ScatterGatherRequest {
-    ScatterGatherSync(Primaries primaries, ScanRequest request, long deadline) {
+    private final String countedField;
+
+    /** @param countedField the field of each part that counts the replicas */
+    ScatterGatherSync(
+            Primaries primaries, ScanRequest request, long deadline, String countedField) {
         super(primaries, request, deadline);
+        this.countedField = countedField;
     }
 
     @Override
@@ -30,8 +35,7 @@ final class ScatterGatherSync extends ScatterGatherRequest {
 
     @Override
     Reply merge(List<Reply> parts) {
-        return SyncWaits.reply(
-                lowest(parts, SyncWaits.LOCAL_FIELD), lowest(parts, SyncWaits.REPLICAS_FIELD));
+        return SyncWaits.reply(lowest(parts, SyncWaits.LOCAL_FIELD), lowest(parts, countedField));
     }
 
     private static long lowest(List<Reply> parts, String field) {

@@ -18,6 +18,9 @@ final class SyncWaits {
     static final String LOCAL_FIELD = "local";
     static final String REPLICAS_FIELD = "replicas";
 
+    /** Between nodes: the number of followers that have the writes, even if their stores are in memory. */
+    static final String ACKS_FIELD = "acks";
+
     /** A sync that was requested from one run of a peer's process. */
     private record Sync(long incarnation, long requestedBefore) {
         boolean isDone(Peer peer) {
@@ -117,11 +120,13 @@ final class SyncWaits {
     }
 
     void add(List<PrimaryRole> roles, long replicasWanted, long deadline, Consumer<Reply> onReply) {
-        if (isInMemory) {
-            onReply.accept(reply(0, 0));
-            return;
-        }
-        Wait wait = new Wait(List.copyOf(roles), replicasWanted, deadline, onReply);
+
+        Wait wait = new Wait(
+                List.copyOf(roles),
+                replicasWanted,
+                deadline,
+                counted -> onReply.accept((isInMemory ? reply(0, 0) : counted)
+                        .with(ACKS_FIELD, counted.longField(REPLICAS_FIELD, 0))));
         roles.forEach(role -> role.followers().forEach(follower -> wait.include(role, follower)));
         wait.syncs.keySet().forEach(peer -> peer.syncs().markNeeded());
         effects.afterSync(() -> wait.isOnOwnDisk = true);

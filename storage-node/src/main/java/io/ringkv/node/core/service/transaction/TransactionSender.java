@@ -15,7 +15,6 @@ import io.ringkv.node.core.request.forward.FrameSender;
 import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Deduplication;
 import io.ringkv.node.core.request.model.Forwarded;
-import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -47,10 +46,6 @@ import java.util.stream.Stream;
  * broken connection it repeats all of them under their request ids (rule X9), so that clients see only a delay.
  */
 final class TransactionSender implements Peers.Listener {
-    private static final Reply LEVEL_ALL = Reply.error(
-            ErrorCode.BAD_ARGUMENT,
-            "a cross-slot transaction is stored by a majority, and cannot wait for all replicas; nothing"
-                    + " was applied. Leave out --level=all, or give its keys a common {tag}");
 
     private static final Reply UNREACHABLE = Reply.error(
             ErrorCode.UNAVAILABLE,
@@ -126,6 +121,7 @@ final class TransactionSender implements Peers.Listener {
     private final RequestIds requestIds;
     private final OwnRequestIds ownIds;
     private final OperationReplies replies;
+    private final FullReplication fullReplication;
     private final TransactionManager localManager;
     private final Map<Long, Pipeline> pipelines = new LinkedHashMap<>();
 
@@ -150,6 +146,7 @@ final class TransactionSender implements Peers.Listener {
             FrameSender frames,
             RequestPath requests,
             OperationReplies replies,
+            FullReplication fullReplication,
             TransactionManager localManager) {
         this.config = config;
         this.views = views;
@@ -160,17 +157,17 @@ final class TransactionSender implements Peers.Listener {
         this.requestIds = requests.writes.requestIds;
         this.ownIds = requests.ownIds;
         this.replies = replies;
+        this.fullReplication = fullReplication;
         this.localManager = localManager;
     }
 
     /** @param origin the slot in which the operation has started and found that it needs others; otherwise null */
     void add(Operation operation, @Nullable PrimaryRole origin) {
         DataRequest request = operation.request();
-        Reply refusal = request.action().writes()
-                        && operation.level() == Level.ALL
-                        && views.view().replicas() != 1
-                ? LEVEL_ALL
-                : requestIds.refusal(request, 0);
+        Reply refusal = requestIds.refusal(request, 0);
+        if (refusal == null && fullReplication.isNeededFor(operation)) {
+            refusal = fullReplication.refusal();
+        }
         if (refusal != null) {
             replies.complete(operation, refusal);
             return;
@@ -194,7 +191,9 @@ final class TransactionSender implements Peers.Listener {
     }
 
     boolean hasPendingWork() {
-        return hasReleasedSlots || !ready.isEmpty() && canSend();
+        return hasReleasedSlots
+                || fullReplication.hasPendingWork()
+                || !ready.isEmpty() && canSend();
     }
 
     private boolean canSend() {
@@ -204,6 +203,7 @@ final class TransactionSender implements Peers.Listener {
 
     /** Sends the new transactions, or all of them if the manager has changed. */
     void send(long now) {
+        fullReplication.startWait();
         if (hasReleasedSlots) {
             hasReleasedSlots = false;
             data.retryWaiting(now);
@@ -287,9 +287,16 @@ final class TransactionSender implements Peers.Listener {
                 null,
                 false);
         int attempt = transaction.attempt;
-        Consumer<Reply> onReply = reply -> {
+        Consumer<Reply> onResult = reply -> {
             if (transaction.attempt == attempt) {
                 received(transaction, reply);
+            }
+        };
+        Consumer<Reply> onReply = reply -> {
+            if (reply.isOk() && fullReplication.isNeededFor(transaction.operation)) {
+                fullReplication.add(reply, deadlineOf(transaction), onResult);
+            } else {
+                onResult.accept(reply);
             }
         };
 

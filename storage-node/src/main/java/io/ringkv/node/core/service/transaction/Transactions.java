@@ -96,8 +96,15 @@ public final class Transactions implements StatsSource {
                         peers,
                         clock),
                 this::isGone);
-        this.sender =
-                new TransactionSender(config, views, peers, frames, requests, replies, manager);
+        this.sender = new TransactionSender(
+                config,
+                views,
+                peers,
+                frames,
+                requests,
+                replies,
+                new FullReplication(views, scans),
+                manager);
         peers.listen(sender);
         requests.onTransaction(this::accept, sender::add);
     }

@@ -1,0 +1,65 @@
+package io.ringkv.simulation.scenario.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.config.Rules;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Status;
+import io.ringkv.protocol.Verb;
+import io.ringkv.simulation.cluster.SimCluster;
+import io.ringkv.simulation.scenario.Script;
+import io.ringkv.simulation.world.SimHost;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Objects;
+
+/** A cross-slot transaction at level {@code all}, while database 0 is spread. */
+class LevelAllScenarioTest {
+    private final Script script = new Script(Rules.ALL);
+    private final SimCluster cluster = script.cluster();
+    private final SimHost manager =
+            cluster.member(Objects.requireNonNull(cluster.view().primaryOf(Slots.TRANSACTION_LOG))
+                    .id());
+    private final List<SimHost> others =
+            cluster.nodes().stream().filter(node -> node != manager).toList();
+    private final List<String> keys = List.of(script.keyOf(manager), script.keyOf(others.get(0)));
+    private final SimHost replica = others.get(1);
+    private final Request batch = Request.builder(Verb.BATCH)
+            .option(Option.CROSS_SLOT)
+            .option(Option.LEVEL, "all")
+            .parts(keys.stream()
+                    .map(key -> Request.of(Verb.PUT, key.getBytes(UTF_8), new byte[1]))
+                    .toList())
+            .build();
+
+    @Test
+    void the_reply_follows_the_last_replica() {
+        assertThat(script.call(manager, batch).field("acks")).isEqualTo("3/3");
+
+        assertThat(keys)
+                .map(key -> key.getBytes(UTF_8))
+                .allMatch(key -> cluster.disks().of(replica).findRow(Slots.of(key), key) != null);
+    }
+
+    @Test
+    void a_replica_that_refuses_the_values_makes_it_time_out() {
+        cluster.diskExhausted(replica, true);
+
+        assertThat(script.call(manager, batch).toString()).contains("TIMEOUT", "has committed");
+    }
+
+    @Test
+    void nothing_is_applied_while_a_node_is_down() {
+        cluster.kill(replica);
+        script.seconds(3);
+
+        assertThat(script.call(manager, batch).toString()).contains("needs every node");
+        assertThat(script.get(manager, keys.get(0)).status()).isEqualTo(Status.NOT_FOUND);
+    }
+}

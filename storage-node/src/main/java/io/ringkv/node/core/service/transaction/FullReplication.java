@@ -1,0 +1,96 @@
+package io.ringkv.node.core.service.transaction;
+
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.request.model.Level;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.service.scan.Scans;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.view.Disk;
+import io.ringkv.protocol.view.View;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Level {@code all} for cross-slot transactions. They commit with a majority like any other, so that a slow replica keeps no
+ * slot locked. Their replies then wait for the replicas of all slots, because a script's keys are not known here.
+ */
+final class FullReplication {
+    /** Each wait visits all slots, so the replies that arrive during one share the next. */
+    private record Waiting(Reply committed, long deadline, Consumer<Reply> respond) {}
+
+    private static final Reply UNSUPPORTED = Reply.error(
+            ErrorCode.BAD_ARGUMENT,
+            "a cross-slot transaction can wait for all replicas only once all members are upgraded; nothing was applied. Leave out --level=all, or give its keys a common {tag}");
+    private static final Reply REPLICA_DOWN = Reply.error(
+            ErrorCode.UNAVAILABLE,
+            "a cross-slot transaction at level all needs every node; nothing was applied. See the nodes with: kv status");
+    private static final Reply TIMED_OUT = Reply.error(
+            ErrorCode.TIMEOUT,
+            "the transaction has committed, but not all replicas have confirmed it. See the nodes with: kv status");
+
+    private final DurableView views;
+    private final Scans scans;
+    private final List<Waiting> waiting = new ArrayList<>();
+    private boolean isInFlight;
+
+    FullReplication(DurableView views, Scans scans) {
+        this.views = views;
+        this.scans = scans;
+    }
+
+    boolean isNeededFor(Operation operation) {
+        return operation.isWrite()
+                && operation.level() == Level.ALL
+                && views.view().replicas() != 1;
+    }
+
+    /** Returns null if such a transaction may start. */
+    @Nullable
+    Reply refusal() {
+        View view = views.view();
+        if (view.format() < Formats.CONSISTENCY_GROUPS) {
+            return UNSUPPORTED;
+        }
+        return replicaSets().flatMap(List::stream).allMatch(view::isUp) ? null : REPLICA_DOWN;
+    }
+
+    private Stream<List<Disk>> replicaSets() {
+        return views.view().assignedSlots().stream()
+                .map(assigned -> assigned.assignment().voters());
+    }
+
+    void add(Reply committed, long deadline, Consumer<Reply> respond) {
+        waiting.add(new Waiting(committed, deadline, respond));
+    }
+
+    boolean hasPendingWork() {
+        return !isInFlight && !waiting.isEmpty();
+    }
+
+    void startWait() {
+        if (!hasPendingWork()) {
+            return;
+        }
+        List<Waiting> covered = List.copyOf(waiting);
+        waiting.clear();
+        isInFlight = true;
+        int replicas = replicaSets().mapToInt(List::size).max().orElse(1);
+        scans.awaitFollowers(
+                replicas - 1,
+                covered.stream().mapToLong(Waiting::deadline).min().orElseThrow(),
+                isStored -> {
+                    isInFlight = false;
+                    covered.forEach(each -> each.respond.accept(
+                            isStored
+                                    ? each.committed.with("acks", replicas + "/" + replicas)
+                                    : TIMED_OUT));
+                });
+    }
+}
