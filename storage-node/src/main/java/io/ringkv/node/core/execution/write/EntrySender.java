@@ -38,7 +38,7 @@ final class EntrySender {
         }
     }
 
-    /** Sends entries for slots of the consistency group, which have the same followers, as one operation (rule S1). */
+    /** Sends entries for slots of the consistency group, which have the same followers. Each follower applies them atomically (rule S1). */
     void sendTogether(List<LogEntry> entries) {
         PrimaryRole first = entries.get(0).role();
         int bytes = 0;

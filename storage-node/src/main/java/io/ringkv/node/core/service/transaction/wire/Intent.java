@@ -75,11 +75,8 @@ public record Intent(Version batch, SlotChanges changes, boolean isPublishedByMa
                 Wire.writeBytes(out, message.payload());
             });
             int flags = (isPublishedByManager ? PUBLISHED : 0) | (changes.flushes() ? FLUSHES : 0);
-            if (flags != 0 || number != 0) {
+            if (flags != 0) {
                 out.writeByte(flags);
-            }
-            if (number != 0) {
-                out.writeShort(number);
             }
         });
     }
