@@ -129,6 +129,8 @@ public enum Option {
     CPU_PERCENT(OptionKind.NUMBER),
     STORE_CAPACITY(OptionKind.NUMBER),
     EVICTS(OptionKind.FLAG),
+    /** The sender cannot recover the consistency group from the replicas that it reaches. */
+    AWAITS_REPLICA(OptionKind.FLAG),
     /** How many shards the sender's node is configured with; 1 by default. */
     SHARDS(OptionKind.NUMBER),
     /** Nodes that the sender could reach neither directly nor through other nodes, as comma-separated ids. */

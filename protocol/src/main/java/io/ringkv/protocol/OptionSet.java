@@ -170,6 +170,7 @@ final class OptionSet {
             Option.TRANSACTION_RATE,
             Option.REQUEST_RATE,
             Option.CPU_PERCENT,
+            Option.AWAITS_REPLICA,
             Option.STORE_CAPACITY,
             Option.EVICTS,
             Option.SHARDS,

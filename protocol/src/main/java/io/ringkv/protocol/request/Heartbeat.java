@@ -134,12 +134,14 @@ public sealed interface Heartbeat {
      * @param unhealthyReason why the shard must not get more slots; null if it may
      * @param suspects the nodes that its gossip suspects to have failed
      * @param unconnected the peers to which it has no connection
+     * @param awaitsReplica whether its recovery of the consistency group needs another replica (rule S6)
      */
     record Health(
             SuspectScope store,
             @Nullable String unhealthyReason,
             List<String> suspects,
             List<String> unconnected,
+            boolean awaitsReplica,
             SlotSet laggingSlots) {
         private static Health of(Request heartbeat) {
             byte[] lagging = heartbeat.value();
@@ -148,6 +150,7 @@ public sealed interface Heartbeat {
                     heartbeat.option(Option.SICK),
                     split(heartbeat.option(Option.SUSPECTS)),
                     split(heartbeat.option(Option.UNCONNECTED)),
+                    heartbeat.has(Option.AWAITS_REPLICA),
                     lagging == null
                             ? SlotSet.NONE
                             : SlotSet.parse(new String(lagging, StandardCharsets.US_ASCII)));
@@ -158,7 +161,8 @@ public sealed interface Heartbeat {
                     .value(Option.STORE, store.word())
                     .value(Option.SICK, unhealthyReason)
                     .value(Option.SUSPECTS, join(suspects))
-                    .value(Option.UNCONNECTED, join(unconnected));
+                    .value(Option.UNCONNECTED, join(unconnected))
+                    .flag(Option.AWAITS_REPLICA, awaitsReplica);
             if (!laggingSlots.isEmpty()) {
                 heartbeat
                         .builder()

@@ -34,6 +34,7 @@ class TypedFormsTest {
                     "leaving",
                     List.of("n2", "n3"),
                     List.of("n4"),
+                    false,
                     SlotSet.parse("1-5,9")),
             new ShardLoad(11, 12, 13),
             new NodeCapacity(14, true));

@@ -3,19 +3,19 @@ package io.ringkv.node.core;
 import io.ringkv.hashing.Ring;
 import io.ringkv.hashing.RingMember;
 import io.ringkv.hashing.RingSettings;
-import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.coordinator.HeartbeatContent;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.replication.primary.Follower;
+import io.ringkv.node.core.replication.primary.GroupRole;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.replication.replica.GroupReplica;
 import io.ringkv.node.core.replication.replica.SuspectSlots;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
-import io.ringkv.node.core.storage.slot.GroupState;
 import io.ringkv.node.core.storage.slot.LaggingSlots;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.node.core.storage.slot.SlotTable;
@@ -38,7 +38,7 @@ import java.util.List;
 final class NodeInfo {
     private final NodeConfig config;
     private final SlotTable slots;
-    private final GroupState groupState;
+    private final GroupReplica group;
     private final RoleTable roles;
     private final Rows rows;
     private final StoreCapacity capacity;
@@ -53,7 +53,7 @@ final class NodeInfo {
     NodeInfo(
             NodeConfig config,
             SlotTable slots,
-            GroupState groupState,
+            GroupReplica group,
             RoleTable roles,
             Rows rows,
             StoreCapacity capacity,
@@ -64,7 +64,7 @@ final class NodeInfo {
             List<StatsSource> statsSources) {
         this.config = config;
         this.slots = slots;
-        this.groupState = groupState;
+        this.group = group;
         this.roles = roles;
         this.rows = rows;
         this.capacity = capacity;
@@ -94,14 +94,7 @@ final class NodeInfo {
         int heldInDatabase0 = held.intersection(SlotSet.HASH_SLOTS).size();
         Reply stats = Reply.ok()
                 .with("node", config.node())
-                .with(
-                        "phase",
-                        StartPhase.of(
-                                        views.view(),
-                                        config.disk(),
-                                        config.incarnation(),
-                                        laggingSlots.in(views.view()))
-                                .name())
+                .with("phase", phase().name())
                 .withItem(Item.of("node", config.node()))
                 .withItem(StatsSource.count("epoch", views.epoch()))
                 .withItem(StatsSource.count("keys", keys))
@@ -122,6 +115,17 @@ final class NodeInfo {
                 .withItem(StatsSource.count("fsync-p50-us", fsync.p50Micros()))
                 .withItem(StatsSource.count("fsync-p99-us", fsync.p99Micros()))
                 .withItem(StatsSource.count("fsync-max-us", fsync.maxMicros()));
+    }
+
+    /** A node that lags for lack of space is ready, because deletes must reach it. */
+    private StartPhase phase() {
+        SlotSet ofGroup =
+                requests.writes.admission.full() ? SlotSet.NONE : group.laggingSlots(config.disk());
+        return StartPhase.of(
+                views.view(),
+                config.disk(),
+                config.incarnation(),
+                laggingSlots.in(views.view()).union(ofGroup));
     }
 
     /**
@@ -193,20 +197,15 @@ final class NodeInfo {
     }
 
     HeartbeatContent.Health health() {
-        View view = views.view();
-        SlotSet lagging = laggingSlots.includingRefused(view);
-        Assignment log = view.assignment(Slots.TRANSACTION_LOG);
-        if (log != null
-                && log.voters().contains(config.disk())
-                && !groupState.isCompleteIn(view.group())) {
-            // A partial replica counts in no slot of the consistency group.
-            lagging = lagging.union(view.groupSlots());
-        }
+        GroupRole ownGroup = roles.group();
         return new HeartbeatContent.Health(
                 requests.writes.committer.count(),
                 suspectSlots.storeState(),
                 requests.writes.admission.full(),
-                lagging,
+                ownGroup != null && ownGroup.awaitsReplica(),
+                laggingSlots
+                        .includingRefused(views.view())
+                        .union(group.laggingSlots(config.disk())),
                 requests.load.lastSecond(),
                 capacity.estimate());
     }

@@ -345,7 +345,7 @@ final class NodeParts {
         info = new NodeInfo(
                 config,
                 slots,
-                groupState,
+                groupReplica,
                 roleTable,
                 rows,
                 capacity,

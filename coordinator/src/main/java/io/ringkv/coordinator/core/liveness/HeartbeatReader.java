@@ -25,6 +25,7 @@ public final class HeartbeatReader {
         node.unhealthyReason = health.unhealthyReason();
         node.suspects = health.suspects();
         node.unconnectedPeers.report(health.unconnected());
-        node.laggingSlots = health.laggingSlots();
+        node.reportLagging(health.laggingSlots());
+        node.awaitsReplica = health.awaitsReplica();
     }
 }

@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core.liveness;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
@@ -25,6 +26,9 @@ import java.util.TreeMap;
 public final class NodeStates {
 
     private static final int FAILED_PINGS_LIMIT = 3;
+
+    /** Every new term makes the replicas lag for a moment. */
+    private static final long BRIEF_LAG_NANOS = 2_000_000_000L;
 
     /** One node's soft state. */
     public static final class Node {
@@ -75,6 +79,25 @@ public final class NodeStates {
         public final UnconnectedPeers unconnectedPeers = new UnconnectedPeers();
 
         public SlotSet laggingSlots = SlotSet.parse("-");
+
+        public boolean awaitsReplica;
+
+        /** Until then, a lag in the consistency group is not reported. A node that has just registered gets no such time. */
+        public long mayLagUntil = Long.MIN_VALUE;
+
+        void reportLagging(SlotSet slots) {
+            laggingSlots = slots;
+            if (!slots.contains(Slots.TRANSACTION_LOG)) {
+                mayLagUntil = Long.MAX_VALUE;
+            } else {
+                mayLagUntil = Math.min(mayLagUntil, lastHeartbeatAt + BRIEF_LAG_NANOS);
+            }
+        }
+
+        /** Whether the node has not caught up with the consistency group since it registered, or has fallen behind. */
+        public boolean isCatchingUp() {
+            return laggingSlots.contains(Slots.TRANSACTION_LOG) && lastHeartbeatAt > mayLagUntil;
+        }
 
         /** Whether this incarnation is connected, so that the state of its store is known. */
         public boolean isRegistered(long memberIncarnation) {

@@ -110,6 +110,8 @@ public final class Registration {
         node.notAdmittedReason = null;
         node.failedPings = 0;
         node.stalled = false;
+        node.awaitsReplica = false;
+        node.mayLagUntil = Long.MIN_VALUE;
         node.unconnectedPeers.forget();
         node.storeState = request.directory().suspectScope();
         maintenance.registered(now.getAsLong());

@@ -6,6 +6,7 @@ import io.ringkv.coordinator.core.loss.LostMajorities;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.placement.InitialPlacement;
 import io.ringkv.hashing.Ring;
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -123,10 +124,22 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
         if (node.unhealthyReason != null) {
             return unhealthyText(node.unhealthyReason);
         }
-        return node.unconnectedPeers.hasAny()
-                ? "has no connection to " + node.unconnectedPeers
-                        + ", though each of them is UP; look at the network between them"
+        if (node.unconnectedPeers.hasAny()) {
+            return "has no connection to " + node.unconnectedPeers
+                    + ", though each of them is UP; look at the network between them";
+        }
+        return node.isCatchingUp() && followsGroup(member)
+                ? "its replica of database 0 is catching up; keep the other nodes running until it has"
                 : recoveringText(recoveries.overdueSlots(member.id()));
+    }
+
+    private boolean followsGroup(Member member) {
+        View view = metadata.view();
+        Assignment log = view.assignment(Slots.TRANSACTION_LOG);
+        return view.group().exists()
+                && log != null
+                && log.voter(member.id()) != null
+                && !log.primary().equals(member.id());
     }
 
     private String unregisteredText() {
@@ -149,13 +162,27 @@ public final class ClusterStatus implements ViewStatus.LocalKnowledge {
                     .withText("their failover needs stores that are down: "
                             + String.join(", ", blockedRecoveries.nodes()) + "; start them"));
         }
+        if (groupAwaitsReplica()) {
+            reasons.add(
+                    Item.of("REASON")
+                            .with("slots", metadata.view().groupSlots().size())
+                            .withText(
+                                    "database 0 waits for its old primary, which failed while a replica was catching up; start the nodes that are down"));
+        }
         reasons.addAll(unreachableCoordinators.get());
         return reasons;
     }
 
+    private boolean groupAwaitsReplica() {
+        Member primary = metadata.view().primaryOf(Slots.TRANSACTION_LOG);
+        return primary != null && primary.isUp() && nodeStates.of(primary.id()).awaitsReplica;
+    }
+
     @Override
     public int blockedSlots() {
-        return blockedRecoveries.slots();
+        return Math.max(
+                blockedRecoveries.slots(),
+                groupAwaitsReplica() ? metadata.view().groupSlots().size() : 0);
     }
 
     private static @Nullable String recoveringText(int slots) {

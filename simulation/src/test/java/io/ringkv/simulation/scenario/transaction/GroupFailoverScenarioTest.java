@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
+import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.CrossSlot;
@@ -186,16 +187,46 @@ class GroupFailoverScenarioTest {
         becomePartial(replicas.get(1));
         cluster.kill(primary);
         cluster.diskExhausted(replicas.get(1), false);
-        script.heal();
         script.seconds(5);
         assertThat(script.logged()).anyMatch(line -> line.contains("waits for another replica"));
+        assertThat(status().field("health")).isEqualTo("UNAVAILABLE");
+        assertThat(status().items().toString()).contains("waits for its old primary");
 
+        script.heal();
         cluster.disks().wipe(primary);
         cluster.startNode(primary, StoreHealth.EMPTY);
         script.seconds(10);
 
         assertThat(senders.get(0).received()).startsWith("0");
+        assertThat(status().field("health")).isEqualTo("HEALTHY");
         assertAtomic(true);
+    }
+
+    @Test
+    void a_restarted_replica_is_neither_healthy_nor_ready_until_it_has_caught_up() {
+        SimHost restarted = replicas.get(1);
+        cluster.kill(restarted);
+        sendTransaction(script.redis(primary));
+        script.seconds(1);
+        // A catch-up begins with a sync of the primary.
+        cluster.disks().of(primary).delaySyncs(4_000_000_000L);
+        sendTransaction(script.redis(primary));
+        cluster.startNode(restarted, StoreHealth.INTACT);
+        script.seconds(1.5);
+
+        assertThat(status().items().toString()).contains("database 0 is catching up");
+        assertThat(script.call(restarted, Request.of(Verb.STATS)).field("phase"))
+                .isEqualTo("SYNCING");
+
+        cluster.disks().of(primary).delaySyncs(0);
+        script.seconds(10);
+        assertThat(status().field("health")).isEqualTo("HEALTHY");
+        assertThat(script.call(restarted, Request.of(Verb.STATS)).field("phase"))
+                .isEqualTo("SERVING");
+    }
+
+    private Reply status() {
+        return script.call(cluster.coordinators().first(), Request.of(Verb.STATUS));
     }
 
     /** The replica refuses a value, and then takes a delete in another slot. */

@@ -22,6 +22,7 @@ public final class HeartbeatContent {
             long writes,
             SuspectScope suspectScope,
             boolean diskFull,
+            boolean awaitsReplica,
             SlotSet laggingSlots,
             ShardLoad load,
             NodeCapacity capacity) {}
@@ -103,6 +104,7 @@ public final class HeartbeatContent {
                         unhealthyReason,
                         suspects.get(),
                         unconnected.get(),
+                        state.awaitsReplica,
                         state.laggingSlots),
                 state.load,
                 state.capacity);

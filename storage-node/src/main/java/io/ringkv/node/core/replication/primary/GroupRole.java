@@ -25,6 +25,7 @@ public final class GroupRole {
     private final List<GroupFollower> followers = new ArrayList<>();
     private Version recovered = Version.NONE;
     private int recoveredSlots;
+    private boolean awaitsReplica;
 
     public GroupRole(long term, GroupState state, DurableEffects effects, Rules rules) {
         this.term = term;
@@ -74,6 +75,15 @@ public final class GroupRole {
 
     public void recovered(Version source) {
         recovered = source;
+    }
+
+    /** Whether a majority has promised, but none of it can be the source of the recovery (rule S6). */
+    public boolean awaitsReplica() {
+        return awaitsReplica;
+    }
+
+    public void awaitsReplica(boolean waits) {
+        awaitsReplica = waits;
     }
 
     /** @param onStored runs for all roles once the last slot is recovered, and this node is complete on disk (rule S7) */

@@ -53,7 +53,6 @@ final class GroupRecovery {
     private int missingSlots;
     private boolean anyFetchFailed;
     private boolean hasReplayed;
-    private boolean hasReportedWait;
 
     GroupRecovery(
             GroupRole group,
@@ -122,8 +121,8 @@ final class GroupRecovery {
             journal.event(
                     "the last complete replica of database 0 is lost, so its slots are recovered separately; commands that were not acknowledged may be applied in part");
             recoverSlotBySlot();
-        } else if (!hasReportedWait) {
-            hasReportedWait = true;
+        } else if (!group.awaitsReplica()) {
+            group.awaitsReplica(true);
             journal.event(
                     "database 0 waits for another replica, because its primary failed while a replica was catching up; start the nodes that are down");
         }
@@ -160,12 +159,14 @@ final class GroupRecovery {
 
     private void recoverSlotBySlot() {
         phase = Phase.SLOT_BY_SLOT;
+        group.awaitsReplica(false);
         group.state().markPartial();
         slots.recheck();
     }
 
     private void recoverFrom(Disk source, Version position, int format) {
         phase = Phase.FETCHING;
+        group.awaitsReplica(false);
         group.recovered(position);
         List<RecoveredState> states = new ArrayList<>();
         for (PrimaryRole role : group.roles()) {

@@ -16,14 +16,18 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.view.Assignment;
+import io.ringkv.protocol.view.Disk;
+import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
 
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * This node as a follower in the consistency group. Between the two requests {@code SYNC_GROUP}, its slots catch up
- * separately. After the second it takes all records of the group, or no more.
+ * This node as a follower in the consistency group. Between {@link GroupSync#BEGIN} and {@link GroupSync#END}, its slots
+ * catch up separately. Afterwards it takes every record of the group, up to the first that it must refuse.
  */
 public final class GroupReplica implements DurableView.Listener {
     private enum Mode {
@@ -71,7 +75,9 @@ public final class GroupReplica implements DurableView.Listener {
         }
     }
 
-    void handle(InboundPeer from, long sequence, Request request, ReplicaStream stream) {
+    /** @param replay applies the records that follow a position */
+    void handle(
+            InboundPeer from, long sequence, Request request, BiConsumer<Version, byte[]> replay) {
         Consumer<Reply> respond = reply -> network.sendReply(from.connection(), sequence, reply);
         Version position = Version.parse(String.valueOf(request.option(Option.VERSION)));
         if (position == null
@@ -89,7 +95,7 @@ public final class GroupReplica implements DurableView.Listener {
                 respond.accept(reportForCatchUp());
             }
             case REPLAY -> {
-                stream.replay(position, request.requiredValue());
+                replay.accept(position, request.requiredValue());
                 respond.accept(reportForCatchUp());
             }
             case END -> end(position, respond);
@@ -129,6 +135,17 @@ public final class GroupReplica implements DurableView.Listener {
         state.markComplete(position);
         mode = Mode.FOLLOWING;
         return true;
+    }
+
+    /** Returns all slots of the group if this disk is a voter that does not count yet, and otherwise none. */
+    public SlotSet laggingSlots(Disk self) {
+        View view = views.view();
+        Assignment log = view.assignment(Slots.TRANSACTION_LOG);
+        if (log == null || !log.voters().contains(self)) {
+            return SlotSet.NONE;
+        }
+        boolean getsRecords = mode == Mode.FOLLOWING || log.primary().equals(self.node());
+        return getsRecords && state.isCompleteIn(view.group()) ? SlotSet.NONE : view.groupSlots();
     }
 
     SlotReport report() {

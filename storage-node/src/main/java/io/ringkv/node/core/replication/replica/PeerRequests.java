@@ -53,7 +53,7 @@ public final class PeerRequests {
                     replyCache.apply(CacheUpdate.decode(heldReplies));
                 }
             }
-            case SYNC_GROUP -> group.handle(from, sequence, request, stream);
+            case SYNC_GROUP -> group.handle(from, sequence, request, stream::replay);
             case CONFIRM -> reports.confirm(now, from, sequence, request);
             case TAKE_OVER -> reports.promise(now, from, sequence, request);
             case DIGEST -> reports.digest(from, sequence, request);
