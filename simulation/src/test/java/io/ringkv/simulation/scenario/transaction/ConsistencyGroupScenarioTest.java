@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Database 0 with {@code cross-slot strict} in a consistency group. Each test runs on the primary, and through another node. */
@@ -86,6 +87,22 @@ class ConsistencyGroupScenarioTest extends Scenario {
                         "[1, 1]",
                         "3",
                         "3");
+        assertThat(script.stat(primary, "transactions")).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void commands_on_thousands_of_keys_need_no_transaction_manager(boolean onPrimary) {
+        List<String> many = IntStream.range(0, 6_000)
+                .mapToObj(i -> "{" + keys.get(i % 3) + "}" + i)
+                .toList();
+
+        assertThat(run(
+                        client(onPrimary),
+                        "MSET " + String.join(" 1 ", many) + " 1",
+                        "EXISTS " + String.join(" ", many),
+                        "DEL " + String.join(" ", many)))
+                .containsExactly("OK", "6000", "6000");
         assertThat(script.stat(primary, "transactions")).isZero();
     }
 

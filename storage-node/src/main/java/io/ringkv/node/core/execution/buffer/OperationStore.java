@@ -1,6 +1,7 @@
 package io.ringkv.node.core.execution.buffer;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.storage.rows.ScanCursor;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.command.KeyStore;
@@ -22,6 +23,16 @@ public interface OperationStore extends KeyStore {
 
     /** Call this method only between commands. */
     WriteSize size();
+
+    /** Whether the action has too many keys or parts to run on this store within one turn of the event loop. */
+    default boolean exceedsTurn(Action action) {
+        return action.isLarge();
+    }
+
+    /** Whether the replicas can get writes of this size in one message. */
+    default boolean fitsIntoMessage(WriteSize size) {
+        return size.fitsIntoEntry(limits().protocol());
+    }
 
     default Audience audience() {
         return allRows().iterator().next().messages().audience();

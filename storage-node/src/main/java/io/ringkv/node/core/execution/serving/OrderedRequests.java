@@ -315,7 +315,7 @@ final class OrderedRequests {
     private int destinationOf(Operation operation) {
         if (operation.request().isOrdered()
                 && views.hasConsistencyGroup()
-                && !operation.action().isLarge()
+                && !operation.action().isLargeForGroup()
                 && isReachable(views.view().assignment(operation.slot()))) {
             return GROUP;
         }

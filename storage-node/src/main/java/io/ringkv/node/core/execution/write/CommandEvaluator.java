@@ -171,7 +171,7 @@ public final class CommandEvaluator {
             OperationStore store,
             CommandEngine engine,
             ExecutionBudget budget) {
-        if (request.action().isLarge() && !store.limits().inBackground()) {
+        if (store.exceedsTurn(request.action()) && !store.limits().inBackground()) {
             throw new StoppedException();
         }
         CommandEvaluator evaluator =
@@ -352,7 +352,7 @@ public final class CommandEvaluator {
     static boolean isTooLarge(OperationStore store) {
         WriteSize size = store.size();
         OperationLimits limits = store.limits();
-        boolean fits = size.fitsIntoEntry(limits.protocol());
+        boolean fits = store.fitsIntoMessage(size);
         return limits.inBackground()
                 ? !fits && size.memoryBytes() > limits.bounds().rowBytes(true)
                 : !fits || size.bytesProduced() > size.bytes() + Limits.OPERATION_BYTES_MAX;

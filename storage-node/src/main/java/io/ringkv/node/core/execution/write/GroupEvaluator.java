@@ -140,9 +140,15 @@ public final class GroupEvaluator {
         private final boolean isRead;
         private final boolean touchesKeys;
 
+        /** The number of declared keys is bounded already, so those in memory cost only their bytes. */
+        private int freeRows;
+
+        private long storeReads = rows.storeReads();
+
         OtherSlots(long now, Operation operation, RowKeyStore first) {
             this.now = now;
             this.first = first;
+            this.freeRows = operation.action().keyCount();
             this.isRead = !operation.isWrite();
             this.touchesKeys = operation.touchesKeys();
         }
@@ -184,7 +190,10 @@ public final class GroupEvaluator {
 
         /** Each buffer bounds only its own rows. */
         private @Nullable Row charged(@Nullable Row row) {
-            first.spend(STEPS_PER_ROW + (row == null ? 0L : row.bytes().length / BYTES_PER_STEP));
+            boolean isFree = storeReads == rows.storeReads() && freeRows-- > 0;
+            storeReads = rows.storeReads();
+            first.spend((isFree ? 0 : STEPS_PER_ROW)
+                    + (row == null ? 0L : row.bytes().length / BYTES_PER_STEP));
             return row;
         }
 

@@ -6,6 +6,7 @@ import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.OperationStore;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.buffer.WriteSize;
+import io.ringkv.node.core.request.model.Action;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.command.KeyFilter;
 import io.ringkv.redis.wire.RespException;
@@ -135,6 +136,18 @@ final class GroupStore extends MultiSlotStore {
         }
         touched.clear();
         return size;
+    }
+
+    @Override
+    public boolean exceedsTurn(Action action) {
+        return action.isLargeForGroup();
+    }
+
+    /** The memory of a key exceeds the overhead of its record. */
+    @Override
+    public boolean fitsIntoMessage(WriteSize written) {
+        return super.fitsIntoMessage(written)
+                || written.memoryBytes() <= limits().protocol().operationBytesMax();
     }
 
     /** One list for all slots keeps the notifications in the order of the commands. */

@@ -52,9 +52,12 @@ public final class SlotChanges {
         return rows.isEmpty() && results.isEmpty() && messages.isEmpty() && !flushes;
     }
 
-    /** Returns the size of the rows and the stored replies. */
+    /** Returns the size of the rows, their keys and the stored replies. */
     public long bytes() {
-        return rows.values().stream().mapToLong(Row::length).sum()
+        return rows.entrySet().stream()
+                        .mapToLong(row ->
+                                row.getKey().bytes().length + row.getValue().length())
+                        .sum()
                 + results.stream().mapToLong(result -> result.reply.length).sum();
     }
 

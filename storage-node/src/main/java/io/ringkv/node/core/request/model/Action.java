@@ -44,6 +44,11 @@ public sealed interface Action permits VerbAction, CommandAction, ScriptAction, 
         return keyCount() > Limits.OPERATION_KEYS_MAX;
     }
 
+    /** Like {@link #isLarge}, for the primary of the consistency group. */
+    default boolean isLargeForGroup() {
+        return isLarge();
+    }
+
     /** Returns the parts of a batch, or else this action. */
     default List<Action> parts() {
         return List.of(this);

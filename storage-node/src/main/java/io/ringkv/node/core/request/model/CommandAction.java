@@ -1,5 +1,6 @@
 package io.ringkv.node.core.request.model;
 
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Args;
 
@@ -14,6 +15,9 @@ import java.util.List;
  */
 public record CommandAction(
         Args args, boolean resp3, @Nullable String cursor) implements Action {
+    private static final int GROUP_KEYS_MAX = 4 * Limits.OPERATION_KEYS_MAX;
+    private static final int GROUP_BYTES_MAX = 4 << 20;
+
     public CommandAction(Args args, boolean resp3) {
         this(args, resp3, null);
     }
@@ -51,6 +55,15 @@ public record CommandAction(
     @Override
     public boolean writes() {
         return args.writes();
+    }
+
+    /** As a transaction, such an {@code MGET}, {@code MSET} or {@code DEL} would lock most slots for much longer than its turn takes. */
+    @Override
+    public boolean isLargeForGroup() {
+        return isLarge()
+                && (args.command().merge() == null
+                        || keyCount() > GROUP_KEYS_MAX
+                        || bytes() > GROUP_BYTES_MAX);
     }
 
     @Override

@@ -65,6 +65,7 @@ public final class Rows {
 
     private IntFunction<Version> flushMarks = slot -> Version.NONE;
     private long batches;
+    private long storeReads;
     private boolean isAtomic;
 
     /** The size of the rows that the batch has only as deltas. */
@@ -152,7 +153,13 @@ public final class Rows {
 
     private @Nullable Row stored(int slot, Key key) {
         byte[] stored = inStore(slot, key);
+        storeReads += stored == null ? 0 : 1;
         return stored == null ? null : verified(slot, key.bytes(), stored);
+    }
+
+    /** Returns how many lookups have found their row only in the store, which may have meant a disk read. */
+    public long storeReads() {
+        return storeReads;
     }
 
     private @Nullable Row inMemory(Key key) {

@@ -51,6 +51,9 @@ final class BatchCommit {
     /** The intent of a flush is only a flag, so more of them share the disk sync of a round. */
     private static final int FLUSHES_PER_ROW = 4;
 
+    /** Two phases would lock the slots for several times as long as a turn of this length. */
+    private static final int ONE_PHASE_TURNS_MAX = 16;
+
     private final ManagerServices services;
     private final PrimaryRole logRole;
     private final LockedSlots slots;
@@ -96,7 +99,7 @@ final class BatchCommit {
         isLarge = slots.canStage
                 && transactions.size() == 1
                 && transactions.get(0).isLong
-                && exceedsTurn();
+                && exceedsTurns(1);
         isLocal &= !isLarge;
         // An intent delays the scans of its whole node, so staging comes first.
         used.forEach(slot -> {
@@ -108,13 +111,13 @@ final class BatchCommit {
         });
     }
 
-    private boolean exceedsTurn() {
+    private boolean exceedsTurns(long turns) {
         long rows = 0;
         long bytes = 0;
         for (LockedSlot slot : used) {
             rows += Math.max(1, slot.changes.rows().size());
             bytes += slot.changes.bytes();
-            if (slot.staging != null || rows > rowsPerTurn() || bytes > 16L * ROUND_BYTES) {
+            if (slot.staging != null || rows > turns * rowsPerTurn() || bytes > 16L * ROUND_BYTES) {
                 return true;
             }
         }
@@ -211,7 +214,7 @@ final class BatchCommit {
     private void start(long now, boolean followsOthers) {
         OnePhaseCommit onePhase = services.onePhase();
         boolean isInGroup = onePhase.isInGroup(used);
-        if (isLocal
+        if ((isLocal || isLarge && isInGroup && !exceedsTurns(ONE_PHASE_TURNS_MAX))
                 && !used.isEmpty()
                 && (followsOthers ? isInGroup : writes)
                 && onePhase.isPossible(now, slots.batch, used)) {
