@@ -72,6 +72,7 @@ public final class GroupReplica implements DurableView.Listener {
     public void adopted(long now, View before, View view) {
         if (before.group().since() != view.group().since()) {
             state.keepSuspect(false);
+            state.recent().clear();
         }
     }
 

@@ -51,6 +51,11 @@ public final class RecentRecords {
         }
     }
 
+    public void clear() {
+        messages.clear();
+        memory.releaseAll();
+    }
+
     /** Returns the next operations after this position, as a block of records; empty if they are not kept. */
     public byte[] after(Version position) {
         List<ReplicatedRecord> found = new ArrayList<>();
