@@ -83,6 +83,39 @@ class StrictGroupTest {
         }
     }
 
+    @Test
+    void clients_see_one_redis_and_no_error_while_a_new_node_replaces_the_primary()
+            throws IOException {
+        try (RealCluster cluster = RealCluster.start(
+                3, new RealCluster.Options(STRICT, List.of(), List.of()), SMALL_HEAP)) {
+            RealServer old = cluster.primaryOf("any");
+            OneRedisLoad clients = new OneRedisLoad(cluster.others(old), false);
+            try (clients) {
+                clients.awaitMore();
+                cluster.join();
+                cluster.awaitHealthy();
+                Tool.kv(
+                                cluster.dir(),
+                                cluster.coordinator().address(),
+                                "",
+                                "drain",
+                                old.name(),
+                                "--yes")
+                        .assertSucceeded();
+                Await.until(
+                        "the move",
+                        Duration.ofMinutes(5),
+                        () -> cluster.isBalanced()
+                                && cluster.assignments()
+                                        .allMatch(each -> each.voter(old.name()) == null));
+                old.kill9();
+                clients.awaitMore();
+            }
+            assertThat(clients.anomalies()).isEmpty();
+            assertThat(clients.errors()).isZero();
+        }
+    }
+
     @FunctionalInterface
     private interface Crash {
         void run() throws IOException;
@@ -122,7 +155,9 @@ class StrictGroupTest {
                 strict.awaitMore();
             }
             assertThat(strict.anomalies()).isEmpty();
-            assertThat(operator.call("CONFIG", "SET", "cross-slot", "relaxed")).startsWith("+OK");
+            Tool.kv(dir, server.address(), "", "config", "set", "cross-slot", "relaxed")
+                    .assertSucceeded();
+            assertThat(operator.call("CONFIG", "GET", "cross-slot")).contains("relaxed");
             throughout.awaitMore();
             assertThat(throughout.errors() + strict.errors()).isZero();
         } finally {
