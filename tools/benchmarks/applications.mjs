@@ -1,7 +1,7 @@
 // See applications.sh. Each setup gets new servers. CPU is that of all its server processes, without the clients.
 import { rmSync } from "node:fs";
 import { parseArgs } from "node:util";
-import { HOST, WORK, ask, ringkvCluster, ringkvStandalone, valkeyServers } from "./servers.mjs";
+import { HOST, WORK, ask, ringkvCluster, ringkvServers, ringkvStandalone, valkeyServers } from "./servers.mjs";
 import { WORKLOADS } from "./workloads.mjs";
 
 const COLOCATION_WAIT_MS = 120_000;
@@ -17,6 +17,7 @@ const SETUPS = [
   { name: "standalone, one shard", start: () => standalone(1) },
   { name: "standalone, four shards", start: () => standalone(4) },
   { name: "three nodes", start: () => ringkvCluster() },
+  { name: "three servers", start: ringkvServers },
 ];
 
 function readOptions() {

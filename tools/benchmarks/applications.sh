@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Typical applications with default settings: in databases 0 and 1 of RingKV and on Valkey, in interleaved rounds.
-# Prints a Markdown table of the median rounds, and fails on a wrong result. A whole run takes about ten minutes.
+# Prints a Markdown table of the median rounds, and fails on a wrong result. A whole run takes about 15 minutes.
 # Usage: tools/benchmarks/applications.sh [--setups REGEX] [--workloads REGEX] [--rounds 3] [--seconds 1] [--warm-up 3]
-#   setups       one shard, four shards, three nodes
+#   setups       one shard, four shards, three nodes, three servers
 #   workloads    sessions, rate limiter, leaderboard, cache, BullMQ, Sidekiq, MULTI from 1 client, MULTI from 50 clients
 #   --warm-up    seconds for each workload and database; longer for a new server, and until database 0 has colocated
 #   RINGKV_HOME  the absolute path of the build to measure (default: this checkout)

@@ -83,24 +83,37 @@ export async function ringkvCluster(optionsOf = () => []) {
   const nodes = [1, 2, 3].map((i) =>
     kv("node", `n${i}`, RINGKV_PORT + i, "--id", `n${i}`, "--coordinator", address, ...optionsOf(RINGKV_PORT + i)),
   );
+  return clusterOf([coordinator, ...nodes], nodes, RINGKV_PORT);
+}
+
+async function clusterOf(servers, nodes, coordinatorPort) {
   const cluster = {
-    servers: [coordinator, ...nodes],
+    servers,
+    ask: (line) => ask(line, coordinatorPort),
     nodes,
     async primaryOfDatabase(database) {
-      const [name] = (await ask(`GET_NODES_FOR_KEY --db=${database} key`)).match(/\bn\d\b/);
+      const [name] = (await ask(`GET_NODES_FOR_KEY --db=${database} key`)).match(/\b[ns]\d\b/);
       return nodes.find((node) => node.name === name);
     },
     async awaitHealthy() {
       for (const node of nodes) await until(`${node.name} serves`, () => serves(node));
       // A node that has returned gets its slots back after some seconds, which changes the epoch in the status.
       await until("RingKV is healthy and at rest", async () => {
-        const status = await ask("STATUS");
-        return status.includes("health=HEALTHY") && status === (await pause(5000).then(() => ask("STATUS")));
+        const status = await cluster.ask("STATUS");
+        return status.includes("health=HEALTHY") && status === (await pause(5000).then(() => cluster.ask("STATUS")));
       });
     },
   };
   await cluster.awaitHealthy();
   return cluster;
+}
+
+/** Three `kv server`s. Each has a node, a coordinator and its log on consecutive ports. */
+export async function ringkvServers() {
+  const ports = [0, 3, 6].map((offset) => RINGKV_PORT + offset);
+  const peers = ports.map((port, i) => `s${i + 1}=${HOST}:${port}/${port + 1}/${port + 2}`).join();
+  const nodes = ports.map((port, i) => kv("server", `s${i + 1}`, port, "--id", `s${i + 1}`, "--peers", peers, "--form-after=60s"));
+  return clusterOf(nodes, nodes, RINGKV_PORT + 1);
 }
 
 /** A primary and its replicas, which sync their append-only files every second. */
