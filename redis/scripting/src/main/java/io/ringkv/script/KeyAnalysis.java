@@ -18,12 +18,12 @@ import java.util.stream.IntStream;
  * counts as an undeclared key. The result is arbitrary for a source that does not compile.
  */
 public final class KeyAnalysis {
-    /** Keeps the analysis within a time slice. */
-    private static final int SOURCE_BYTES_MAX = 16 << 10;
+    /** The analysis runs on the event loop. */
+    private static final int SOURCE_BYTES_MAX = 8 << 10;
 
-    /** These give other access to the globals. The last is a string that could be mistaken for a variable. */
+    /** These give other access to the globals. */
     private static final List<String> REFLECTION =
-            List.of("_G", "_ENV", "getfenv", "setfenv", "load", "loadstring", "_VERSION");
+            List.of("_G", "_ENV", "getfenv", "setfenv", "load", "loadstring");
 
     private final List<String> tokens;
     private final ToIntFunction<String> lastKeyOf;
@@ -67,25 +67,26 @@ public final class KeyAnalysis {
         }
     }
 
+    /** It goes backwards, so that the time stays linear even for a malformed source. */
     private void findTargets() {
+        // For each token, the end of the fields, indexes and calls that start there
+        int[] afterSuffixes = IntStream.rangeClosed(0, tokens.size()).toArray();
         for (int i = tokens.size() - 2; i >= 0; i--) {
+            if (isAny(i, ".", ":")) {
+                afterSuffixes[i] = afterSuffixes[i + 2];
+            } else if ("([{'\"".indexOf(token(i).charAt(0)) >= 0) {
+                afterSuffixes[i] = afterSuffixes[after[i]];
+            }
             endsTarget.set(
                     i,
                     isAny(i, "=", "in")
-                            || isAny(i, ",") && endsTarget.get(afterSuffixes(after[i + 1])));
+                            || isAny(i, ",") && endsTarget.get(afterSuffixes[after[i + 1]]));
         }
-    }
-
-    /** Skips fields, indexes and calls. */
-    private int afterSuffixes(int from) {
-        int i = from;
-        while (isAny(i, ".", ":") || "([{'\"".indexOf(token(i).charAt(0)) >= 0) {
-            i = isAny(i, ".", ":") ? i + 2 : after[i];
-        }
-        return i;
     }
 
     private void findVariables() {
+        // These can hold a string without a binding in the source.
+        List.of("self", "_VERSION").forEach(name -> holdsKey.put(name, false));
         BitSet boundToKey = new BitSet();
         boolean isInSignature = false;
         for (int i = 0; i < tokens.size(); i++) {
@@ -104,7 +105,7 @@ public final class KeyAnalysis {
     /** Marks the names of {@code local a, b = KEYS[1], KEYS[2]}, up to the first with another value. */
     private void markLocalKeys(int firstName, BitSet boundToKey) {
         int assignment = firstName + 1;
-        while (isAny(assignment, ",")) {
+        while (isAny(assignment, ",") && !isAny(assignment - 1, "local")) {
             assignment += 2;
         }
         int separator = assignment;

@@ -45,6 +45,7 @@ class DeclaredKeysTest {
                 "redis.call('time' and 'get', 'cfg')",
                 "redis.call 'dbsize'",
                 "local call = redis.call",
+                "local self = KEYS[1] function ARGV:get() redis.call('get', self) end",
                 "redis['call']('get', 'cfg')",
                 "_G[ARGV[1]].call('get', 'cfg')",
                 "loadstring(ARGV[1])()",
