@@ -48,10 +48,23 @@ class LevelAllScenarioTest {
     }
 
     @Test
-    void a_replica_that_refuses_the_values_makes_it_time_out() {
+    void each_transaction_waits_for_a_lagging_replica_until_its_own_timeout() {
         cluster.diskExhausted(replica, true);
+        Script.Connection patient = script.connect(manager);
+        patient.send(batch);
 
-        assertThat(script.call(manager, batch).toString()).contains("TIMEOUT", "has committed");
+        assertThat(script.call(
+                                manager,
+                                batch.toBuilder()
+                                        .option(Option.TIMEOUT, "300ms")
+                                        .build())
+                        .toString())
+                .contains("TIMEOUT", "has committed");
+        assertThat(patient.replies).isEmpty();
+
+        cluster.diskExhausted(replica, false);
+        script.waitFor("the reply", () -> !patient.replies.isEmpty());
+        assertThat(patient.replies.get(0).field("acks")).isEqualTo("3/3");
     }
 
     @Test

@@ -22,7 +22,13 @@ import java.util.stream.Stream;
  * slot locked. Their replies then wait for the replicas of all slots, because a script's keys are not known here.
  */
 final class FullReplication {
-    /** Each wait visits all slots, so the replies that arrive during one share the next. */
+    private enum State {
+        IDLE,
+        IN_FLIGHT,
+        /** The next wait starts with the next tick. */
+        FAILED
+    }
+
     private record Waiting(Reply committed, long deadline, Consumer<Reply> respond) {}
 
     private static final Reply UNSUPPORTED = Reply.error(
@@ -37,8 +43,11 @@ final class FullReplication {
 
     private final DurableView views;
     private final Scans scans;
+
+    // Each wait visits all slots, so the replies that arrive during one share the next.
+    private final List<Waiting> covered = new ArrayList<>();
     private final List<Waiting> waiting = new ArrayList<>();
-    private boolean isInFlight;
+    private State state = State.IDLE;
 
     FullReplication(DurableView views, Scans scans) {
         this.views = views;
@@ -71,26 +80,42 @@ final class FullReplication {
     }
 
     boolean hasPendingWork() {
-        return !isInFlight && !waiting.isEmpty();
+        return state == State.IDLE && !waiting.isEmpty();
     }
 
     void startWait() {
         if (!hasPendingWork()) {
             return;
         }
-        List<Waiting> covered = List.copyOf(waiting);
+        covered.addAll(waiting);
         waiting.clear();
-        isInFlight = true;
+        state = State.IN_FLIGHT;
         int replicas = replicaSets().mapToInt(List::size).max().orElse(1);
         scans.awaitFollowers(
                 replicas - 1,
-                covered.stream().mapToLong(Waiting::deadline).min().orElseThrow(),
-                isStored -> {
-                    isInFlight = false;
-                    covered.forEach(each -> each.respond.accept(
-                            isStored
-                                    ? each.committed.with("acks", replicas + "/" + replicas)
-                                    : TIMED_OUT));
-                });
+                covered.stream().mapToLong(Waiting::deadline).max().orElseThrow(),
+                isStored -> endWait(isStored, replicas));
+    }
+
+    /** A wait fails early while a replica is catching up, so it is repeated. */
+    private void endWait(boolean isStored, int replicas) {
+        state = isStored ? State.IDLE : State.FAILED;
+        if (isStored) {
+            covered.forEach(each ->
+                    each.respond.accept(each.committed.with("acks", replicas + "/" + replicas)));
+        } else {
+            waiting.addAll(0, covered);
+        }
+        covered.clear();
+    }
+
+    void tick(long now) {
+        state = state == State.FAILED ? State.IDLE : state;
+        for (List<Waiting> list : List.of(covered, waiting)) {
+            List<Waiting> late =
+                    list.stream().filter(each -> each.deadline <= now).toList();
+            list.removeIf(each -> each.deadline <= now);
+            late.forEach(each -> each.respond.accept(TIMED_OUT));
+        }
     }
 }

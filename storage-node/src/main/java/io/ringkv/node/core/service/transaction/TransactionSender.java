@@ -389,6 +389,7 @@ final class TransactionSender implements Peers.Listener {
     /** The manager times out those in flight, and the rest of their pipelines waits for that. */
     void tick(long now) {
         lastTickAt = now;
+        fullReplication.tick(now);
         for (Pipeline pipeline : List.copyOf(pipelines.values())) {
             boolean isRunning = pipeline.queue.hasInFlight();
             failUnlessInFlight(pipeline.queue.toList().stream()
