@@ -94,13 +94,7 @@ class StrictGroupTest {
                 clients.awaitMore();
                 cluster.join();
                 cluster.awaitHealthy();
-                Tool.kv(
-                                cluster.dir(),
-                                cluster.coordinator().address(),
-                                "",
-                                "drain",
-                                old.name(),
-                                "--yes")
+                Tool.kv(cluster.dir(), cluster.coordinator().address(), "", "drain", old.name())
                         .assertSucceeded();
                 Await.until(
                         "the move",
