@@ -197,6 +197,10 @@ public record ScanRequest(
         return new ScanRequest(verb, scope, filter, page, output, replicas, other);
     }
 
+    public ScanRequest withReplicas(long count) {
+        return new ScanRequest(verb, scope, filter, page, output, count, header);
+    }
+
     public ScanRequest withCursor(String cursor) {
         return with(new Page(cursor, page.limit, page.backwards));
     }

@@ -14,9 +14,7 @@ import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.memory.Purpose;
@@ -149,8 +147,8 @@ public final class Scans {
 
     /** Reports whether this many followers of each slot have all earlier writes. The caller bounds the number of waits. */
     public void awaitFollowers(int count, long deadline, Consumer<Boolean> onResult) {
-        ScanRequest request = ScanRequest.of(
-                Request.builder(Verb.WAIT_SYNC).option(Option.COUNT, count).build());
+        ScanRequest request =
+                ScanRequest.of(Verb.WAIT_SYNC, ScanRequest.Output.PLAIN).withReplicas(count);
         pending.add(new PendingScan(
                 OperationReplies.LOCAL,
                 new ScatterGatherSync(primaries, request, deadline, SyncWaits.ACKS_FIELD),
