@@ -63,7 +63,15 @@ public final class Slots {
 
     static int crc16(byte[] bytes, int from, int to) {
         int crc = 0;
-        for (int i = from; i < to; i++) {
+        int i = from;
+        // The four lookups do not depend on each other, so the CPU overlaps them.
+        for (; i + 4 <= to; i += 4) {
+            crc = TABLE[0x300 + ((crc >>> 8 ^ bytes[i]) & 0xFF)]
+                    ^ TABLE[0x200 + ((crc ^ bytes[i + 1]) & 0xFF)]
+                    ^ TABLE[0x100 + (bytes[i + 2] & 0xFF)]
+                    ^ TABLE[bytes[i + 3] & 0xFF];
+        }
+        for (; i < to; i++) {
             crc = (crc << 8) & 0xFFFF ^ TABLE[(crc >>> 8 ^ bytes[i]) & 0xFF];
         }
         return crc;
@@ -86,10 +94,11 @@ public final class Slots {
         return -1;
     }
 
+    /** Entry {@code 256 * n + b} is the CRC of the byte b followed by n zeros. */
     private static char[] table() {
-        char[] table = new char[256];
+        char[] table = new char[0x400];
         for (int i = 0; i < table.length; i++) {
-            int crc = i << 8;
+            int crc = i < 0x100 ? i << 8 : table[i - 0x100];
             for (int bit = 0; bit < 8; bit++) {
                 crc = (crc & 0x8000) == 0 ? crc << 1 : crc << 1 ^ POLYNOMIAL;
             }
