@@ -428,7 +428,9 @@ public final class Row {
     /** Returns the row without its value, to save memory where many rows that are about to be replaced are held. */
     public Row withoutValue() {
         // A head is needed to free its pages.
-        return hasPages() ? this : new Row(Arrays.copyOf(bytes, valueOffset()), length);
+        return hasPages() || bytes.length == valueOffset()
+                ? this
+                : new Row(Arrays.copyOf(bytes, valueOffset()), length);
     }
 
     /** Copies a row from an array, but only the part that {@link #withoutValue} keeps. */

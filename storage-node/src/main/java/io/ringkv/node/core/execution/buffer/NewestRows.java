@@ -28,10 +28,14 @@ public interface NewestRows {
     default List<@Nullable Row> findWithoutValues(List<Key> keys) {
         List<@Nullable Row> found = new ArrayList<>(keys.size());
         for (Key key : keys) {
-            Row row = find(key);
-            found.add(row == null ? null : row.withoutValue());
+            found.add(findWithoutValue(key));
         }
         return found;
+    }
+
+    default @Nullable Row findWithoutValue(Key key) {
+        Row row = find(key);
+        return row == null ? null : row.withoutValue();
     }
 
     /** Returns the rows of the first keys, as many as is cheap to read at once. Stops before a key without a row. */

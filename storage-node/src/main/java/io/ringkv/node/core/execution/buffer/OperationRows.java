@@ -12,11 +12,11 @@ import io.ringkv.redis.command.KeyUsage;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -29,6 +29,9 @@ public final class OperationRows {
     private static final long READ_BYTES_MAX = 8 << 20;
 
     private static final int ENTRY_BYTES = 200;
+
+    /** Most operations use a few keys of a slot, which a linear search finds faster than a map is built. */
+    private static final int UNINDEXED_ENTRIES_MAX = 8;
 
     /**
      * A key that the operation has written.
@@ -49,10 +52,16 @@ public final class OperationRows {
         @Nullable
         Version position;
 
+        boolean isExpiryRecorded;
+
         Entry(Key key, @Nullable Row before) {
             this.key = key;
             this.before = before;
             this.current = before;
+        }
+
+        Written toWritten() {
+            return new Written(key, before, Objects.requireNonNull(current));
         }
     }
 
@@ -60,10 +69,13 @@ public final class OperationRows {
     private final SlotLogPosition position;
     private final long nowMs;
     private final OperationLimits limits;
-    private final OperationPages pages;
+
     private final OperationMessages messages;
-    private final Map<Key, Entry> entries = new LinkedHashMap<>();
-    private final List<Entry> written = new ArrayList<>();
+    private final List<Entry> entries = new ArrayList<>(2);
+    private final List<Entry> written = new ArrayList<>(2);
+    private @Nullable Map<Key, Entry> index;
+    private @Nullable OperationPages pages;
+
     /** Keys that were written without being read, so that their old rows have not been loaded yet. */
     private final List<Entry> blindWrite = new ArrayList<>();
 
@@ -87,7 +99,6 @@ public final class OperationRows {
         this.position = position;
         this.nowMs = nowMs;
         this.limits = limits;
-        this.pages = new OperationPages(rows, position, limits.inBackground());
     }
 
     /** Returns the position in the slot's log after which the operation takes effect. */
@@ -109,7 +120,13 @@ public final class OperationRows {
     }
 
     public OperationPages pages() {
+        pages = pages == null ? new OperationPages(rows, position, limits.inBackground()) : pages;
         return pages;
+    }
+
+    /** Removes and returns all remaining writes of pages, with the garbage lists. */
+    public List<PageWrite> takePages() {
+        return pages == null ? List.of() : pages.takeAll();
     }
 
     /**
@@ -132,7 +149,7 @@ public final class OperationRows {
 
     /** Returns how many bytes the new rows and pages have more than those that they replace. */
     public long growth() {
-        long growth = bytes + pages.growth();
+        long growth = bytes + pages().growth();
         for (Entry entry : written) {
             growth -= entry.before == null ? 0 : entry.key.bytes().length + entry.before.length();
         }
@@ -159,11 +176,15 @@ public final class OperationRows {
     /** Whether the operation has too many pages for one entry of the log, so that they are appended before it. */
     public boolean needsStaging() {
         return limits.inBackground()
+                && pages != null
                 && pages.count() > 0
                 && pages.bytes() > (long) limits.pageBytes() * limits.pagesPerTurn();
     }
 
     public WriteSize size() {
+        if (pages == null) {
+            return new WriteSize(count(), 0, bytes, bytesProduced);
+        }
         long pageBytes = needsStaging()
                 ? pages.garbageBytes()
                         + Math.min(pages.overwrittenBytes(), limits.overwrittenBytesMax())
@@ -177,16 +198,21 @@ public final class OperationRows {
     }
 
     public List<Written> written() {
+        if (written.size() == 1) {
+            return List.of(written.get(0).toWritten());
+        }
         List<Written> rows = new ArrayList<>(written.size());
         for (Entry entry : written) {
-            rows.add(new Written(entry.key, entry.before, Objects.requireNonNull(entry.current)));
+            rows.add(entry.toWritten());
         }
         return rows;
     }
 
-    /** Returns the keys that were read or written. After many reads, some keys that were only read may be missing. */
-    public Collection<Key> keys() {
-        return entries.keySet();
+    /** Passes on the keys that were read or written. After many reads, some keys that were only read may be missing. */
+    public void forEachKey(Consumer<Key> action) {
+        for (int i = 0; i < entries.size(); i++) {
+            action.accept(entries.get(i).key);
+        }
     }
 
     /**
@@ -195,9 +221,9 @@ public final class OperationRows {
      */
     public Map<Key, Row> expired() {
         Map<Key, Row> expired = new LinkedHashMap<>();
-        for (Entry entry : entries.values()) {
+        for (Entry entry : entries) {
             Row before = entry.before;
-            if (before != null && before.hasUnrecordedExpiryAt(nowMs)) {
+            if (before != null && !entry.isExpiryRecorded && before.hasUnrecordedExpiryAt(nowMs)) {
                 expired.put(entry.key, before);
             }
         }
@@ -206,7 +232,23 @@ public final class OperationRows {
 
     /** Removes a key from {@link #expired}, because its value has been deleted. */
     public void forget(Key key) {
-        entries.remove(key);
+        Objects.requireNonNull(known(key)).isExpiryRecorded = true;
+    }
+
+    private @Nullable Entry known(Key key) {
+        if (entries.size() > UNINDEXED_ENTRIES_MAX) {
+            index = index == null ? new LinkedHashMap<>() : index;
+            for (int i = index.size(); i < entries.size(); i++) {
+                index.put(entries.get(i).key, entries.get(i));
+            }
+            return index.get(key);
+        }
+        for (int i = 0; i < entries.size(); i++) {
+            if (entries.get(i).key.equals(key)) {
+                return entries.get(i);
+            }
+        }
+        return null;
     }
 
     /** A command passes the same array several times in a row, and needs its hash only once. */
@@ -219,14 +261,14 @@ public final class OperationRows {
 
     private Entry entry(byte[] bytes) {
         Key key = keyOf(bytes);
-        Entry known = entries.get(key);
+        Entry known = known(key);
         if (known != null) {
             return known;
         }
         Row row = rows.find(key);
         bytesRead += ENTRY_BYTES + bytes.length + length(row);
         Entry entry = new Entry(key, row);
-        entries.put(key, entry);
+        entries.add(entry);
         if (row != null && row.term() == position.term()) {
             highestSequenceRead = Math.max(highestSequenceRead, row.sequence());
         }
@@ -255,22 +297,25 @@ public final class OperationRows {
 
     private void dropReadOnlyEntries() {
         bytesRead = 0;
-        entries.values().removeIf(entry -> entry.position == null);
+        index = null;
+        entries.removeIf(entry -> entry.position == null);
     }
 
     /**
-     * Returns the entry for a write that does not depend on the old value. The old row is loaded at the end, in one
-     * batch with the others.
+     * Returns the entry for a write that does not depend on the old value. In the background, each read waits
+     * for the event loop, so the old rows are loaded at the end in one batch.
      */
     private Entry blindWrite(byte[] bytes) {
         Key key = keyOf(bytes);
-        Entry known = entries.get(key);
+        Entry known = known(key);
         if (known != null) {
             return known;
         }
-        Entry entry = new Entry(key, null);
-        entries.put(key, entry);
-        blindWrite.add(entry);
+        Entry entry = new Entry(key, limits.inBackground() ? null : rows.findWithoutValue(key));
+        entries.add(entry);
+        if (limits.inBackground()) {
+            blindWrite.add(entry);
+        }
         return entry;
     }
 
@@ -310,7 +355,7 @@ public final class OperationRows {
                 + bytes
                 + (long) WriteSize.KEY_BYTES * count()
                 + bytesRead
-                + pages.bytes()
+                + (pages == null ? 0 : pages.bytes())
                 + messages.bytes();
         if (needed > peakBytes) {
             limits.memory().require(needed - peakBytes);
@@ -333,7 +378,7 @@ public final class OperationRows {
 
     private void freePages(@Nullable Row replaced) {
         if (replaced != null && replaced.hasPages() && position.rules().isEnabled(Rule.C1)) {
-            pages.addGarbage(GarbageList.ofHead(replaced));
+            pages().addGarbage(GarbageList.ofHead(replaced));
         }
     }
 
@@ -430,7 +475,7 @@ public final class OperationRows {
 
     /** Deletes the keys that the operation has in memory. A flush mark must delete the others. */
     public void deleteKnownKeys() {
-        for (Entry entry : entries.values()) {
+        for (Entry entry : entries) {
             if (live(entry) != null) {
                 freePages(entry.current);
                 delete(entry);

@@ -7,6 +7,7 @@ import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,7 @@ public final class Staging {
         this.overwritesPages = !lastPages.isEmpty();
         lastPages.addAll(rows.pages().takeGarbageLists());
         if (defersRows) {
-            List<OperationRows.Written> all = rows.written();
+            List<OperationRows.Written> all = new ArrayList<>(rows.written());
             lastPages.forEach(list -> all.add(
                     new OperationRows.Written(list.key(), null, list.toRow(slot, Version.NONE))));
             lastPages.clear();

@@ -259,12 +259,12 @@ public final class CommandRunner {
     }
 
     private void recordAccesses(long now, Operation operation, OperationRows used) {
-        for (Key key : used.keys()) {
+        used.forEachKey(key -> {
             // The first key was recorded before the evaluation.
             if (!key.equals(operation.key()) && operation.touchesKeys()) {
                 accessTimes.recordAccess(now, key);
             }
-        }
+        });
     }
 
     /**

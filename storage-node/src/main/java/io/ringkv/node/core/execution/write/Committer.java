@@ -229,7 +229,7 @@ public final class Committer {
         entry.addRow(write.key(), previous, row);
         Staging staging = decision.staging();
         if (staging == null) {
-            rows.pages().takeAll().forEach(entry::addPage);
+            rows.takePages().forEach(entry::addPage);
         } else {
             internal.addRows(entry, staging.lastPages());
         }
@@ -370,7 +370,7 @@ public final class Committer {
         if (staging != null) {
             internal.addRows(entry, staging.lastEntry());
         } else if (!written.isEmpty()) {
-            entry.addAll(written, rows.pages());
+            entry.addAll(written, rows.takePages());
         }
         if (id != null) {
             entry.addResult(write.key(), id, RequestResult.REPLIED, storedReply);
@@ -412,7 +412,7 @@ public final class Committer {
             if (rows.count() > 0) {
                 List<OperationRows.Written> written = rows.written();
                 LogEntry entry = log.newEntry(other.role());
-                entry.addAll(written, rows.pages());
+                entry.addAll(written, rows.takePages());
                 log.append(entry, writerOf(write, rows));
                 other.role().markCommit();
                 messages.addAll(write, other.role(), rows, written);
@@ -465,7 +465,7 @@ public final class Committer {
             return;
         }
         LogEntry entry = log.newEntry(role);
-        entry.addAll(rows.written(), rows.pages());
+        entry.addAll(rows.written(), rows.takePages());
         Version last = role.newest();
         for (int i = 0; i < results.size(); i++) {
             replyOnCommit(entry, writes.get(i), last, results.get(i));

@@ -3,7 +3,6 @@ package io.ringkv.node.core.execution.write;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.buffer.GarbageList;
-import io.ringkv.node.core.execution.buffer.OperationPages;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.PageWrite;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -37,7 +36,7 @@ final class LogEntry implements ReplyCache.Replicated {
     private final RequestIds requestIds;
     private final boolean carriesReplacedBytes;
     private final List<ReplicatedRecord> records = new ArrayList<>(2);
-    private final List<CachedReply> replies = new ArrayList<>(1);
+    private final List<CachedReply> replies = new ArrayList<>(0);
 
     private Map<Integer, List<CachedReply>> repliesOfOtherSlots = Collections.emptyMap();
     private int bytes;
@@ -123,14 +122,14 @@ final class LogEntry implements ReplyCache.Replicated {
     }
 
     /** Adds the keys that an evaluation has written, and then its pages. */
-    void addAll(List<OperationRows.Written> written, OperationPages pages) {
+    void addAll(List<OperationRows.Written> written, List<PageWrite> pages) {
         for (OperationRows.Written write : written) {
             InvariantViolation.require(
                     write.row().sequence() == role.nextSequence(),
                     "an operation is written where it was evaluated");
             addRow(write.key(), write.before(), write.row());
         }
-        pages.takeAll().forEach(this::addPage);
+        pages.forEach(this::addPage);
     }
 
     void addPage(PageWrite write) {

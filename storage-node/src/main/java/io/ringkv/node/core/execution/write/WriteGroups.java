@@ -70,7 +70,7 @@ public final class WriteGroups {
                     : execute(now, operations.subList(0, replies.size()), role);
         }
 
-        rows.keys().forEach(key -> accessTimes.recordAccess(now, key));
+        rows.forEachKey(key -> accessTimes.recordAccess(now, key));
         committer.commitGroup(operations, role, rows, replies);
         return replies.size();
     }
