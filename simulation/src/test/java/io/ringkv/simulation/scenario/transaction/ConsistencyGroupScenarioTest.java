@@ -225,4 +225,15 @@ class ConsistencyGroupScenarioTest extends Scenario {
         assertThat(client.received()).containsExactly("1", "2", "3");
         assertThat(script.stat(primary, "transactions")).isEqualTo(1);
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void an_operation_sees_its_own_writes_to_a_key_that_it_has_found_missing(boolean onPrimary) {
+        assertThat(run(
+                        client(onPrimary),
+                        "EVAL return {redis.call('del', '$b', '$c'), redis.call('setnx', '$b', 1), redis.call('incr', '$b')}",
+                        "DEL $a $b $c $b",
+                        "DBSIZE"))
+                .containsExactly("[0, 1, 2]", "1", "0");
+    }
 }

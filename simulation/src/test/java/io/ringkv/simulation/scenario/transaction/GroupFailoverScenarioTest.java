@@ -109,6 +109,44 @@ class GroupFailoverScenarioTest {
     }
 
     @Test
+    void a_delete_that_finds_nothing_waits_for_the_commit_of_the_earlier_delete() {
+        script.redis(primary, "SET " + keys.get(1) + " x");
+        replicas.subList(1, 3).forEach(node -> script.cutOneWay(primary, node));
+        script.redis(primary).send("DEL " + keys.get(1));
+        script.seconds(0.01);
+        RedisClient client = script.redis(primary).send("DEL " + keys.get(0) + " " + keys.get(1));
+        script.seconds(0.05);
+        assertThat(client.received()).isEmpty();
+
+        script.heal();
+        script.waitFor("the reply", () -> !client.received().isEmpty());
+        assertThat(client.received()).containsExactly("0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void a_large_transaction_is_applied_once_however_many_followers_have_its_one_phase_commit(
+            int followers) {
+        RedisClient client = script.redis(outside).send("MULTI");
+        // In the simulator, the rows of these few keys exceed a turn.
+        keys.forEach(key -> IntStream.range(0, 400).forEach(i -> client.send("INCR " + key)));
+        script.waitFor("the queued commands", () -> client.received().size() > 400 * keys.size());
+        replicas.subList(1 + followers, 3).forEach(node -> script.cutOneWay(primary, node));
+        replicas.subList(1, 3).forEach(node -> script.cutOneWay(node, primary));
+        client.send("EXEC");
+        script.seconds(0.3);
+
+        // With two phases, the keys would wait for a majority.
+        assertThat(script.stat(primary, "keys")).isEqualTo(keys.size());
+        cluster.kill(primary);
+        script.seconds(5);
+
+        assertThat(client.received()).last().asString().endsWith("399, 400]");
+        assertThat(script.redis(outside, "MGET " + String.join(" ", keys)))
+                .isEqualTo(Collections.nCopies(keys.size(), 400).toString());
+    }
+
+    @Test
     void a_deposed_primary_retries_the_pipelines_of_its_own_clients() {
         script.cut(primary, cluster.coordinators().first());
         script.seconds(1);

@@ -26,7 +26,6 @@ import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -145,6 +144,10 @@ public final class GroupEvaluator {
 
         private long storeReads = rows.storeReads();
 
+        // A key that turns out to need a buffer is read twice in a row.
+        private @Nullable Key lastKey;
+        private @Nullable Row lastRow;
+
         OtherSlots(long now, Operation operation, RowKeyStore first) {
             this.now = now;
             this.first = first;
@@ -164,28 +167,40 @@ public final class GroupEvaluator {
                     : null;
         }
 
-        /** A buffer would cost an {@code MGET} more than its reads. It is needed only to delete an expired value, or to wait for a commit. */
+        /**
+         * A buffer would cost an {@code MGET}, or a {@code DEL} of missing keys, more than its reads. It is needed to delete an
+         * expired value, to wait for a commit, and for a value that may be changed.
+         */
         @Override
-        public @Nullable Row readUnbuffered(byte[] name) {
-            PrimaryRole role =
-                    isRead && !PageKeys.isReserved(name) ? roleUnlessBusy(Slots.of(name)) : null;
-            if (role == null || role.slotNumber() == first.slot()) {
+        public @Nullable Row readUnbuffered(int slot, byte[] name) {
+            PrimaryRole role = PageKeys.isReserved(name) ? null : roleUnlessBusy(slot);
+            if (role == null) {
                 return null;
             }
-            Key key = new Key(role.slotNumber(), name);
-            Row row =
-                    Objects.requireNonNullElse(charged(rows.find(role.slotNumber(), key)), ABSENT);
+            Key key = new Key(slot, name);
+            Row row = Objects.requireNonNullElse(read(slot, key), ABSENT);
             boolean hasExpired = row.hasExpiredAt(first.nowMs());
-            onRead.accept(row.holdsKey() && !hasExpired);
+            if (isRead) {
+                onRead.accept(row.holdsKey() && !hasExpired);
+            }
             if (hasExpired
+                    || !isRead && row.holdsKey()
                     || row.hasUnrecordedExpiryAt(first.nowMs())
                     || Committer.sequenceToAwait(role, row) > role.committed()) {
                 return null;
             }
-            if (touchesKeys) {
+            if (touchesKeys && row.holdsKey()) {
                 accessTimes.recordAccess(now, key);
             }
             return row;
+        }
+
+        private @Nullable Row read(int slot, Key key) {
+            if (!key.equals(lastKey)) {
+                lastRow = charged(rows.find(slot, key));
+                lastKey = key;
+            }
+            return lastRow;
         }
 
         /** Each buffer bounds only its own rows. */
@@ -216,17 +231,13 @@ public final class GroupEvaluator {
             return new NewestRows() {
                 @Override
                 public @Nullable Row find(Key key) {
-                    return charged(rows.find(slot, key));
+                    return read(slot, key);
                 }
 
                 @Override
-                public List<@Nullable Row> findWithoutValues(List<Key> keys) {
-                    List<@Nullable Row> found = new ArrayList<>(keys.size());
-                    for (Key key : keys) {
-                        Row row = charged(rows.findReplaced(slot, key));
-                        found.add(row == null ? null : row.withoutValue());
-                    }
-                    return found;
+                public @Nullable Row findWithoutValue(Key key) {
+                    Row row = key.equals(lastKey) ? lastRow : charged(rows.findReplaced(slot, key));
+                    return row == null ? null : row.withoutValue();
                 }
 
                 @Override

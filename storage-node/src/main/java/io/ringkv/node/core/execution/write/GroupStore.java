@@ -35,7 +35,7 @@ final class GroupStore extends MultiSlotStore {
 
         /** Returns the key's row, or a tombstone, if the operation needs no buffer for it; otherwise null. */
         @Nullable
-        Row readUnbuffered(byte[] key);
+        Row readUnbuffered(int slot, byte[] key);
     }
 
     private static final class UsedSlot {
@@ -65,7 +65,8 @@ final class GroupStore extends MultiSlotStore {
 
     // A command passes the same array several times in a row, and needs its slot only once.
     private byte @Nullable [] lastKey;
-    private UsedSlot lastSlot;
+    private int lastNumber;
+    private @Nullable UsedSlot lastSlot;
 
     GroupStore(RowKeyStore first, Source source, BooleanSupplier isExhausted, long seed) {
         super(first);
@@ -83,21 +84,28 @@ final class GroupStore extends MultiSlotStore {
 
     @Override
     public @Nullable Row find(byte[] key) {
-        Row row = source.readUnbuffered(key);
+        select(key);
+        boolean needsBuffer = lastSlot != null
+                && (lastSlot.store == first || lastSlot.store.rows().count() > 0);
+        Row row = needsBuffer ? null : source.readUnbuffered(lastNumber, key);
         if (row == null) {
             return super.find(key);
         }
         return row.isTombstone() ? null : row;
     }
 
+    private void select(byte[] key) {
+        if (key != lastKey) {
+            lastKey = key;
+            lastNumber = Slots.of(key);
+            lastSlot = slots.get(lastNumber);
+        }
+    }
+
     @Override
     public RowKeyStore pagesOf(byte[] key) {
-        if (key != lastKey) {
-            int number = Slots.of(key);
-            UsedSlot known = slots.get(number);
-            lastSlot = known == null ? open(number) : known;
-            lastKey = key;
-        }
+        select(key);
+        lastSlot = lastSlot == null ? open(lastNumber) : lastSlot;
         if (!lastSlot.isTouched) {
             lastSlot.isTouched = true;
             touched.add(lastSlot);
