@@ -21,6 +21,7 @@ import java.util.List;
  */
 public abstract sealed class WriteQuorum permits PrimaryRole {
     private final int selfIndex;
+    private final int majority;
     private final QuorumTracker tracker;
     private final OperationReplies replies;
     private final Rules rules;
@@ -33,6 +34,7 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
 
     WriteQuorum(int voters, int selfIndex, OperationReplies replies, Rules rules) {
         this.selfIndex = selfIndex;
+        this.majority = Majority.of(voters);
         this.tracker = new QuorumTracker(voters);
         this.replies = replies;
         this.rules = rules;
@@ -62,7 +64,7 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
     }
 
     public int majority() {
-        return Majority.of(tracker.voters());
+        return majority;
     }
 
     public long lastSequence() {
@@ -159,9 +161,9 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
     }
 
     private void advanceCommit() {
-        long majority =
+        long onMajority =
                 rules.isEnabled(Rule.W2) ? tracker.majority() : tracker.matchSequence(selfIndex);
-        committed = Math.max(committed, majority);
+        committed = Math.max(committed, onMajority);
         for (PendingWrites queue = pending; queue != null; queue = queue.nextLevel()) {
             long through = replicatedThrough(queue.level());
             for (PendingWrite next = queue.poll(through);

@@ -396,7 +396,12 @@ public final class Slot {
 
     /** Loads the fields that a write changes into the CPU cache. The result is meaningless. */
     public long prefetch() {
-        return number + newestChange + digest + repliesGeneration + counts.keys();
+        return number
+                + newestChange
+                + digest
+                + repliesGeneration
+                + counts.keys()
+                + watermarks.floorMs();
     }
 
     public SlotReport report() {

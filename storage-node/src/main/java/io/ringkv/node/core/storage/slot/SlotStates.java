@@ -17,6 +17,9 @@ final class SlotStates {
 
     private static final byte[] NO_ROW = {};
 
+    /** All slots of a large turn would not fit into the CPU cache. */
+    private static final int PREFETCHED_SLOTS = 32;
+
     private final Slot[] slots;
     private final DirtySlots changes;
     private final byte[] buffer = new byte[SlotState.BYTES_MAX];
@@ -67,19 +70,26 @@ final class SlotStates {
     /** Adds the states of all slots that have changed since the last batch. */
     void addTo(StoreBatch batch) {
         int[] unsaved = changes.takeUnsaved();
-        for (int i : unsaved) {
-            prefetchSink += slots[i].prefetch();
-        }
-        for (int i : unsaved) {
-            if (slots[i].isEmpty()) {
-                batch.delete(RowSpace.SLOT, i, STATE_KEY);
-            } else {
-                batch.put(RowSpace.SLOT, i, STATE_KEY, slots[i].state().encode(buffer));
+        for (int from = 0; from < unsaved.length; from += PREFETCHED_SLOTS) {
+            int to = Math.min(unsaved.length, from + PREFETCHED_SLOTS);
+            for (int i = from; i < to; i++) {
+                prefetchSink += slots[unsaved[i]].prefetch();
+            }
+            for (int i = from; i < to; i++) {
+                addTo(batch, slots[unsaved[i]]);
             }
         }
         if (!isComplete) {
             isComplete = true;
             batch.put(RowSpace.SLOT, 0, COMPLETE_KEY, NO_ROW);
+        }
+    }
+
+    private void addTo(StoreBatch batch, Slot slot) {
+        if (slot.isEmpty()) {
+            batch.delete(RowSpace.SLOT, slot.number(), STATE_KEY);
+        } else {
+            batch.put(RowSpace.SLOT, slot.number(), STATE_KEY, slot.state().encode(buffer));
         }
     }
 }
