@@ -75,4 +75,23 @@ class LevelAllScenarioTest {
         assertThat(script.call(manager, batch).toString()).contains("needs every node");
         assertThat(script.get(manager, keys.get(0)).status()).isEqualTo(Status.NOT_FOUND);
     }
+
+    @Test
+    void it_succeeds_while_the_replica_sets_differ_in_size() {
+        Script growing = new Script(Script.fewSlots(Rules.ALL).sized(3, 2));
+        List<SimHost> nodes = growing.cluster().nodes();
+
+        // This holds up the moves of its slots.
+        growing.cut(nodes.get(2), growing.cluster().coordinators().first());
+        growing.call(
+                growing.cluster().coordinators().first(),
+                Request.builder(Verb.SET_REPLICAS).argument("3").build());
+        growing.waitFor(
+                "the first move",
+                () -> growing.cluster().view().assignedSlots().stream()
+                        .anyMatch(slots -> slots.assignment().voters().size() == 3));
+        growing.seconds(0.1);
+
+        assertThat(growing.call(nodes.get(0), batch).field("acks")).isEqualTo("2/2");
+    }
 }

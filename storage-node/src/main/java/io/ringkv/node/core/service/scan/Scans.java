@@ -145,14 +145,14 @@ public final class Scans {
         start(now, OperationReplies.LOCAL, request, respond);
     }
 
-    /** Reports whether this many followers of each slot have all earlier writes. The caller bounds the number of waits. */
-    public void awaitFollowers(int count, long deadline, Consumer<Boolean> onResult) {
-        ScanRequest request =
-                ScanRequest.of(Verb.WAIT_SYNC, ScanRequest.Output.PLAIN).withReplicas(count);
+    /** Reports whether all followers have all earlier writes. The caller bounds the number of waits. */
+    public void awaitFollowers(long deadline, Consumer<Boolean> onResult) {
+        ScanRequest request = ScanRequest.of(Verb.WAIT_SYNC, ScanRequest.Output.PLAIN)
+                .withReplicas(SyncWaits.ALL_REPLICAS);
         pending.add(new PendingScan(
                 OperationReplies.LOCAL,
-                new ScatterGatherSync(primaries, request, deadline, SyncWaits.ACKS_FIELD),
-                reply -> onResult.accept(reply.longField(SyncWaits.REPLICAS_FIELD, 0) >= count)));
+                new ScatterGatherSync(primaries, request, deadline, SyncWaits.COMPLETE_FIELD),
+                reply -> onResult.accept(reply.longField(SyncWaits.REPLICAS_FIELD, 0) > 0)));
     }
 
     private ScatterGatherRequest newRequest(long now, ScanRequest request) {

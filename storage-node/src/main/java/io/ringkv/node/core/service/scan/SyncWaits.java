@@ -18,8 +18,11 @@ final class SyncWaits {
     static final String LOCAL_FIELD = "local";
     static final String REPLICAS_FIELD = "replicas";
 
-    /** Between nodes: the number of followers that have the writes, even if their stores are in memory. */
-    static final String ACKS_FIELD = "acks";
+    /** Between nodes: 1 if all followers of each slot have the writes, even if their stores are in memory; otherwise 0. */
+    static final String COMPLETE_FIELD = "complete";
+
+    /** The number of replicas that asks for {@link #COMPLETE_FIELD}. Replica sets differ in size while that size is changed. */
+    static final long ALL_REPLICAS = Integer.MAX_VALUE;
 
     /** A sync that was requested from one run of a peer's process. */
     private record Sync(long incarnation, long requestedBefore) {
@@ -29,7 +32,7 @@ final class SyncWaits {
         }
     }
 
-    private static final class Wait {
+    private final class Wait {
         final List<PrimaryRole> roles;
         final long replicasWanted;
         final long deadline;
@@ -84,6 +87,13 @@ final class SyncWaits {
             return fewest;
         }
 
+        boolean isComplete() {
+            return roles.stream()
+                    .flatMap(role -> role.followers().stream())
+                    .filter(Follower::isVoter)
+                    .allMatch(this::isOnDiskOf);
+        }
+
         /** Returns whether it has replied. It does not wait for a replica that is down or out of sync. */
         boolean tryReply(long now) {
             long pending = syncs.entrySet().stream()
@@ -97,7 +107,11 @@ final class SyncWaits {
             long replicas = replicas();
             boolean isOver = isLate || pending == 0 || replicas >= replicasWanted;
             if (isOver) {
-                onReply.accept(reply(isOnOwnDisk ? 1 : 0, replicas));
+                Reply counts = isInMemory ? reply(0, 0) : reply(isOnOwnDisk ? 1 : 0, replicas);
+                onReply.accept(
+                        replicasWanted == ALL_REPLICAS
+                                ? counts.with(COMPLETE_FIELD, isComplete() ? 1 : 0)
+                                : counts);
             }
             return isOver;
         }
@@ -121,12 +135,11 @@ final class SyncWaits {
 
     void add(List<PrimaryRole> roles, long replicasWanted, long deadline, Consumer<Reply> onReply) {
 
-        Wait wait = new Wait(
-                List.copyOf(roles),
-                replicasWanted,
-                deadline,
-                counted -> onReply.accept((isInMemory ? reply(0, 0) : counted)
-                        .with(ACKS_FIELD, counted.longField(REPLICAS_FIELD, 0))));
+        if (isInMemory && replicasWanted != ALL_REPLICAS) {
+            onReply.accept(reply(0, 0));
+            return;
+        }
+        Wait wait = new Wait(List.copyOf(roles), replicasWanted, deadline, onReply);
         roles.forEach(role -> role.followers().forEach(follower -> wait.include(role, follower)));
         wait.syncs.keySet().forEach(peer -> peer.syncs().markNeeded());
         effects.afterSync(() -> wait.isOnOwnDisk = true);

@@ -90,9 +90,8 @@ final class FullReplication {
         covered.addAll(waiting);
         waiting.clear();
         state = State.IN_FLIGHT;
-        int replicas = replicaSets().mapToInt(List::size).max().orElse(1);
+        int replicas = replicaSets().mapToInt(List::size).min().orElse(1);
         scans.awaitFollowers(
-                replicas - 1,
                 covered.stream().mapToLong(Waiting::deadline).max().orElseThrow(),
                 isStored -> endWait(isStored, replicas));
     }
