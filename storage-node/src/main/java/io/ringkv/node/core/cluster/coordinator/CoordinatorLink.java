@@ -40,6 +40,8 @@ public final class CoordinatorLink {
         void onReply(long now, Reply reply);
     }
 
+    private static final long ELECTION_NANOS = 2_000_000_000L;
+
     private final NodeConfig config;
     private final SilenceTimeout silence;
     private final Network network;
@@ -53,6 +55,7 @@ public final class CoordinatorLink {
     private long connection = -1;
     private boolean registered;
     private long retryAt;
+    private long electionEndsAt = Long.MIN_VALUE;
     private long lastReceivedAt;
     private long lastHeartbeat;
     private final ViewFeed feed;
@@ -312,7 +315,15 @@ public final class CoordinatorLink {
                                     ? "; start one of them"
                                     : "; reads and writes continue, but joins and failovers must wait"));
         }
-        forgetConnection(now + config.timing().reconnectNanos());
+        forgetConnection(nextAttemptAt(now));
+    }
+
+    /** A failover may be waiting for this node to find the new leader, so it tries in every tick during an election. */
+    private long nextAttemptAt(long now) {
+        if (registered && views.view().coordinators().size() > 1) {
+            electionEndsAt = now + ELECTION_NANOS;
+        }
+        return now < electionEndsAt ? now + 1 : now + config.timing().reconnectNanos();
     }
 
     private void forgetConnection(long nextTryAt) {
@@ -332,7 +343,7 @@ public final class CoordinatorLink {
             logProblem(now, "not registered yet: " + addresses.describeRedirection(reply));
         }
         long oldConnection = connection;
-        forgetConnection(atOnce ? now : now + config.timing().reconnectNanos());
+        forgetConnection(atOnce ? now : nextAttemptAt(now));
         network.close(oldConnection);
         connect(now);
     }
