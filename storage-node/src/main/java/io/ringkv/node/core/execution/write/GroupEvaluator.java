@@ -125,7 +125,7 @@ public final class GroupEvaluator {
     }
 
     private static boolean crossesSlots(Operation operation, GroupStore store) {
-        return operation.request().isCrossSlot() || !store.others().isEmpty();
+        return operation.request().isCrossSlot() || store.hasUsedOtherSlots();
     }
 
     /** Sets the action for each key that a read uses outside of its first slot. It gets whether the key exists. */
@@ -172,13 +172,18 @@ public final class GroupEvaluator {
          * expired value, to wait for a commit, and for a value that may be changed.
          */
         @Override
-        public @Nullable Row readUnbuffered(int slot, byte[] name) {
-            PrimaryRole role = PageKeys.isReserved(name) ? null : roleUnlessBusy(slot);
+        public @Nullable Row readUnbuffered(int slot, byte[] name, boolean hasBuffer) {
+            PrimaryRole role =
+                    hasBuffer && !isRead || slot == first.slot() || PageKeys.isReserved(name)
+                            ? null
+                            : roleUnlessBusy(slot);
             if (role == null) {
                 return null;
             }
             Key key = new Key(slot, name);
-            Row row = Objects.requireNonNullElse(read(slot, key), ABSENT);
+            lastRow = charged(rows.find(slot, key));
+            lastKey = key;
+            Row row = Objects.requireNonNullElse(lastRow, ABSENT);
             boolean hasExpired = row.hasExpiredAt(first.nowMs());
             if (isRead) {
                 onRead.accept(row.holdsKey() && !hasExpired);
@@ -193,14 +198,6 @@ public final class GroupEvaluator {
                 accessTimes.recordAccess(now, key);
             }
             return row;
-        }
-
-        private @Nullable Row read(int slot, Key key) {
-            if (!key.equals(lastKey)) {
-                lastRow = charged(rows.find(slot, key));
-                lastKey = key;
-            }
-            return lastRow;
         }
 
         /** Each buffer bounds only its own rows. */
@@ -231,7 +228,7 @@ public final class GroupEvaluator {
             return new NewestRows() {
                 @Override
                 public @Nullable Row find(Key key) {
-                    return read(slot, key);
+                    return key.equals(lastKey) ? lastRow : charged(rows.find(slot, key));
                 }
 
                 @Override

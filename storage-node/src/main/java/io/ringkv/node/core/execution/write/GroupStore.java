@@ -35,7 +35,7 @@ final class GroupStore extends MultiSlotStore {
 
         /** Returns the key's row, or a tombstone, if the operation needs no buffer for it; otherwise null. */
         @Nullable
-        Row readUnbuffered(int slot, byte[] key);
+        Row readUnbuffered(int slot, byte[] key, boolean hasBuffer);
     }
 
     private static final class UsedSlot {
@@ -62,6 +62,7 @@ final class GroupStore extends MultiSlotStore {
     private final List<UsedSlot> touched = new ArrayList<>();
 
     private WriteSize size = WriteSize.NONE;
+    private boolean hasUsedOtherSlots;
 
     // A command passes the same array several times in a row, and needs its slot only once.
     private byte @Nullable [] lastKey;
@@ -82,12 +83,14 @@ final class GroupStore extends MultiSlotStore {
         return others;
     }
 
+    boolean hasUsedOtherSlots() {
+        return hasUsedOtherSlots;
+    }
+
     @Override
     public @Nullable Row find(byte[] key) {
         select(key);
-        boolean needsBuffer = lastSlot != null
-                && (lastSlot.store == first || lastSlot.store.rows().count() > 0);
-        Row row = needsBuffer ? null : source.readUnbuffered(lastNumber, key);
+        Row row = source.readUnbuffered(lastNumber, key, lastSlot != null);
         if (row == null) {
             return super.find(key);
         }
@@ -99,6 +102,7 @@ final class GroupStore extends MultiSlotStore {
             lastKey = key;
             lastNumber = Slots.of(key);
             lastSlot = slots.get(lastNumber);
+            hasUsedOtherSlots |= lastNumber != first.slot();
         }
     }
 

@@ -5,6 +5,8 @@ import com.dynatrace.hash4j.hashing.Hashing;
 
 import io.ringkv.hashing.Slots;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Arrays;
 
 /**
@@ -32,7 +34,7 @@ public final class Key {
     }
 
     @Override
-    public boolean equals(Object other) {
+    public boolean equals(@Nullable Object other) {
         return other instanceof Key key && hash == key.hash && Arrays.equals(bytes, key.bytes);
     }
 
