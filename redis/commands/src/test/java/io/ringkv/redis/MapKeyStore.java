@@ -39,6 +39,7 @@ final class MapKeyStore implements KeyStore {
     private long steps;
     private long memoryMax;
     private int pagesWritten;
+    private long rowPages;
 
     static List<byte[]> words(String command) {
         return Stream.of(command.split(" "))
@@ -57,6 +58,11 @@ final class MapKeyStore implements KeyStore {
 
     int pagesWritten() {
         return pagesWritten;
+    }
+
+    /** Returns the pages and rows that were read or written. A long row counts as the pages that it would fill. */
+    long cost() {
+        return pagesRead + rowPages + pagesWritten;
     }
 
     long steps() {
@@ -131,6 +137,7 @@ final class MapKeyStore implements KeyStore {
     @Override
     public Row find(byte[] key) {
         Row row = rows.get(ByteBuffer.wrap(key));
+        rowPages += 1 + (row == null ? 0 : row.length() / pageBytes());
         return row == null || row.hasExpiredAt(nowMs) ? null : row;
     }
 
@@ -155,6 +162,7 @@ final class MapKeyStore implements KeyStore {
     public void put(byte[] key, StoredValue value, long expiryMs) {
         changes++;
         Row row = Row.withValue(slot(), key, new Version(1, changes), null, expiryMs, value);
+        rowPages += 1 + row.length() / pageBytes();
         rows.compute(ByteBuffer.wrap(key), (any, old) -> row.hasExpiredAt(nowMs) ? null : row);
     }
 
