@@ -83,8 +83,10 @@ public final class TrainCommand implements Callable<Integer> {
                 Path.of(target + "." + ProcessHandle.current().pid()));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(work)));
         System.err.println("kv train: warming up a scratch server; this takes about a minute");
-        Process server =
-                start(work, "-XX:AOTMode=record -D" + WarmUp.REPLICATED + "=true", serverOptions());
+        Process server = start(
+                work,
+                "-XX:AOTMode=record -Dkv.warmup=true -D" + WarmUp.REPLICATED + "=true",
+                serverOptions());
         awaitWarmUp(work, server);
         server.destroy();
         awaitSuccess(work, server);
