@@ -57,7 +57,7 @@ public final class DecimalNumber {
         BigDecimal sum = rounded(first.add(second));
         return sum == null
                 ? null
-                : text(sum.setScale(DECIMALS, RoundingMode.HALF_EVEN))
+                : text(sum.setScale(Math.min(DECIMALS, sum.scale()), RoundingMode.HALF_EVEN))
                         .getBytes(StandardCharsets.US_ASCII);
     }
 
@@ -78,6 +78,9 @@ public final class DecimalNumber {
         }
         if (exponent > EXPONENT_MAX + 1) {
             return null;
+        }
+        if (needsNoRounding(exact)) {
+            return exact;
         }
         BigInteger numerator = exact.unscaledValue().abs();
         BigInteger denominator = BigInteger.ONE;
@@ -100,6 +103,20 @@ public final class DecimalNumber {
                 ? new BigDecimal(significand.multiply(FIVE.pow(shift)), shift)
                 : new BigDecimal(significand.shiftLeft(-shift));
         return exact.signum() < 0 ? number.negate() : number;
+    }
+
+    /** Recognizes the short integers, halves, quarters and so on. */
+    private static boolean needsNoRounding(BigDecimal number) {
+        if (number.precision() > DECIMALS || number.scale() < 0) {
+            return false;
+        }
+        long digits = number.unscaledValue().longValue();
+        for (int i = 0; i < number.scale(); i++, digits /= 5) {
+            if (digits % 5 != 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns the quotient times a power of two, rounded to the nearest integer, with ties to even. */

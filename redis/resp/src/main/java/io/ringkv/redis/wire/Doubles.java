@@ -1,7 +1,5 @@
 package io.ringkv.redis.wire;
 
-import io.ringkv.protocol.value.WholeNumber;
-
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
@@ -9,6 +7,8 @@ import java.util.regex.Pattern;
 /** Parses and prints floating-point numbers, such as scores, as Redis does. */
 public final class Doubles {
     private static final int TEXT_MAX = 5_000;
+    private static final int PLAIN_BYTES_MAX = 18;
+    private static final long EXACT_MAX = 1L << 53;
     private static final Pattern DECIMAL =
             Pattern.compile("[-+]?+(?:\\d++(?:\\.\\d*+)?+|\\.\\d++)(?:[eE][-+]?+\\d++)?+");
     private static final Pattern INFINITE = Pattern.compile("[-+]?(?i:inf|infinity)");
@@ -18,8 +18,9 @@ public final class Doubles {
 
     /** Returns NaN if the text is not a number, or if it overflows or underflows. */
     public static double parse(byte[] text) {
-        if (WholeNumber.isNumber(text)) {
-            return (double) WholeNumber.parse(text);
+        double plain = parsePlain(text);
+        if (!Double.isNaN(plain)) {
+            return plain;
         }
         String number = text.length > TEXT_MAX ? "" : new String(text, StandardCharsets.ISO_8859_1);
         if (DECIMAL.matcher(number).matches()) {
@@ -33,6 +34,28 @@ public final class Doubles {
             return Double.NaN;
         }
         return text[0] == '-' ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
+    }
+
+    /** Parses a short number without an exponent, or returns NaN. Its one division has exact operands, and so is correctly rounded. */
+    private static double parsePlain(byte[] text) {
+        int first = text.length > 0 && text[0] == '-' ? 1 : 0;
+        if (text.length == first || text.length > PLAIN_BYTES_MAX) {
+            return Double.NaN;
+        }
+        long digits = 0;
+        long divisor = 0;
+        for (int i = first; i < text.length; i++) {
+            if (text[i] >= '0' && text[i] <= '9') {
+                digits = 10 * digits + text[i] - '0';
+                divisor *= 10;
+            } else if (text[i] == '.' && divisor == 0 && i > first) {
+                divisor = 1;
+            } else {
+                return Double.NaN;
+            }
+        }
+        double value = (double) digits / (double) Math.max(1, divisor);
+        return divisor > 1 && digits > EXACT_MAX ? Double.NaN : first == 0 ? value : -value;
     }
 
     /** Returns digits from which {@link #parse} gets the same number again. */

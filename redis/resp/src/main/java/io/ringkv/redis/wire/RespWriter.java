@@ -6,6 +6,7 @@ import io.netty.buffer.Unpooled;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.function.IntConsumer;
 
@@ -104,9 +105,18 @@ public final class RespWriter {
     }
 
     public void bulk(byte[] bytes) {
-        requireSpace(bytes.length);
-        header('$', bytes.length);
-        out.writeBytes(bytes);
+        bulk(bytes, 0, bytes.length);
+    }
+
+    /** @param bytes a part of an array */
+    public void bulk(ByteBuffer bytes) {
+        bulk(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
+    }
+
+    private void bulk(byte[] bytes, int from, int length) {
+        requireSpace(length);
+        header('$', length);
+        out.writeBytes(bytes, from, length);
         out.writeShort(CRLF);
     }
 
