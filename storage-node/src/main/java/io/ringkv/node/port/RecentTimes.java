@@ -12,6 +12,7 @@ public final class RecentTimes {
 
     private final long[] micros = new long[WINDOW_SIZE];
     private long count;
+    private Percentiles last = Percentiles.NONE;
 
     public synchronized void record(long nanos) {
         micros[(int) (count % WINDOW_SIZE)] = nanos / 1_000;
@@ -20,13 +21,14 @@ public final class RecentTimes {
 
     public synchronized Percentiles percentiles() {
         int recent = (int) Math.min(count, WINDOW_SIZE);
-        if (recent == 0) {
-            return Percentiles.NONE;
+        if (count == last.count()) {
+            return last;
         }
         long[] sorted = Arrays.copyOf(micros, recent);
         Arrays.sort(sorted);
-        return new Percentiles(
+        last = new Percentiles(
                 count, percentile(sorted, 50), percentile(sorted, 99), sorted[recent - 1]);
+        return last;
     }
 
     /**

@@ -4,6 +4,8 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.runtime.process.Version;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
@@ -31,6 +33,14 @@ public final class ProcessInfo {
     /** Linux reports CPU times in hundredths of a second. */
     private static final int MILLIS_PER_CLOCK_TICK = 10;
 
+    /** Redis samples its resident memory as often. */
+    private static final long SAMPLE_NANOS = 100_000_000L;
+
+    /** What takes system calls to find out. */
+    private record Sample(long takenAt, List<Item> items) {}
+
+    private static volatile @Nullable Sample lastSample;
+
     private ProcessInfo() {}
 
     private static byte[] randomBytes(int count) {
@@ -41,24 +51,41 @@ public final class ProcessInfo {
 
     public static Reply reply(ClientCounts clients, List<Item> connectionLimit) {
         Runtime runtime = Runtime.getRuntime();
+        List<Item> items = new ArrayList<>(sample());
+        items.add(Item.of("clock", Long.toString(System.currentTimeMillis())));
+        items.add(Item.of("uptime", ManagementFactory.getRuntimeMXBean().getUptime() / 1000 + "s"));
+        items.add(
+                Item.of("heap-used", Long.toString(runtime.totalMemory() - runtime.freeMemory())));
+        items.addAll(clients.items());
+        items.addAll(connectionLimit);
+        return Reply.ok().withItems(items).with("section", SECTION);
+    }
+
+    private static List<Item> sample() {
+        long now = System.nanoTime();
+        Sample sample = lastSample;
+        if (sample == null || now - sample.takenAt > SAMPLE_NANOS) {
+            sample = new Sample(now, measure());
+            lastSample = sample;
+        }
+        return sample.items;
+    }
+
+    private static List<Item> measure() {
+        Runtime runtime = Runtime.getRuntime();
         List<Item> items = new ArrayList<>(List.of(
                 Item.of("version", VERSION),
                 Item.of("jvm", property("java.vendor") + " " + Runtime.version()),
                 Item.of("os", property("os.name") + " " + property("os.arch")),
                 Item.of("pid", Long.toString(ProcessHandle.current().pid())),
-                Item.of("clock", Long.toString(System.currentTimeMillis())),
-                Item.of("uptime", ManagementFactory.getRuntimeMXBean().getUptime() / 1000 + "s"),
                 Item.of("processors", Integer.toString(runtime.availableProcessors())),
                 Item.of("heap-max", Long.toString(runtime.maxMemory())),
-                Item.of("heap-used", Long.toString(runtime.totalMemory() - runtime.freeMemory())),
-                Item.of("files-max", Long.toString(openFilesMax()))));
-        items.addAll(clients.items());
-        items.addAll(connectionLimit);
-        items.add(Item.of("run-id", RUN_ID));
-        items.add(Item.of("arch-bits", System.getProperty("sun.arch.data.model", "64")));
-        items.add(Item.of("memory-allocated", Long.toString(allocatedBytes())));
+                Item.of("files-max", Long.toString(openFilesMax())),
+                Item.of("run-id", RUN_ID),
+                Item.of("arch-bits", System.getProperty("sun.arch.data.model", "64")),
+                Item.of("memory-allocated", Long.toString(allocatedBytes()))));
         items.addAll(resourceUsage());
-        return Reply.ok().withItems(items).with("section", SECTION);
+        return items;
     }
 
     /** Returns what Linux reports, which the JVM does not; nothing on other systems. */

@@ -15,6 +15,7 @@ import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -44,39 +45,40 @@ public final class InfoCommand {
     private final @Nullable Reply keyCounts;
     private final ClientState client;
     private final NodeReport atReset;
-    private final StringBuilder text = new StringBuilder();
+    private final StringBuilder text = new StringBuilder(4 << 10);
 
-    private InfoCommand(List<Reply> replies, ClientState client) {
-        this.node = new NodeReport(replies);
-        this.keyCounts = replies.size() > NodeReport.REQUESTS.size()
-                ? replies.get(replies.size() - 1)
-                : null;
+    private InfoCommand(List<Reply> replies, int reportSize, ClientState client) {
+        this.node = new NodeReport(replies.subList(0, reportSize));
+        this.keyCounts = replies.size() > reportSize ? replies.get(reportSize) : null;
         this.client = client;
         this.atReset = client.server().atReset();
     }
 
     public static void run(Call call) throws RespException {
         List<Request> requests = requests(call.args());
+        int reportSize = reportRequests(call.args()).size();
         call.send(
                 requests,
                 call.gather(
                         requests,
-                        NodeReport.REQUESTS.size(),
-                        (all, out) -> out.verbatim(
-                                new InfoCommand(all, call.client()).format(call.args()))));
+                        reportSize,
+                        (all, out) -> out.verbatim(new InfoCommand(all, reportSize, call.client())
+                                .format(call.args()))));
     }
 
     /** Runs the command for a script, which can wait for each reply of its node. */
     public static void run(Args args, Function<Request, Reply> node, RespWriter out) {
         List<Reply> replies = requests(args).stream().map(node).toList();
+        int reportSize = reportRequests(args).size();
         replies.stream()
-                .limit(NodeReport.REQUESTS.size())
+                .limit(reportSize)
                 .filter(Reply::isError)
                 .findFirst()
                 .ifPresentOrElse(
                         error -> out.error(ReplyHandlers.error(error)),
-                        () -> out.verbatim(new InfoCommand(replies, new ClientState(0, "", false))
-                                .format(args)));
+                        () -> out.verbatim(
+                                new InfoCommand(replies, reportSize, new ClientState(0, "", false))
+                                        .format(args)));
     }
 
     private static boolean hasArgument(Args args, String name) {
@@ -94,8 +96,12 @@ public final class InfoCommand {
         return wantsDefaults && !section.equals("commandstats") || isRequested(args, section);
     }
 
+    private static List<Request> reportRequests(Args args) {
+        return isIncluded(args, "commandstats") ? NodeReport.REQUESTS : NodeReport.WITHOUT_COMMANDS;
+    }
+
     private static List<Request> requests(Args args) {
-        List<Request> requests = new ArrayList<>(NodeReport.REQUESTS);
+        List<Request> requests = new ArrayList<>(reportRequests(args));
         if (isIncluded(args, "keyspace")) {
             // The reply counts the other databases too.
             Request.Builder count =
@@ -201,9 +207,7 @@ public final class InfoCommand {
         if (node.has("memory-resident") && allocated > 0) {
             long resident = node.number("memory-resident");
             field("allocator_allocated", allocated);
-            field(
-                    "mem_fragmentation_ratio",
-                    String.format(Locale.ROOT, "%.2f", (double) resident / allocated));
+            field("mem_fragmentation_ratio", decimal((double) resident / allocated, 2));
             field("mem_fragmentation_bytes", resident - allocated);
         }
         field(
@@ -338,7 +342,7 @@ public final class InfoCommand {
 
     private void seconds(String name, String millis) {
         if (node.has(millis)) {
-            field(name, String.format(Locale.ROOT, "%.6f", node.number(millis) / 1000.0));
+            field(name, decimal(node.number(millis) / 1000.0, 6));
         }
     }
 
@@ -353,10 +357,12 @@ public final class InfoCommand {
                 name + "_human",
                 power == 0
                         ? bytes + "B"
-                        : String.format(
-                                Locale.ROOT,
-                                "%.2f%c",
-                                bytes / Math.pow(1024, power),
-                                " KMGTPE".charAt(power)));
+                        : decimal(bytes / Math.pow(1024, power), 2) + " KMGTPE".charAt(power));
+    }
+
+    /** {@code String.format} would parse its pattern for each field. */
+    private static String decimal(double number, int digits) {
+        return BigDecimal.valueOf(Math.round(number * Math.pow(10, digits)), digits)
+                .toPlainString();
     }
 }

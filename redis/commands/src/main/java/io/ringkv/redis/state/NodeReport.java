@@ -22,18 +22,23 @@ public final class NodeReport {
             Request.of(Verb.STATS),
             Request.builder(Verb.INFO).argument("commands").build());
 
+    /** The same without the counters of the commands, which are most of the work. */
+    public static final List<Request> WITHOUT_COMMANDS = REQUESTS.subList(0, 2);
+
     static final NodeReport EMPTY =
             new NodeReport(Collections.nCopies(REQUESTS.size(), Reply.ok()));
 
-    private final Map<String, String> values = new LinkedHashMap<>();
+    private final Map<String, String> values = new LinkedHashMap<>(512);
     private final Map<String, Item> commands = new TreeMap<>();
 
-    /** @param replies starts with those to {@link #REQUESTS} */
+    /** @param replies those to {@link #REQUESTS} or to {@link #WITHOUT_COMMANDS} */
     public NodeReport(List<Reply> replies) {
         for (Reply reply : replies.subList(0, 2)) {
             reply.items().forEach(item -> values.put(item.word(0), item.word(1)));
         }
-        replies.get(2).items().forEach(item -> commands.put(item.word(0), item));
+        if (replies.size() == REQUESTS.size()) {
+            replies.get(2).items().forEach(item -> commands.put(item.word(0), item));
+        }
     }
 
     public boolean has(String name) {
