@@ -50,6 +50,8 @@ public enum Option {
     PACKED(OptionKind.FLAG),
     /** Return one random key. */
     SAMPLE(OptionKind.FLAG),
+    /** With {@link #SAMPLE}, leaves out the estimates of expiry. */
+    KEY_ONLY(OptionKind.FLAG),
     /** Only keys whose primary is the node that receives the request. */
     OWN(OptionKind.FLAG),
     /** Each request of a batch has its own result, and a failed condition does not abort the others. */

@@ -134,7 +134,16 @@ final class OptionSet {
     static final OptionSet WATCH =
             of(DB, Option.SINCE, Option.ATTEMPT, TIMEOUT, EPOCH, FORWARDED, TRACE);
     static final OptionSet KEY_COUNT = of(
-            DB, TIMEOUT, EPOCH, FORWARDED, TRACE, Option.OWN, Option.SAMPLE, Option.PACKED, SLOT);
+            DB,
+            TIMEOUT,
+            EPOCH,
+            FORWARDED,
+            TRACE,
+            Option.OWN,
+            Option.SAMPLE,
+            Option.KEY_ONLY,
+            Option.PACKED,
+            SLOT);
     static final OptionSet SCAN = KEY_COUNT.and(
             Option.LIMIT,
             Option.CURSOR,

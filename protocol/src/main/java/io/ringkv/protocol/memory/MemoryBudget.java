@@ -4,6 +4,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -175,11 +176,15 @@ public final class MemoryBudget {
 
     /** Adds the use by purpose to the reply to {@code STATS}. */
     public Reply addStats(Reply stats) {
-        Reply all = stats.withItem(item("budget", totalBytes)).withItem(item("used", used.get()));
+        List<Item> items = new ArrayList<>(stats.items());
+        items.add(item("budget", totalBytes));
+        items.add(item("used", used.get()));
         for (Purpose purpose : Purpose.values()) {
-            all = all.withItem(item(purpose.label(), used(purpose)));
+            items.add(item(purpose.label(), used(purpose)));
         }
-        return all.withItem(item("waits", waits())).withItem(item("refusals", refusals()));
+        items.add(item("waits", waits()));
+        items.add(item("refusals", refusals()));
+        return stats.withItems(items);
     }
 
     private static Item item(String name, long value) {

@@ -27,6 +27,7 @@ public enum Purpose {
 
     private final int eighths;
     private final String description;
+    private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
     Purpose(int eighths, String description) {
         this.eighths = eighths;
@@ -40,7 +41,7 @@ public enum Purpose {
 
     /** Returns the name in statistics and metrics. */
     public String label() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return label;
     }
 
     public String description() {

@@ -2,6 +2,7 @@ package io.ringkv.protocol.record;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
@@ -43,8 +44,15 @@ public final class Row {
     /** The expiry of a key that does not expire. */
     public static final long NEVER = 0;
 
+    /** See {@link Row#decoded}. */
+    @FunctionalInterface
+    public interface Decoder<T, E extends Exception> {
+        T decode(Row row) throws E;
+    }
+
     private final byte[] bytes;
     private final int length;
+    private volatile @Nullable Object decoded;
 
     private Row(byte[] bytes) {
         this(bytes, bytes.length);
@@ -455,7 +463,26 @@ public final class Row {
         return Arrays.copyOfRange(bytes, valueOffset(), bytes.length - CHECKSUM_BYTES);
     }
 
-    private int valueOffset() {
+    /** Returns the value without copying it; callers must not change it. */
+    public ByteBuffer valueBuffer() {
+        return ByteBuffer.wrap(bytes, valueOffset(), valueBytes());
+    }
+
+    /**
+     * Returns what a function derives from this row, and keeps the result with it. That must be immutable, because operations
+     * and threads share a row.
+     */
+    public <T, E extends Exception> T decoded(Class<T> type, Decoder<T, E> decoder) throws E {
+        Object known = decoded;
+        if (!type.isInstance(known)) {
+            known = decoder.decode(this);
+            decoded = known;
+        }
+        return type.cast(known);
+    }
+
+    /** Returns where the value starts in {@link #bytes}. */
+    public int valueOffset() {
         return valueOffset(bytes[17]);
     }
 

@@ -80,11 +80,13 @@ public record ScanRequest(
     /**
      * @param packed whether the reply has one block for programs, instead of lines
      * @param sample whether a count also returns a random key, and estimates of expiry
+     * @param keyOnly whether a sample leaves out these estimates, which take much longer
      */
-    public record Output(boolean packed, boolean values, boolean sample) {
-        public static final Output PLAIN = new Output(false, false, false);
-        public static final Output PACKED = new Output(true, false, false);
-        public static final Output SAMPLE = new Output(false, false, true);
+    public record Output(boolean packed, boolean values, boolean sample, boolean keyOnly) {
+        public static final Output PLAIN = new Output(false, false, false, false);
+        public static final Output PACKED = new Output(true, false, false, false);
+        public static final Output SAMPLE = new Output(false, false, true, false);
+        public static final Output RANDOM_KEY = new Output(false, false, true, true);
     }
 
     /** @param isForwarded whether this is one primary's part, which it may execute only in this epoch */
@@ -134,7 +136,8 @@ public record ScanRequest(
                 new Output(
                         request.has(Option.PACKED),
                         request.has(Option.VALUES),
-                        request.has(Option.SAMPLE)),
+                        request.has(Option.SAMPLE),
+                        request.has(Option.KEY_ONLY)),
                 request.longOption(Option.COUNT, 0),
                 new Header(
                         request.nanosOption(Option.TIMEOUT, ABSENT),
@@ -152,6 +155,7 @@ public record ScanRequest(
                 .flag(Option.PACKED, output.packed)
                 .flag(Option.VALUES, output.values)
                 .flag(Option.SAMPLE, output.sample)
+                .flag(Option.KEY_ONLY, output.keyOnly)
                 .number(Option.SLOT, scope.slot)
                 .flag(Option.RANGE, filter.isRange)
                 .value(Option.MATCH, filter.pattern)
@@ -187,6 +191,10 @@ public record ScanRequest(
 
     public ScanRequest with(Filter other) {
         return new ScanRequest(verb, scope, other, page, output, replicas, header);
+    }
+
+    public ScanRequest with(Output other) {
+        return new ScanRequest(verb, scope, filter, page, other, replicas, header);
     }
 
     private ScanRequest with(Page other) {

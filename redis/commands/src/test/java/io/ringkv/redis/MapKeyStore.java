@@ -1,6 +1,7 @@
 package io.ringkv.redis;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
@@ -9,6 +10,7 @@ import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.command.KeyFilter;
 import io.ringkv.redis.command.KeyStore;
+import io.ringkv.redis.tree.Page;
 import io.ringkv.redis.tree.PageId;
 
 import java.nio.ByteBuffer;
@@ -33,6 +35,7 @@ final class MapKeyStore implements KeyStore {
     private final RandomGenerator random = new SplittableRandom(1);
     private StringLimits limits = new StringLimits(Limits.DEFAULT, 1_024, true);
     private long nowMs = NOW_MS;
+    private int format = Formats.NEWEST;
     private long allocated;
     private int changes;
     private int pagesRead;
@@ -80,6 +83,15 @@ final class MapKeyStore implements KeyStore {
 
     void setLimits(StringLimits newLimits) {
         limits = newLimits;
+    }
+
+    void setFormat(int newFormat) {
+        format = newFormat;
+    }
+
+    @Override
+    public int format() {
+        return format;
     }
 
     void passTime(long millis) {
@@ -178,9 +190,10 @@ final class MapKeyStore implements KeyStore {
     }
 
     @Override
-    public byte[] read(PageId id) {
+    public Page read(PageId id) {
         pagesRead++;
-        return pages.get(id);
+        byte[] content = pages.get(id);
+        return content == null ? null : new Page(content);
     }
 
     @Override

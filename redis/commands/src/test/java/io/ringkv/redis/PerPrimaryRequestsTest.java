@@ -69,7 +69,8 @@ class PerPrimaryRequestsTest {
 
     @Test
     void those_conflicts_do_not_turn_a_later_read_into_a_transaction() {
-        exchange("MGET a b\r\nEXISTS c d\r\n");
+        // So many keys are sent per slot from the start.
+        exchange("MGET a b\r\nEXISTS" + " c d".repeat(200) + "\r\n");
         exchange("");
 
         assertThat(exchange("")).containsExactly("GET", "GET", "EXISTS", "EXISTS");

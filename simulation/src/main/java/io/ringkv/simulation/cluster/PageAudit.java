@@ -67,9 +67,9 @@ public final class PageAudit {
         } else if (row.isPage() && !PageKeys.isDecision(key)) {
             pages.add(HexFormat.of().formatHex(key));
             children = Page.childrenOf(row.value());
-        } else if (row.holdsCollection() && row.type() != ValueType.JSON
+        } else if (row.holdsCollection() && (row.type() != ValueType.JSON || row.hasPages())
                 || row.holdsPagedString()) {
-            children = Head.childrenOf(row.value());
+            children = Head.childrenOf(row);
         }
         for (PageId child : children) {
             if (!references.add(HexFormat.of().formatHex(child.rowKey(slot)))) {

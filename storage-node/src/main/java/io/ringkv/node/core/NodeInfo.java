@@ -19,6 +19,7 @@ import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.LaggingSlots;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.node.core.storage.slot.SlotTable;
+import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.port.Percentiles;
@@ -38,6 +39,7 @@ import java.util.List;
 final class NodeInfo {
     private final NodeConfig config;
     private final SlotTable slots;
+    private final SlotTotals totals;
     private final GroupReplica group;
     private final RoleTable roles;
     private final Rows rows;
@@ -53,6 +55,7 @@ final class NodeInfo {
     NodeInfo(
             NodeConfig config,
             SlotTable slots,
+            SlotTotals totals,
             GroupReplica group,
             RoleTable roles,
             Rows rows,
@@ -64,6 +67,7 @@ final class NodeInfo {
             List<StatsSource> statsSources) {
         this.config = config;
         this.slots = slots;
+        this.totals = totals;
         this.group = group;
         this.roles = roles;
         this.rows = rows;
@@ -78,18 +82,7 @@ final class NodeInfo {
 
     /** {@code STATS} and {@code INFO}. */
     Reply stats() {
-        long keys = 0;
-        long primaryKeys = 0;
-        long flushedKeys = 0;
-        long pages = 0;
-        long tombstones = 0;
-        for (Slot slot : slots.all()) {
-            keys += slot.counts().keys();
-            primaryKeys += roles.of(slot.number()) == null ? 0 : slot.counts().keys();
-            flushedKeys += slot.counts().flushedKeys();
-            pages += slot.counts().pages();
-            tombstones += slot.counts().tombstones();
-        }
+        SlotTotals.Stored stored = totals.stored();
         SlotSet held = laggingSlots.held(views.view());
         int heldInDatabase0 = held.intersection(SlotSet.HASH_SLOTS).size();
         Reply stats = Reply.ok()
@@ -97,24 +90,27 @@ final class NodeInfo {
                 .with("phase", phase().name())
                 .withItem(Item.of("node", config.node()))
                 .withItem(StatsSource.count("epoch", views.epoch()))
-                .withItem(StatsSource.count("keys", keys))
-                .withItem(StatsSource.count("keys-primary", primaryKeys))
-                .withItem(StatsSource.count("flushed-keys", flushedKeys))
-                .withItem(StatsSource.count("pages", pages))
+                .withItem(StatsSource.count("keys", stored.keys()))
+                .withItem(StatsSource.count("keys-primary", stored.primaryKeys()))
+                .withItem(StatsSource.count("flushed-keys", stored.flushedKeys()))
+                .withItem(StatsSource.count("pages", stored.pages()))
                 .withItem(StatsSource.count("page-deltas", rows.deltasWritten()))
-                .withItem(StatsSource.count("tombstones", tombstones))
+                .withItem(StatsSource.count("tombstones", stored.tombstones()))
                 .withItem(StatsSource.count("bytes-on-disk", rows.bytesOnDisk()))
                 .withItem(StatsSource.count("index-bytes", rows.indexBytes()))
                 .withItem(StatsSource.count("slots-held", heldInDatabase0))
                 .withItem(StatsSource.count("databases-held", held.size() - heldInDatabase0));
+        // Adding an item to a reply copies the earlier ones.
+        List<Item> items = new ArrayList<>(stats.items());
         for (StatsSource part : statsSources) {
-            stats = part.addStats(stats);
+            items.addAll(part.addStats(Reply.ok()).items());
         }
         Percentiles fsync = disk.latency();
-        return stats.withItem(StatsSource.count("fsyncs", fsync.count()))
-                .withItem(StatsSource.count("fsync-p50-us", fsync.p50Micros()))
-                .withItem(StatsSource.count("fsync-p99-us", fsync.p99Micros()))
-                .withItem(StatsSource.count("fsync-max-us", fsync.maxMicros()));
+        items.add(StatsSource.count("fsyncs", fsync.count()));
+        items.add(StatsSource.count("fsync-p50-us", fsync.p50Micros()));
+        items.add(StatsSource.count("fsync-p99-us", fsync.p99Micros()));
+        items.add(StatsSource.count("fsync-max-us", fsync.maxMicros()));
+        return stats.withItems(items);
     }
 
     /** A node that lags for lack of space is ready, because deletes must reach it. */

@@ -65,6 +65,7 @@ import io.ringkv.node.core.storage.slot.GroupState;
 import io.ringkv.node.core.storage.slot.LogTail;
 import io.ringkv.node.core.storage.slot.RecentRecords;
 import io.ringkv.node.core.storage.slot.SlotTable;
+import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
 import io.ringkv.node.core.storage.transfer.Differences;
 import io.ringkv.node.core.storage.transfer.MoveThrottle;
@@ -169,6 +170,7 @@ final class NodeParts {
 
         ReadRepairQueue readRepairQueue = new ReadRepairQueue();
         RoleTable roleTable = new RoleTable();
+        SlotTotals totals = new SlotTotals(slots, slot -> roleTable.of(slot) != null);
         capacity = new StoreCapacity(config, rows, slots.bytes(), ports.shared().storeBytes());
         AccessTimes accessTimes = new AccessTimes(config);
         settings = new SettingChanges(config, network, capacity, accessTimes);
@@ -321,6 +323,7 @@ final class NodeParts {
                 peers,
                 primaryRoles,
                 roleTable,
+                totals,
                 rows,
                 durableEffects,
                 requests,
@@ -345,6 +348,7 @@ final class NodeParts {
         info = new NodeInfo(
                 config,
                 slots,
+                totals,
                 groupReplica,
                 roleTable,
                 rows,

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Merges the replies of a node's shards into the reply of the node. A number is added up unless it is listed here. */
 final class ShardReplies {
@@ -58,6 +59,8 @@ final class ShardReplies {
 
     /** A node is in the first of these states that any of its shards is in. */
     private static final List<String> STATES = List.of("JOINING", "SYNCING", "running", "full");
+
+    private static final Pattern COUNTER = Pattern.compile("[0-9]{1,18}");
 
     private ShardReplies() {}
 
@@ -122,7 +125,7 @@ final class ShardReplies {
         if (SAME.contains(name) || name.startsWith(MemoryBudget.STATS_PREFIX)) {
             return one;
         }
-        if (!one.matches("[0-9]{1,18}") || !other.matches("[0-9]{1,18}")) {
+        if (!COUNTER.matcher(one).matches() || !COUNTER.matcher(other).matches()) {
             return STATES.stream()
                     .filter(state -> state.equals(one) || state.equals(other))
                     .findFirst()
@@ -134,7 +137,10 @@ final class ShardReplies {
             return Long.toString(Math.min(first, second));
         }
         // Percentiles cannot be added, so the node reports those of its slowest shard.
-        boolean isHighest = HIGHEST.contains(name) || name.matches(".*(p50|p99|max)-us");
+        boolean isHighest = HIGHEST.contains(name)
+                || name.endsWith("p50-us")
+                || name.endsWith("p99-us")
+                || name.endsWith("max-us");
         return Long.toString(isHighest ? Math.max(first, second) : first + second);
     }
 }

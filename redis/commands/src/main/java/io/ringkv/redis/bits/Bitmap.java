@@ -1,16 +1,23 @@
 package io.ringkv.redis.bits;
 
 import io.ringkv.protocol.value.Extent;
+import io.ringkv.redis.collection.ExtentView;
 import io.ringkv.redis.collection.StringValue;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.types.IndexRange;
 import io.ringkv.redis.wire.RespException;
 
-import java.util.BitSet;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 
 /** The bits of a key's string. Bit 0 is the most significant bit of the first byte. Searches skip the string's holes. */
 final class Bitmap {
     static final int BYTES_PER_STEP = 256;
+    private static final int COUNTED_BYTES_PER_STEP = 2_048;
+    private static final VarHandle WORDS =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
     private final Keyspace keys;
     private final byte[] key;
@@ -43,10 +50,14 @@ final class Bitmap {
 
     /** Returns up to 64 bits as an unsigned number. */
     long get(long offset, int bits) {
+        if (bits == 0) {
+            return 0;
+        }
         Extent range = read(offset, bits);
         long number = 0;
         for (int i = 0; i < bits; i++) {
-            number = number << 1 | bit(range, offset + i);
+            number = number << 1
+                    | bit(range.bytes()[byteOf(offset + i) - range.offset()], offset + i);
         }
         return number;
     }
@@ -77,9 +88,9 @@ final class Bitmap {
             return 0;
         }
         long count = 0;
-        for (Extent extent : extents(range)) {
-            keys.spend(extent.bytes().length / BYTES_PER_STEP);
-            count += BitSet.valueOf(extent.bytes()).cardinality();
+        for (ExtentView extent : extents(range)) {
+            keys.spend(extent.length() / COUNTED_BYTES_PER_STEP);
+            count += count(extent.bytes());
         }
         int before = Math.floorMod(range.from(), Byte.SIZE);
         int after = Math.floorMod(-range.to(), Byte.SIZE);
@@ -88,19 +99,33 @@ final class Bitmap {
                 - Long.bitCount(get(range.to(), after));
     }
 
+    private static int count(ByteBuffer slice) {
+        byte[] bytes = slice.array();
+        int at = slice.arrayOffset();
+        int end = at + slice.limit();
+        int count = 0;
+        for (; at <= end - Long.BYTES; at += Long.BYTES) {
+            count += Long.bitCount((long) WORDS.get(bytes, at));
+        }
+        for (; at < end; at++) {
+            count += Integer.bitCount(bytes[at] & 0xff);
+        }
+        return count;
+    }
+
     /** Returns the first position of this bit; the end of the range if there is none. */
     long find(long wanted, IndexRange range) {
         byte withoutWanted = (byte) (wanted - 1);
         long at = range.from();
-        for (Extent extent : extents(range)) {
+        for (ExtentView extent : extents(range)) {
             long start = (long) extent.offset() * Byte.SIZE;
             if (wanted == 0 && at < start) {
                 break;
             }
-            keys.spend(extent.bytes().length / BYTES_PER_STEP);
+            keys.spend(extent.length() / BYTES_PER_STEP);
             long end = Math.min(range.to(), (long) extent.end() * Byte.SIZE);
             at = Math.max(at, start);
-            while (at < end && bit(extent, at) != wanted) {
+            while (at < end && bit(byteAt(extent, at), at) != wanted) {
                 at += byteAt(extent, at) == withoutWanted ? shift(at) + 1 : 1;
             }
             if (at < end) {
@@ -110,7 +135,7 @@ final class Bitmap {
         return wanted == 0 ? Math.min(at, range.to()) : range.to();
     }
 
-    private Iterable<Extent> extents(IndexRange range) {
+    private Iterable<ExtentView> extents(IndexRange range) {
         return value.extents(byteOf(range.from()), byteOf(range.to() + Byte.SIZE - 1));
     }
 
@@ -119,12 +144,12 @@ final class Bitmap {
         return new Extent(from, value.read(from, byteOf(offset + bits + Byte.SIZE - 1)));
     }
 
-    private static int bit(Extent extent, long offset) {
-        return byteAt(extent, offset) >> shift(offset) & 1;
+    private static int bit(byte bits, long offset) {
+        return bits >> shift(offset) & 1;
     }
 
-    private static byte byteAt(Extent extent, long offset) {
-        return extent.bytes()[byteOf(offset) - extent.offset()];
+    private static byte byteAt(ExtentView extent, long offset) {
+        return extent.bytes().get(byteOf(offset) - extent.offset());
     }
 
     private static int byteOf(long offset) {

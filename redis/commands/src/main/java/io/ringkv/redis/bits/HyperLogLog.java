@@ -31,6 +31,10 @@ final class HyperLogLog {
     private static final byte STALE = (byte) 0x80;
     private static final byte[] ZEROS = new byte[REGISTERS];
 
+    private interface RegisterAction {
+        void accept(int index, int value);
+    }
+
     private final byte[] registers = new byte[REGISTERS];
     private boolean hasDenseSource;
 
@@ -38,8 +42,8 @@ final class HyperLogLog {
     void merge(byte[] stored) throws RespException {
         if (isDense(stored)) {
             mergeDense(stored);
-        } else if (!mergeSparse(stored)) {
-            throw new RespException("INVALIDOBJ Corrupted HLL object detected");
+        } else {
+            forEachSparse(stored, this::raise);
         }
     }
 
@@ -113,14 +117,15 @@ final class HyperLogLog {
         }
     }
 
-    private boolean mergeSparse(byte[] stored) {
+    /** Passes on the registers that are not zero. */
+    private static void forEachSparse(byte[] stored, RegisterAction action) throws RespException {
         int index = 0;
         int at = HEADER_BYTES;
         while (at < stored.length && index <= REGISTERS) {
             int code = stored[at++] & 0xff;
             if (code >= 0x80) {
                 for (int i = 0; i <= (code & 3) && index + i < REGISTERS; i++) {
-                    raise(index + i, (code >> 2 & 0x1f) + 1);
+                    action.accept(index + i, (code >> 2 & 0x1f) + 1);
                 }
                 index += (code & 3) + 1;
             } else if (code < 0x40) {
@@ -131,7 +136,9 @@ final class HyperLogLog {
                         : REGISTERS + 1;
             }
         }
-        return index == REGISTERS;
+        if (index != REGISTERS) {
+            throw new RespException("INVALIDOBJ Corrupted HLL object detected");
+        }
     }
 
     private boolean raise(int index, int value) {
@@ -154,9 +161,28 @@ final class HyperLogLog {
         return zeros < 0 ? REGISTERS - index : zeros;
     }
 
-    /** Estimates the cardinality with the improved estimator of Otmar Ertl (arXiv:1702.01284). */
     long count() {
-        int[] histogram = histogram();
+        return estimate(histogram());
+    }
+
+    /** A sparse HyperLogLog is counted without its many zero registers. */
+    static long count(byte[] stored) throws RespException {
+        if (isDense(stored)) {
+            HyperLogLog decoded = new HyperLogLog();
+            decoded.mergeDense(stored);
+            return decoded.count();
+        }
+        int[] histogram = new int[Long.SIZE];
+        histogram[0] = REGISTERS;
+        forEachSparse(stored, (index, value) -> {
+            histogram[0]--;
+            histogram[value]++;
+        });
+        return estimate(histogram);
+    }
+
+    /** Estimates the cardinality with the improved estimator of Otmar Ertl (arXiv:1702.01284). */
+    private static long estimate(int[] histogram) {
         double m = REGISTERS;
         double z = m * tau((m - histogram[RANK_MAX]) / m);
         for (int rank = RANK_MAX - 1; rank >= 1; rank--) {

@@ -16,18 +16,16 @@ import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
 import java.util.List;
+import java.util.Objects;
 
-/** The commands on HyperLogLogs. Unlike in Redis, {@code PFCOUNT} caches nothing, so that it remains a read. */
+/** The commands on HyperLogLogs. Unlike in Redis, {@code PFCOUNT} caches its result only in memory, so that it remains a read. */
 public final class HyperLogLogCommands {
     public static final List<Command> ALL = CommandGroup.HYPERLOGLOG.of(
             write("PFADD key [element...]", -2, HyperLogLogCommands::pfadd)
                     .key(1, WRITE)
                     .flags(DENYOOM, FAST)
                     .summary("Adds elements and returns whether the estimate may have changed."),
-            read(
-                            "PFCOUNT key...",
-                            -2,
-                            (args, keys, out) -> out.integer(union(args, keys).count()))
+            read("PFCOUNT key...", -2, HyperLogLogCommands::pfcount)
                     .keys(1, READ)
                     .summary("Estimates the number of distinct elements in the union."),
             write("PFMERGE destination [source...]", -2, HyperLogLogCommands::pfmerge)
@@ -39,7 +37,25 @@ public final class HyperLogLogCommands {
 
     private static final int STEPS_PER_KEY = 100;
 
+    private record Estimate(long count) {}
+
     private HyperLogLogCommands() {}
+
+    private static void pfcount(Args args, Keyspace keys, RespWriter out) throws RespException {
+        byte[] key = args.bytes(1);
+        if (args.count() > 2) {
+            out.integer(union(args, keys).count());
+        } else if (keys.exists(key)) {
+            out.integer(keys.cached(key, Estimate.class, row -> estimate(key, keys)).count);
+        } else {
+            out.integer(0);
+        }
+    }
+
+    private static Estimate estimate(byte[] key, Keyspace keys) throws RespException {
+        keys.spend(STEPS_PER_KEY);
+        return new Estimate(HyperLogLog.count(Objects.requireNonNull(keys.getToParse(key))));
+    }
 
     private static HyperLogLog union(Args args, Keyspace keys) throws RespException {
         HyperLogLog union = new HyperLogLog();

@@ -5,6 +5,7 @@ import com.dynatrace.hash4j.hashing.Hashing;
 
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.redis.tree.Entry;
+import io.ringkv.redis.tree.EntryReader;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.Tree;
 
@@ -113,11 +114,12 @@ public final class BloomFilter {
     private boolean contains(HashValue128 hash) {
         // The newest layer is the largest.
         for (int layer = layers.size() - 1; layer >= 0; layer--) {
-            byte[] block = blocks.get(blockKey(hash, layer));
+            ByteBuffer block = blocks.get(blockKey(hash, layer), EntryReader.VALUE_IN_PLACE);
             boolean hasAll = block != null;
             for (int i = 0; block != null && hasAll && i < layers.get(layer).hashes(); i++) {
-                int bit = bit(hash, layer, i, block);
-                hasAll = (block[bit / Byte.SIZE] & 1 << bit % Byte.SIZE) != 0;
+                int bit = bit(hash, layer, i, block.remaining());
+                hasAll =
+                        (block.get(block.position() + bit / Byte.SIZE) & 1 << bit % Byte.SIZE) != 0;
             }
             if (hasAll) {
                 return true;
@@ -142,9 +144,9 @@ public final class BloomFilter {
         BloomLayer layer = layers.get(number);
         byte[] key = blockKey(hash, number);
         byte[] stored = blocks.get(key);
-        byte[] block = stored == null ? new byte[layer.blockBytes()] : stored.clone();
+        byte[] block = stored == null ? new byte[layer.blockBytes()] : stored;
         for (int i = 0; i < layer.hashes(); i++) {
-            int bit = bit(hash, number, i, block);
+            int bit = bit(hash, number, i, block.length);
             block[bit / Byte.SIZE] |= (byte) (1 << bit % Byte.SIZE);
         }
         blocks.put(key, block);
@@ -163,10 +165,10 @@ public final class BloomFilter {
         return ByteBuffer.allocate(Long.BYTES).putLong(position).array();
     }
 
-    private static int bit(HashValue128 hash, int layer, int i, byte[] block) {
+    private static int bit(HashValue128 hash, int layer, int i, int blockBytes) {
         long random = mix(hash.getLeastSignificantBits(), layer * BloomLayer.HASHES_MAX + i)
                 >>> Integer.SIZE;
-        return (int) (random * block.length * Byte.SIZE >>> Integer.SIZE);
+        return (int) (random * blockBytes * Byte.SIZE >>> Integer.SIZE);
     }
 
     /** Returns the n-th number of SplitMix64. Stored filters depend on it. */

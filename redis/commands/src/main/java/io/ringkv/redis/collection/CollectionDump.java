@@ -6,12 +6,14 @@ import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
 import io.ringkv.protocol.value.WholeNumber;
-import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.redis.tree.PageReader;
 import io.ringkv.redis.wire.Doubles;
 
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -33,10 +35,11 @@ public final class CollectionDump {
     /** The arguments of each element. They are whole commands unless all elements have the same command. */
     private final Iterator<List<byte[]>> elements;
 
+    private JsonValue.@Nullable Reader documentReader;
+
     public CollectionDump(byte[] key, Row row, PageReader pages) {
         ValueType type = Objects.requireNonNull(row.type());
-        Head trees = new Head(
-                new PageBuffer(pages), type == ValueType.JSON ? Entry.empty() : row.value());
+        Head trees = new Head(new PageBuffer(pages), type == ValueType.JSON ? null : row);
         this.key = key;
         this.command = switch (type) {
             case HASH -> row.fieldExpiry() == null ? "HSET" : "";
@@ -47,9 +50,7 @@ public final class CollectionDump {
         };
         this.elements = switch (type) {
             case STREAM -> new StreamDump(key, new StreamValue(trees));
-            case JSON ->
-                List.of(CollectionPart.withKey(CollectionPart.document(row.value()), key))
-                        .iterator();
+            case JSON -> document(new JsonValue(new PageBuffer(pages), row));
             case BLOOM -> chunks(key, new BloomFilter(trees));
             case STRING -> ranges(key, new StringValue(new PageBuffer(pages), row));
             default ->
@@ -58,11 +59,20 @@ public final class CollectionDump {
         };
     }
 
+    private Iterator<List<byte[]>> document(JsonValue document) {
+        ByteBuffer text = ByteBuffer.allocate(Math.toIntExact(document.length()));
+        documentReader = document.new Reader(document.root(), piece -> text.put(piece.buffer()));
+        return Stream.of(text.array())
+                .map(whole -> CollectionPart.withKey(CollectionPart.document(whole), key))
+                .iterator();
+    }
+
     private static Iterator<List<byte[]>> ranges(byte[] key, StringValue string) {
         return Stream.concat(
                         Stream.of(Extent.lastZero(string.length())),
                         StreamSupport.stream(
-                                string.extents(0, string.length()).spliterator(), false))
+                                        string.extents(0, string.length()).spliterator(), false)
+                                .map(ExtentView::copy))
                 .map(extent -> CollectionPart.withKey(extent.toCommand(), key))
                 .iterator();
     }
@@ -105,6 +115,15 @@ public final class CollectionDump {
                 entry -> type == ValueType.HASH
                         ? List.of(entry.key(), entry.value())
                         : List.of(entry.key()));
+    }
+
+    /** Reads a little more of a JSON document, which is a single command. Returns whether {@link #next} may be called. */
+    public boolean prepare() {
+        if (documentReader == null || documentReader.isDone()) {
+            return true;
+        }
+        documentReader.readNext();
+        return false;
     }
 
     public boolean hasNext() {

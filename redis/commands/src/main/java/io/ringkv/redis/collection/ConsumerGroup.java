@@ -8,15 +8,17 @@ import org.jspecify.annotations.Nullable;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.stream.LongStream;
 
 /**
  * A consumer group of a stream. All groups share one tree, in which a count is the difference of two ranks.
  *
  * <pre>
- *   0 | name                          -> group 8 | last delivered id 16 | entries read 8
+ *   0 | name                          -> group 8 | last delivered id 16 | entries read 8 | [last id with kind 4, 16]
  *   1 | group 8 | consumer's name     -> consumer 8 | seen ms 8 | active ms 8
  *   2 | group 8 | id 16               -> delivered ms 8 | deliveries 8 | consumer's name
  *   3 | group 8 | consumer 8 | id 16  -> nothing
+ *   4 | group 8 | delivered ms 8 | id 16  -> nothing
  * </pre>
  */
 public final class ConsumerGroup {
@@ -24,6 +26,7 @@ public final class ConsumerGroup {
     private static final byte CONSUMER = 1;
     private static final byte PENDING = 2;
     private static final byte OWNED = 3;
+    private static final byte BY_DELIVERY = 4;
     private static final int PREFIX_BYTES = 1 + Long.BYTES;
 
     /** @param activeMs when it last got entries; -1 for never */
@@ -47,6 +50,9 @@ public final class ConsumerGroup {
     private StreamId lastDelivered = StreamId.MIN;
     private long entriesRead;
 
+    /** The delivery index covers the pending entries up to this id; null if it covers none. */
+    private @Nullable StreamId indexedThrough;
+
     private ConsumerGroup(StreamValue stream, Tree tree, byte[] name, long number) {
         this.stream = stream;
         this.tree = tree;
@@ -59,6 +65,7 @@ public final class ConsumerGroup {
         ConsumerGroup group = new ConsumerGroup(stream, tree, name, stored.getLong());
         group.lastDelivered = StreamId.read(stored);
         group.entriesRead = stored.getLong();
+        group.indexedThrough = stored.hasRemaining() ? StreamId.read(stored) : null;
         return group;
     }
 
@@ -99,8 +106,12 @@ public final class ConsumerGroup {
     public void setPosition(StreamId delivered, long read) {
         lastDelivered = delivered;
         entriesRead = read;
-        ByteBuffer stored = ByteBuffer.allocate(2 * Long.BYTES + StreamId.BYTES).putLong(number);
-        tree.put(groupKey(name), delivered.writeTo(stored).putLong(read).array());
+        ByteBuffer stored = ByteBuffer.allocate(
+                2 * Long.BYTES + StreamId.BYTES * (indexedThrough == null ? 1 : 2));
+        delivered.writeTo(stored.putLong(number)).putLong(read);
+        tree.put(
+                groupKey(name),
+                (indexedThrough == null ? stored : indexedThrough.writeTo(stored)).array());
     }
 
     /** Moves the group's position to the stream's next entry. */
@@ -126,7 +137,7 @@ public final class ConsumerGroup {
     }
 
     public void destroy() {
-        for (byte kind = CONSUMER; kind <= OWNED; kind++) {
+        for (byte kind = CONSUMER; kind <= BY_DELIVERY; kind++) {
             tree.removeRange(start(kind, number), start(kind, number + 1));
         }
         tree.remove(groupKey(name));
@@ -170,7 +181,8 @@ public final class ConsumerGroup {
     public long deleteConsumer(Member member) {
         long count = allPending(member).size();
         for (long i = 0; i < count; i++) {
-            tree.remove(pendingKey(idOf(tree.at(tree.rank(ownedKey(member, StreamId.MIN)) + i))));
+            StreamId id = idOf(tree.at(tree.rank(ownedKey(member, StreamId.MIN)) + i));
+            unindex(pending(id, Objects.requireNonNull(tree.remove(pendingKey(id)))));
         }
         long from = tree.rank(ownedKey(member, StreamId.MIN));
         tree.removeRange(from, from + count);
@@ -205,6 +217,42 @@ public final class ConsumerGroup {
         return pending(owner, StreamId.MIN, StreamId.MAX);
     }
 
+    /** Whether the index is complete. */
+    public boolean hasDeliveryIndex() {
+        return StreamId.MAX.equals(indexedThrough);
+    }
+
+    private boolean isIndexed(StreamId id) {
+        return indexedThrough != null && !id.isAfter(indexedThrough);
+    }
+
+    /** Adds the next pending entries to an incomplete index. Their deliveries and acknowledgements then change one more entry. */
+    public void extendDeliveryIndex(int countMax) {
+        long from = tree.rank(
+                pendingKey(indexedThrough == null ? StreamId.MIN : indexedThrough.next()));
+        long end = start(PENDING, number + 1);
+        long to = Math.min(end, from + countMax);
+        for (long rank = from; rank < to; rank++) {
+            Entry entry = tree.at(rank);
+            Pending pending = pending(idOf(entry), entry.value());
+            tree.put(deliveryKey(pending.deliveredMs, pending.id), Entry.empty());
+        }
+        indexedThrough = to == end ? StreamId.MAX : idOf(tree.at(to - 1));
+        setPosition(lastDelivered, entriesRead);
+    }
+
+    /** Returns the pending entries: the longest idle first if the group {@link #hasDeliveryIndex}, and otherwise by id. */
+    public Iterable<Pending> claimCandidates() {
+        if (!hasDeliveryIndex()) {
+            return allPending(null).entries();
+        }
+        // A range would read ahead, but most callers need only the first few.
+        long end = start(BY_DELIVERY, number + 1);
+        return Iterables.map(
+                () -> LongStream.range(start(BY_DELIVERY, number), end).iterator(),
+                (Long rank) -> Objects.requireNonNull(pending(idOf(tree.at(rank)))));
+    }
+
     /** Returns null if no id from this one on is pending. */
     public @Nullable StreamId firstPendingFrom(StreamId id) {
         long rank = tree.rank(pendingKey(id));
@@ -224,6 +272,9 @@ public final class ConsumerGroup {
                 stored.putLong(deliveredMs).putLong(deliveries).put(owner.name).array());
         disown(id, old);
         tree.put(ownedKey(owner, id), Entry.empty());
+        if (isIndexed(id)) {
+            tree.put(deliveryKey(deliveredMs, id), Entry.empty());
+        }
     }
 
     /** Returns whether the entry was pending. */
@@ -235,8 +286,15 @@ public final class ConsumerGroup {
 
     private void disown(StreamId id, byte @Nullable [] pendingValue) {
         if (pendingValue != null) {
-            tree.remove(ownedKey(
-                    Objects.requireNonNull(consumer(pending(id, pendingValue).consumer)), id));
+            Pending old = pending(id, pendingValue);
+            tree.remove(ownedKey(Objects.requireNonNull(consumer(old.consumer)), id));
+            unindex(old);
+        }
+    }
+
+    private void unindex(Pending pending) {
+        if (isIndexed(pending.id)) {
+            tree.remove(deliveryKey(pending.deliveredMs, pending.id));
         }
     }
 
@@ -263,6 +321,13 @@ public final class ConsumerGroup {
 
     private byte[] ownedKey(Member owner, StreamId id) {
         return id.writeTo(key(OWNED, Long.BYTES + StreamId.BYTES).putLong(owner.number))
+                .array();
+    }
+
+    /** The sign bit is inverted, because a restored time may be negative. */
+    private byte[] deliveryKey(long deliveredMs, StreamId id) {
+        return id.writeTo(key(BY_DELIVERY, Long.BYTES + StreamId.BYTES)
+                        .putLong(deliveredMs ^ Long.MIN_VALUE))
                 .array();
     }
 

@@ -2,7 +2,6 @@ package io.ringkv.redis.collection;
 
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.value.Extent;
-import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.redis.tree.Tree;
 
@@ -29,8 +28,11 @@ record ExtentTree(Tree tree, PageBuffer pages) {
         return ByteBuffer.allocate(Integer.BYTES).putInt(offset).array();
     }
 
-    private static Extent extent(Entry entry) {
-        return new Extent(Bytes.getInt(entry.key(), 0), entry.value());
+    private static ExtentView extent(
+            byte[] page, int keyFrom, int keyTo, int valueFrom, int valueTo) {
+        return new ExtentView(
+                Bytes.getInt(page, keyFrom),
+                ByteBuffer.wrap(page).slice(valueFrom, valueTo - valueFrom));
     }
 
     private long firstRank(int offset) {
@@ -38,15 +40,14 @@ record ExtentTree(Tree tree, PageBuffer pages) {
     }
 
     /** Returns the extents that overlap the range, and maybe the one before it. */
-    Iterable<Extent> around(int from, int to) {
-        return Iterables.map(
-                tree.range(firstRank(from), tree.rank(key(to)), false), ExtentTree::extent);
+    Iterable<ExtentView> around(int from, int to) {
+        return tree.range(firstRank(from), tree.rank(key(to)), false, ExtentTree::extent);
     }
 
     /** See {@link StringValue#skipHole}. */
     int skipHole(int from) {
         for (long rank = firstRank(from); rank < tree.size(); rank++) {
-            Extent extent = extent(tree.at(rank));
+            ExtentView extent = tree.at(rank, ExtentTree::extent);
             if (extent.end() > from) {
                 return Math.max(from, extent.offset());
             }
@@ -61,8 +62,8 @@ record ExtentTree(Tree tree, PageBuffer pages) {
         int from = written.offset() - Math.min(holeBytes, written.offset() % smallBytes);
         int to = written.end() + Math.min(holeBytes, Math.floorMod(-written.end(), smallBytes));
         Set<Integer> obsolete = new TreeSet<>();
-        List<Extent> edges = new ArrayList<>();
-        for (Extent old : around(from, to)) {
+        List<ExtentView> edges = new ArrayList<>();
+        for (ExtentView old : around(from, to)) {
             if (old.end() > from) {
                 obsolete.add(old.offset());
                 if (old.offset() < written.offset() || old.end() > written.end()) {
@@ -80,7 +81,7 @@ record ExtentTree(Tree tree, PageBuffer pages) {
         obsolete.forEach(offset -> tree.remove(key(offset)));
     }
 
-    private Extent overlay(List<Extent> below, Extent top) {
+    private Extent overlay(List<ExtentView> below, Extent top) {
         if (below.isEmpty()) {
             return top;
         }
@@ -89,7 +90,7 @@ record ExtentTree(Tree tree, PageBuffer pages) {
         int to = Math.max(top.end(), below.get(below.size() - 1).end());
         Extent merged = new Extent(from, new byte[to - from]);
         below.forEach(extent -> extent.copyTo(merged));
-        top.copyTo(merged);
+        System.arraycopy(top.bytes(), 0, merged.bytes(), top.offset() - from, top.bytes().length);
         return merged;
     }
 }

@@ -2,11 +2,13 @@ package io.ringkv.redis.collection;
 
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.redis.tree.Entry;
+import io.ringkv.redis.tree.EntryReader;
 import io.ringkv.redis.tree.Tree;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
@@ -27,6 +29,13 @@ record HashIndex(Tree tree) {
         return tree.remove(withHash(key));
     }
 
+    /** Fills an empty index. The entries are held in memory. */
+    void load(Iterable<Entry> entries) {
+        List<Entry> hashed = new ArrayList<>();
+        entries.forEach(entry -> hashed.add(new Entry(withHash(entry.key()), entry.value())));
+        tree.load(hashed);
+    }
+
     long rank(byte[] key) {
         return tree.rank(withHash(key));
     }
@@ -40,27 +49,32 @@ record HashIndex(Tree tree) {
         Bytes.putInt(start, 0, (int) cursor);
         long visited = 0;
         long previous = -1;
-        for (Entry entry : tree.range(tree.rank(start), tree.size(), false)) {
-            long hash = Integer.toUnsignedLong(Bytes.getInt(entry.key(), 0));
+        for (Entry entry :
+                tree.range(tree.rank(start), tree.size(), false, HashIndex::withoutHash)) {
+            long hash = hashOf(entry.key());
             if (visited++ >= count && hash != previous) {
                 return hash;
             }
             previous = hash;
-            visitor.accept(withoutHash(entry));
+            visitor.accept(entry);
         }
         return 0;
     }
 
-    static Entry withoutHash(Entry entry) {
-        return new Entry(
-                Arrays.copyOfRange(entry.key(), Integer.BYTES, entry.key().length), entry.value());
+    /** An {@link EntryReader}. */
+    static Entry withoutHash(byte[] page, int keyFrom, int keyTo, int valueFrom, int valueTo) {
+        return EntryReader.COPY.read(page, keyFrom + Integer.BYTES, keyTo, valueFrom, valueTo);
+    }
+
+    private static long hashOf(byte[] key) {
+        CRC32C hash = new CRC32C();
+        hash.update(key, 0, key.length);
+        return hash.getValue();
     }
 
     private static byte[] withHash(byte[] key) {
-        CRC32C hash = new CRC32C();
-        hash.update(key, 0, key.length);
         byte[] prefixed = new byte[Integer.BYTES + key.length];
-        Bytes.putInt(prefixed, 0, (int) hash.getValue());
+        Bytes.putInt(prefixed, 0, (int) hashOf(key));
         System.arraycopy(key, 0, prefixed, Integer.BYTES, key.length);
         return prefixed;
     }

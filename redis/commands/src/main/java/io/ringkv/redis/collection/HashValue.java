@@ -92,17 +92,34 @@ public final class HashValue {
         } else {
             small.setValueAt(rank, value);
         }
+        indexIfLarge();
+        return rank < 0;
+    }
+
+    private void indexIfLarge() {
         if (small.rootPages() >= SMALL_PAGES_MAX) {
-            small.range(0, small.size(), false)
-                    .forEach(entry -> index.put(entry.key(), entry.value()));
+            index.load(small.range(0, small.size(), false));
             small.removeRange(0, small.size());
         }
-        return rank < 0;
     }
 
     /** Adds a member to a set. Returns whether it is new; otherwise nothing is written. */
     public boolean add(byte[] member) {
-        return !contains(member) && put(member, Entry.empty());
+        boolean isNew = !contains(member);
+        if (isNew) {
+            addNew(member);
+        }
+        return isNew;
+    }
+
+    /** Adds a member that the set does not have. */
+    public void addNew(byte[] member) {
+        if (isSmall()) {
+            small.insertAt(small.size(), member, Entry.empty());
+            indexIfLarge();
+        } else {
+            index.put(member, Entry.empty());
+        }
     }
 
     /** Returns whether the field existed. */
@@ -182,7 +199,7 @@ public final class HashValue {
     /** The deadlines must not change between two calls. */
     public Entry at(long rank) {
         long stored = deadlines.expiredCount() == 0 ? rank : rank + expiredBefore(rank);
-        return isSmall() ? small.at(stored) : HashIndex.withoutHash(large.at(stored));
+        return isSmall() ? small.at(stored) : large.at(stored, HashIndex::withoutHash);
     }
 
     /** Returns how many expired fields precede the visible field of this rank. */
@@ -218,7 +235,7 @@ public final class HashValue {
     public Iterable<Entry> entries() {
         Iterable<Entry> stored = isSmall()
                 ? small.range(0, small.size(), false)
-                : Iterables.map(large.range(0, large.size(), false), HashIndex::withoutHash);
+                : large.range(0, large.size(), false, HashIndex::withoutHash);
         return deadlines.expiredCount() == 0
                 ? stored
                 : Iterables.filter(stored, entry -> !deadlines.hasExpired(entry.key()));

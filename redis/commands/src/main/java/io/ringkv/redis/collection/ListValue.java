@@ -1,8 +1,11 @@
 package io.ringkv.redis.collection;
 
 import io.ringkv.redis.tree.Entry;
+import io.ringkv.redis.tree.EntryReader;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.Tree;
+
+import java.nio.ByteBuffer;
 
 /** A list: a tree without keys. Indexes start at 0 and must be within the list. */
 public final class ListValue {
@@ -42,6 +45,11 @@ public final class ListValue {
     /** The end is exclusive. */
     public Iterable<byte[]> range(long from, long to, boolean backwards) {
         return Iterables.map(tree.range(from, to, backwards), Entry::value);
+    }
+
+    /** Like {@link #range}, without copying the elements. They are valid until the list changes. */
+    public Iterable<ByteBuffer> rangeInPlace(long from, long to, boolean backwards) {
+        return tree.range(from, to, backwards, EntryReader.VALUE_IN_PLACE);
     }
 
     /** The end is exclusive. */

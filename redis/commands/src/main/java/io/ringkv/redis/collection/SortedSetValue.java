@@ -7,7 +7,10 @@ import io.ringkv.redis.tree.Tree;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -36,10 +39,10 @@ public final class SortedSetValue {
     public @Nullable Double score(byte[] member) {
         if (isIndexed()) {
             byte[] score = byMember.get(member);
-            return score == null ? null : decodeScore(score);
+            return score == null ? null : decodeScore(score, 0);
         }
         int rank = byScore.findInRoot(SCORE_BYTES, member);
-        return rank < 0 ? null : decodeScore(byScore.at(rank).key());
+        return rank < 0 ? null : at(rank).score();
     }
 
     /** @param oldScore what {@link #score} has returned for the member */
@@ -49,14 +52,27 @@ public final class SortedSetValue {
         }
         byScore.put(key(score, member), Entry.empty());
         if (isIndexed()) {
-            index(member, score);
+            byMember.put(member, key(score, Entry.empty()));
         } else if (byScore.isPaged()) {
-            range(0, size(), false).forEach(each -> index(each.member(), each.score()));
+            buildIndex();
         }
     }
 
-    private void index(byte[] member, double score) {
-        byMember.put(member, key(score, Entry.empty()));
+    /** Fills an empty set. */
+    void load(Collection<ScoredMember> elements) {
+        List<Entry> entries = new ArrayList<>(elements.size());
+        elements.forEach(
+                each -> entries.add(new Entry(key(each.score(), each.member()), Entry.empty())));
+        byScore.load(entries);
+        if (byScore.isPaged()) {
+            buildIndex();
+        }
+    }
+
+    private void buildIndex() {
+        byMember.load(Iterables.map(
+                range(0, size(), false),
+                each -> new Entry(each.member(), key(each.score(), Entry.empty()))));
     }
 
     /** Returns whether the member existed. */
@@ -112,11 +128,11 @@ public final class SortedSetValue {
     }
 
     public ScoredMember at(long rank) {
-        return decode(byScore.at(rank));
+        return byScore.at(rank, SortedSetValue::decode);
     }
 
     public Iterable<ScoredMember> range(long from, long to, boolean backwards) {
-        return Iterables.map(byScore.range(from, to, backwards), SortedSetValue::decode);
+        return byScore.range(from, to, backwards, SortedSetValue::decode);
     }
 
     /** Passes on about {@code count} elements, or all of a small set. Returns the next cursor; 0 at the end. */
@@ -126,7 +142,7 @@ public final class SortedSetValue {
                     cursor,
                     count,
                     entry -> visitor.accept(
-                            new ScoredMember(entry.key(), decodeScore(entry.value()))));
+                            new ScoredMember(entry.key(), decodeScore(entry.value(), 0))));
         }
         range(0, size(), false).forEach(visitor);
         return 0;
@@ -141,14 +157,14 @@ public final class SortedSetValue {
         return key;
     }
 
-    private static double decodeScore(byte[] key) {
-        long bits = Bytes.getLong(key, 0);
+    private static double decodeScore(byte[] bytes, int at) {
+        long bits = Bytes.getLong(bytes, at);
         return Double.longBitsToDouble(bits < 0 ? bits & Long.MAX_VALUE : ~bits);
     }
 
-    private static ScoredMember decode(Entry entry) {
+    private static ScoredMember decode(
+            byte[] page, int keyFrom, int keyTo, int valueFrom, int valueTo) {
         return new ScoredMember(
-                Arrays.copyOfRange(entry.key(), SCORE_BYTES, entry.key().length),
-                decodeScore(entry.key()));
+                Arrays.copyOfRange(page, keyFrom + SCORE_BYTES, keyTo), decodeScore(page, keyFrom));
     }
 }

@@ -12,7 +12,7 @@ import io.ringkv.redis.tree.PageReader;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Arrays;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 
@@ -24,7 +24,11 @@ public final class StringValue {
     private static final int BYTES_PER_STEP = 1_024;
 
     private final PageBuffer pages;
-    private byte[] flat = Entry.empty();
+
+    /** Until the first change, this is a part of the key's row. */
+    private ByteBuffer flat = ByteBuffer.wrap(Entry.empty());
+
+    private boolean ownsFlat;
     private @Nullable Head head;
     private int length;
 
@@ -32,12 +36,12 @@ public final class StringValue {
     public StringValue(PageBuffer pages, @Nullable Row row) {
         this.pages = pages;
         if (row != null && row.hasPages()) {
-            head = new Head(pages, row.value());
+            head = new Head(pages, row);
             length = Bytes.getInt(head.tree(0).at(0).value(), 0);
         } else if (row != null) {
             pages.spend(row.valueBytes() / BYTES_PER_STEP);
-            flat = row.value();
-            length = flat.length;
+            flat = row.valueBuffer().slice();
+            length = row.valueBytes();
         }
     }
 
@@ -70,10 +74,10 @@ public final class StringValue {
     }
 
     /** Returns the stored parts of a range, in order; all other bytes are zero. The first one may be empty. */
-    public Iterable<Extent> extents(int from, int to) {
+    public Iterable<ExtentView> extents(int from, int to) {
         return isPaged()
                 ? Iterables.map(tree().around(from, to), extent -> extent.within(from, to))
-                : List.of(new Extent(0, flat).within(from, to));
+                : List.of(new ExtentView(0, flat).within(from, to));
     }
 
     /** Returns the first offset from this one on whose byte is stored; {@link Integer#MAX_VALUE} if there is none. */
@@ -92,14 +96,15 @@ public final class StringValue {
     public void extend(int lengthMin, StringLimits limits) {
         length = Math.max(length, lengthMin);
         if (head == null && limits.pagesEdited(length)) {
-            head = new Head(pages, Entry.empty());
-            write(0, flat);
-            flat = Entry.empty();
+            head = new Head(pages, null);
+            write(0, new ExtentView(0, flat).copy().bytes());
+            flat = ByteBuffer.wrap(Entry.empty());
         }
         if (head != null) {
             head.tree(0).put(Entry.empty(), ExtentTree.key(length));
-        } else if (length > flat.length) {
-            flat = Arrays.copyOf(flat, length);
+        } else if (length > flat.limit() || !ownsFlat) {
+            flat = ByteBuffer.wrap(read(0, length));
+            ownsFlat = true;
         }
     }
 
@@ -109,11 +114,13 @@ public final class StringValue {
             pages.spend(bytes.length / BYTES_PER_STEP);
             tree().write(new Extent(offset, bytes));
         } else {
-            System.arraycopy(bytes, 0, flat, offset, bytes.length);
+            flat.put(offset, bytes);
         }
     }
 
+    /** The string must have been {@linkplain #extend extended}. */
     public StoredValue encode() {
-        return new StoredValue(ValueType.STRING, head == null ? flat : head.encode(), isPaged());
+        return new StoredValue(
+                ValueType.STRING, head == null ? flat.array() : head.encode(), isPaged());
     }
 }

@@ -10,12 +10,12 @@ import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.BloomFilter;
 import io.ringkv.redis.collection.HashValue;
+import io.ringkv.redis.collection.JsonValue;
 import io.ringkv.redis.collection.ListValue;
 import io.ringkv.redis.collection.SortedSetValue;
 import io.ringkv.redis.collection.StreamValue;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.collection.StringValue;
-import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.redis.tree.PageStore;
@@ -196,6 +196,12 @@ public final class Keyspace {
         return value.read(0, Math.min(value.length(), PARSED_BYTES_MAX));
     }
 
+    /** Returns what a function derives from an existing key's value. For a hot key, the result is kept until the key changes. */
+    public <T> T cached(byte[] key, Class<T> type, Row.Decoder<T, RespException> function)
+            throws RespException {
+        return existing(key).decoded(type, function);
+    }
+
     /** Returns null also for a key of another type. */
     public byte @Nullable [] getIfString(byte[] key) throws RespException {
         Row row = store.find(key);
@@ -272,9 +278,7 @@ public final class Keyspace {
     /** Estimates the size of an existing key's value. */
     public long estimateBytes(byte[] key) {
         Row row = existing(key);
-        return row.hasPages()
-                ? new Head(pages(key), row.value()).estimateBytes()
-                : row.valueBytes();
+        return row.hasPages() ? new Head(pages(key), row).estimateBytes() : row.valueBytes();
     }
 
     /** Replaces whatever the key holds by a string. An expiry time in the past deletes it. */
@@ -333,7 +337,7 @@ public final class Keyspace {
         StoredValue value = StoredValue.of(row);
         event = "";
         if (row.hasPages()) {
-            Head head = new Head(from.pages(source), value.bytes());
+            Head head = new Head(from.pages(source), row);
             head.copyPages(pages(destination));
             replacement = new Opened(
                     destination, value.type(), head, row.expiryMs(), true, value::fieldExpiry);
@@ -374,7 +378,7 @@ public final class Keyspace {
     /** Opens an existing hash for reading, without holding its memory until the command ends. */
     public HashValue peekHash(byte[] key) {
         Row row = existing(key);
-        return new HashValue(new Head(pages(key), row.value()), fieldsNowMs(row));
+        return new HashValue(new Head(pages(key), row), fieldsNowMs(row));
     }
 
     /** Fields that an earlier primary has seen expire stay expired, even if this one's clock is behind. */
@@ -410,16 +414,27 @@ public final class Keyspace {
         return new BloomFilter(open(key, ValueType.BLOOM));
     }
 
-    /** Returns the text of a JSON document, or null if the key does not exist. */
-    public byte @Nullable [] getJson(byte[] key) throws RespException {
+    /** Returns null if the key does not exist. */
+    public @Nullable JsonValue openJson(byte[] key) throws RespException {
         Row row = find(key, ValueType.JSON);
-        return row == null ? null : row.value();
+        return row == null ? null : new JsonValue(pages(key), row);
+    }
+
+    /** See {@link JsonValue#encode(PageBuffer, byte[], int, boolean)}. */
+    public StoredValue encodeJson(byte[] key, byte[] text, boolean isEdited) {
+        return JsonValue.encode(pages(key), text, format(), isEdited);
     }
 
     /** Replaces whatever the key holds by a JSON document. */
-    public void setJson(byte[] key, byte[] text, long expiryMs) {
+    public void setJson(byte[] key, StoredValue document, long expiryMs) {
         addEvent(ValueType.JSON, event, key);
-        store.put(key, new StoredValue(ValueType.JSON, text, false), expiryMs);
+        store.put(key, document, expiryMs);
+    }
+
+    /** Stores a JSON document that keeps the key's pages. */
+    public void updateJson(byte[] key, StoredValue document) {
+        addEvent(ValueType.JSON, event, key);
+        store.update(key, document, expiryMs(key));
     }
 
     /**
@@ -431,14 +446,14 @@ public final class Keyspace {
     }
 
     public Head replace(byte[] key, ValueType type, long expiryMs) {
-        Head head = new Head(pages(key), Entry.empty());
+        Head head = new Head(pages(key), null);
         replacement = new Opened(key, type, head, expiryMs, true, fieldExpiryOf(type, head, null));
         return head;
     }
 
     /** Returns an empty collection that is never stored. */
     public Head temporary() {
-        return new Head(pages().temporary(), Entry.empty());
+        return new Head(pages().temporary(), null);
     }
 
     private Head open(byte[] key, ValueType type) throws RespException {
@@ -447,10 +462,10 @@ public final class Keyspace {
         if (known != null) {
             return known.head;
         }
-        byte[] stored = row == null ? Entry.empty() : row.value();
-        spend(stored.length / 64);
-        reserve(stored.length);
-        Head head = new Head(pages(key), stored);
+        int bytes = row == null ? 0 : row.valueBytes();
+        spend(bytes / 64);
+        reserve(bytes);
+        Head head = new Head(pages(key), row);
         opened.put(
                 ByteBuffer.wrap(key),
                 new Opened(
@@ -486,8 +501,10 @@ public final class Keyspace {
 
     private void write(Opened collection) {
         Head head = collection.head;
-        // The flag also tells the head of a string from its bytes.
-        boolean hasPages = head.hasPages() || collection.type == ValueType.STRING;
+        // The flag also tells the head of a string or a document from its bytes.
+        boolean hasPages = head.hasPages()
+                || collection.type == ValueType.STRING
+                || collection.type == ValueType.JSON;
         StoredValue value = new StoredValue(
                 collection.type, head.encode(), hasPages, collection.fieldExpiry.get());
         if (!head.isEmpty() || !collection.replaces && exists(collection.key)) {

@@ -70,7 +70,7 @@ public final class ArrayCommands {
                         throw new RespException("ERR index out of bounds");
                     }
                     document.cost().addBytes((long) Long.BYTES * values.size());
-                    document.cost().addVisit(elements.size());
+                    countShift(elements, document.cost());
                     elements.addAll(
                             index == null
                                     ? elements.size()
@@ -146,7 +146,7 @@ public final class ArrayCommands {
                     if (elements.isEmpty()) {
                         return Document.UNCHANGED;
                     }
-                    document.cost().addVisit(elements.size());
+                    countShift(elements, document.cost());
                     // It is written last, after the arrays inside it have been popped too.
                     JsonNode popped = elements.remove(nearest(index, elements));
                     return to ->
@@ -173,7 +173,7 @@ public final class ArrayCommands {
                 JsonNode.Kind.ARRAY,
                 array -> {
                     List<JsonNode> elements = array.elements();
-                    document.cost().addVisit(elements.size());
+                    countShift(elements, document.cost());
                     int from = Selector.Slice.clamp(start, elements.size());
                     int to = Math.min(
                             elements.size(), Selector.Slice.clamp(stop, elements.size()) + 1);
@@ -182,5 +182,10 @@ public final class ArrayCommands {
                     return Document.integer(elements.size());
                 },
                 out);
+    }
+
+    /** Accounts for moving the elements of an array that is not in pages. */
+    private static void countShift(List<JsonNode> elements, Cost cost) throws RespException {
+        cost.addVisit(elements instanceof PagedArray ? 0 : elements.size());
     }
 }

@@ -11,6 +11,8 @@ final class Cost {
     static final long STEPS_MAX = 50_000_000;
 
     private static final int BYTES_PER_STEP = 64;
+    private static final int SCANNED_BYTES_PER_STEP = 128;
+    private static final int COPIED_BYTES_PER_STEP = 1_024;
 
     private final LongConsumer spend;
     private final LongConsumer reserve;
@@ -43,6 +45,23 @@ final class Cost {
     /** Accounts for creating something that the command holds until it ends. */
     void addBytes(long bytes) throws RespException {
         addVisit(bytes);
+        reserve.accept(bytes);
+    }
+
+    /** Accounts for passing over stored text. The document bounds that, so it does not count toward {@link #STEPS_MAX}. */
+    void addScanned(long bytes) {
+        spend.accept(bytes / SCANNED_BYTES_PER_STEP);
+    }
+
+    /** Like {@link #addScanned}, for something that is made from stored text and held until the command ends. */
+    void addDecoded(long bytes) {
+        spend.accept(1 + bytes / SCANNED_BYTES_PER_STEP);
+        reserve.accept(bytes);
+    }
+
+    /** Like {@link #addDecoded}, for a copy of text. */
+    void addCopied(long bytes) {
+        spend.accept(bytes / COPIED_BYTES_PER_STEP);
         reserve.accept(bytes);
     }
 }

@@ -1,6 +1,8 @@
 package io.ringkv.redis.json;
 
+import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.collection.JsonValue;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
@@ -13,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The JSON document under one key, as one command reads and changes it. It is stored as compact text in the key's row. */
+/** The JSON document under one key, as one command reads and changes it.  */
 public final class Document {
     /** Writes the reply for one value. */
     @FunctionalInterface
@@ -33,14 +35,18 @@ public final class Document {
     private final Keyspace keys;
     private final byte[] key;
     private final Cost cost;
-    private final byte @Nullable [] stored;
+    private final @Nullable JsonValue stored;
     private @Nullable JsonNode root;
+    private boolean isReplaced;
+
+    /** Whether the result of {@link #encode} has the pages that the key has. */
+    private boolean keepsPages;
 
     Document(Keyspace keys, byte[] key, Cost cost) throws RespException {
         this.keys = keys;
         this.key = key;
         this.cost = cost;
-        stored = keys.getJson(key);
+        stored = keys.openJson(key);
     }
 
     /** Opens the document of the first argument. */
@@ -51,16 +57,17 @@ public final class Document {
     /** Validates a text, and returns it as it is stored. */
     public static byte[] normalize(byte[] text, Keyspace keys) throws RespException {
         Cost cost = new Cost(keys);
-        return withinLimit(JsonWriter.text(JsonReader.parse(text, cost), cost), keys);
+        byte[] compact = JsonWriter.text(JsonReader.parse(text, cost), cost);
+        requireWithinLimit(compact.length, keys);
+        return compact;
     }
 
-    private static byte[] withinLimit(byte[] text, Keyspace keys) throws RespException {
-        if (text.length > keys.valueBytesMax()) {
-            throw new RespException("ERR the JSON document would have " + text.length
+    private static void requireWithinLimit(long length, Keyspace keys) throws RespException {
+        if (length > keys.valueBytesMax()) {
+            throw new RespException("ERR the JSON document would have " + length
                     + " bytes, but --max-value-bytes is " + keys.valueBytesMax()
                     + "; nothing was applied");
         }
-        return text;
     }
 
     Cost cost() {
@@ -88,21 +95,18 @@ public final class Document {
         }
     }
 
-    /** Returns the text as it was before the command. */
-    byte[] storedText() throws RespException {
-        requireExists();
-        return Objects.requireNonNull(stored);
-    }
-
     JsonNode root() throws RespException {
         if (root == null) {
-            root = JsonReader.parse(storedText(), cost);
+            requireExists();
+            JsonValue document = Objects.requireNonNull(stored);
+            root = new StoredNodes(document, cost).node(document.root());
         }
         return root;
     }
 
     void setRoot(JsonNode value) {
         root = value;
+        isReplaced = true;
     }
 
     List<JsonNode> select(JsonPath path) throws RespException {
@@ -192,15 +196,39 @@ public final class Document {
         return out -> out.integer(number);
     }
 
+    /** The command must not fail after this, because the key would then lack its pages. */
     void store() throws RespException {
-        keys.setJson(key, encode(), keys.expiryMs(key));
+        store(encode());
     }
 
-    /** Returns the text that {@link #store} would write. */
-    byte[] encode() throws RespException {
-        return withinLimit(
-                new JsonWriter(JsonWriter.Layout.COMPACT, JsonReader.DEPTH_MAX, cost).write(root()),
-                keys);
+    /** @param encoded the result of {@link #encode} */
+    void store(StoredValue encoded) {
+        if (keepsPages) {
+            keys.updateJson(key, encoded);
+        } else {
+            keys.setJson(key, encoded, keys.expiryMs(key));
+        }
+        keepsPages = true;
+    }
+
+    /** Writes the changes to the command's pages, and returns the new value of the key's row. The nodes cannot be used after that. */
+    StoredValue encode() throws RespException {
+        if (stored != null && stored.root().isReference() && root().trySaveInPlace(0)) {
+            requireWithinLimit(stored.length(), keys);
+            keepsPages = true;
+            return stored.encode();
+        }
+        byte[] text = JsonWriter.toStore(root(), 0, cost).bytes();
+        requireWithinLimit(text.length, keys);
+        // Pages take more space, and a full store must still accept a change that shrinks a
+        // document.
+        boolean staysFlat = !isReplaced
+                && stored != null
+                && !stored.root().isReference()
+                && text.length < stored.length();
+        return staysFlat
+                ? new StoredValue(ValueType.JSON, text, false)
+                : keys.encodeJson(key, text, !isReplaced);
     }
 
     void delete() {

@@ -6,6 +6,7 @@ import static io.ringkv.redis.command.Flag.DENYOOM;
 import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 
+import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
@@ -14,8 +15,6 @@ import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
-
-import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -128,43 +127,40 @@ public final class DocumentCommands {
      */
     private static void mset(Args args, Keyspace keys, RespWriter out) throws RespException {
         Cost cost = new Cost(keys);
-        Map<ByteBuffer, byte[]> texts = new LinkedHashMap<>();
-        List<byte[]> changedKeys = new ArrayList<>();
+        Map<ByteBuffer, Document> documents = new LinkedHashMap<>();
+        List<Document> changed = new ArrayList<>();
         for (int i = 1; i < args.count(); i += 3) {
-            ByteBuffer key = ByteBuffer.wrap(args.bytes(i));
-            Document document = new Document(keys, args.bytes(i), cost);
-            JsonPath path = document.path(args, i + 1);
-            if (setAfter(texts.get(key), document, path, document.value(args, i + 2))) {
-                texts.put(key, document.encode());
-                changedKeys.add(args.bytes(i));
+            Document original = new Document(keys, args.bytes(i), cost);
+            Document document =
+                    documents.computeIfAbsent(ByteBuffer.wrap(args.bytes(i)), any -> original);
+            if (setIn(
+                    document, original, original.path(args, i + 1), original.value(args, i + 2))) {
+                changed.add(document);
             }
         }
-        for (byte[] key : changedKeys) {
-            keys.setJson(
-                    key,
-                    Objects.requireNonNull(texts.get(ByteBuffer.wrap(key))),
-                    keys.expiryMs(key));
+        Map<Document, StoredValue> encoded = new LinkedHashMap<>();
+        for (Document document : new LinkedHashSet<>(changed)) {
+            encoded.put(document, document.encode());
         }
+        changed.forEach(document -> document.store(Objects.requireNonNull(encoded.get(document))));
         out.ok();
     }
 
     /**
      * Returns whether anything was set.
      *
-     * @param earlier the document with the command's earlier changes, if there are any
+     * @param original the document without the command's earlier changes
      */
-    private static boolean setAfter(
-            byte @Nullable [] earlier, Document document, JsonPath path, JsonNode value)
+    private static boolean setIn(
+            Document document, Document original, JsonPath path, JsonNode value)
             throws RespException {
         if (path.isRoot()) {
             document.setRoot(value);
             return true;
         }
-        Targets targets = Targets.of(document, path);
-        if (earlier != null) {
-            JsonNode changed = JsonReader.parse(earlier, document.cost());
-            targets = targets.inCopy(document.root(), changed, document.cost());
-            document.setRoot(changed);
+        Targets targets = Targets.of(original, path);
+        if (!document.equals(original)) {
+            targets = targets.inCopy(original.root(), document.root(), document.cost());
         }
         return targets.set(value, document.cost());
     }
@@ -242,18 +238,7 @@ public final class DocumentCommands {
     private static byte[] text(Document document, List<JsonPath> paths, JsonWriter.Layout layout)
             throws RespException {
         boolean isLegacy = paths.stream().allMatch(JsonPath::isLegacy);
-        byte[] found = paths.size() == 1 && layout.equals(JsonWriter.Layout.COMPACT)
-                ? StoredText.select(document.storedText(), paths.get(0), document.cost())
-                : null;
-        if (found != null) {
-            return isLegacy
-                    ? found
-                    : ByteBuffer.allocate(found.length + 2)
-                            .put((byte) '[')
-                            .put(found)
-                            .put((byte) ']')
-                            .array();
-        }
+
         Map<String, JsonNode> results = new LinkedHashMap<>();
         for (JsonPath path : paths) {
             results.put(
@@ -313,11 +298,12 @@ public final class DocumentCommands {
                     ? value.number().doubleValue() != 0
                     : !value.children().isEmpty()) {
                 cleared++;
-                if (value.isNumber()) {
-                    value.become(JsonNode.of(0L));
-                } else {
-                    value.children().clear();
-                }
+                value.become(
+                        switch (value.kind()) {
+                            case ARRAY -> JsonNode.of(new ArrayList<>());
+                            case OBJECT -> JsonNode.of(new LinkedHashMap<>());
+                            default -> JsonNode.of(0L);
+                        });
             }
         }
         if (cleared > 0) {

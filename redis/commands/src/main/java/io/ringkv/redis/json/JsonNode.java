@@ -1,13 +1,19 @@
 package io.ringkv.redis.json;
 
+import io.ringkv.redis.collection.Iterables;
+import io.ringkv.redis.collection.JsonText;
 import io.ringkv.redis.wire.RespException;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** A JSON value. Commands change the nodes that a path has selected in place, so a node need not know its parent. */
 final class JsonNode {
@@ -26,10 +32,19 @@ final class JsonNode {
         }
     }
 
+    record Element(int position, JsonNode value) {}
+
     private Kind kind;
 
-    /** What the accessor for this kind returns. One field keeps a node small. */
+    /** What the accessor for this kind returns, or {@link Stored}. One field keeps a node small. */
     private Object content;
+
+    /** A value that has not been decoded. */
+    private record Stored(byte[] bytes, int from, int to, StoredNodes source) {
+        JsonText text() {
+            return new JsonText(bytes, from, to);
+        }
+    }
 
     private record Elements(List<JsonNode> list) {}
 
@@ -65,6 +80,43 @@ final class JsonNode {
         return new JsonNode(Kind.OBJECT, new Members(members));
     }
 
+    static JsonNode stored(Kind kind, JsonText text, StoredNodes source) {
+        return new JsonNode(kind, new Stored(text.bytes(), text.from(), text.to(), source));
+    }
+
+    private Object content() {
+        if (content instanceof Stored stored) {
+            content = stored.source.decode(kind, stored.text()).content;
+        }
+        return content;
+    }
+
+    /** Passes on the stored text in pieces. Returns false if the value is new or has been decoded, and so may have changed. */
+    boolean tryReadStored(Consumer<JsonText> pieces) {
+        if (content instanceof Stored stored) {
+            stored.source.document().read(stored.text(), pieces);
+            return true;
+        }
+        return false;
+    }
+
+    /** Writes the changes of a value in pages. Returns false if the caller must store the value's whole text instead. */
+    boolean trySaveInPlace(int depth) throws RespException {
+        if (content instanceof Elements elements
+                && elements.list instanceof PagedArray array
+                && !array.isEmpty()) {
+            array.save(depth + 1);
+            return true;
+        }
+        if (content instanceof Members members
+                && members.map instanceof PagedObject object
+                && !object.isEmpty()) {
+            object.save(depth + 1);
+            return true;
+        }
+        return content instanceof Stored;
+    }
+
     Kind kind() {
         return kind;
     }
@@ -74,23 +126,23 @@ final class JsonNode {
     }
 
     boolean bool() {
-        return (Boolean) content;
+        return (Boolean) content();
     }
 
     Number number() {
-        return (Number) content;
+        return (Number) content();
     }
 
     String string() {
-        return (String) content;
+        return (String) content();
     }
 
     List<JsonNode> elements() {
-        return ((Elements) content).list;
+        return ((Elements) content()).list;
     }
 
     Map<String, JsonNode> members() {
-        return ((Members) content).map;
+        return ((Members) content()).map;
     }
 
     /** Returns the elements of an array, or the values of an object; otherwise nothing. */
@@ -98,6 +150,43 @@ final class JsonNode {
         return kind == Kind.ARRAY
                 ? elements()
                 : kind == Kind.OBJECT ? members().values() : List.of();
+    }
+
+    /** Returns the elements that have been read. No path can have selected any other. */
+    Iterable<Element> loadedElements() {
+        if (!(content instanceof Elements elements)) {
+            return List.of();
+        }
+        return elements.list instanceof PagedArray array
+                ? array.loaded()
+                : () -> IntStream.range(0, elements.list.size())
+                        .mapToObj(i -> new Element(i, elements.list.get(i)))
+                        .iterator();
+    }
+
+    /** Like {@link #loadedElements}, for an object. */
+    Map<String, JsonNode> loadedMembers() {
+        if (!(content instanceof Members members)) {
+            return Collections.emptyMap();
+        }
+        return members.map instanceof PagedObject object ? object.loaded() : members.map;
+    }
+
+    /** Gives the node children of its own, in case {@link #become} has shared them. Those in pages are never shared. */
+    void unshare(Cost cost) throws RespException {
+        if (content instanceof Elements elements && !(elements.list instanceof PagedArray)) {
+            cost.addBytes((long) JsonReader.NODE_BYTES * elements.list.size());
+            content = new Elements(new ArrayList<>(elements.list));
+            elements().replaceAll(JsonNode::shallowCopy);
+        } else if (content instanceof Members members && !(members.map instanceof PagedObject)) {
+            cost.addBytes((long) JsonReader.MEMBER_BYTES * members.map.size());
+            content = new Members(new LinkedHashMap<>(members.map));
+            members().replaceAll((name, member) -> member.shallowCopy());
+        }
+    }
+
+    private JsonNode shallowCopy() {
+        return new JsonNode(kind, content);
     }
 
     /** Takes the other node's value. Its children are then shared. */
@@ -108,11 +197,14 @@ final class JsonNode {
 
     /** Deletes these descendants, and returns their number without those inside them. */
     long delete(Set<JsonNode> targets, Cost cost) throws RespException {
+        if (content instanceof Stored) {
+            return 0;
+        }
         long count = children().size();
         if (kind == Kind.ARRAY) {
             elements().removeIf(targets::contains);
         } else if (kind == Kind.OBJECT) {
-            List<String> names = members().entrySet().stream()
+            List<String> names = loadedMembers().entrySet().stream()
                     .filter(member -> targets.contains(member.getValue()))
                     .map(Map.Entry::getKey)
                     .sorted(MemberOrder.OF_DELETION)
@@ -124,8 +216,10 @@ final class JsonNode {
             order.finish();
         }
         count -= children().size();
-        for (JsonNode child : children()) {
-            count += child.delete(targets, cost);
+        for (JsonNode child : kind == Kind.ARRAY
+                ? Iterables.map(loadedElements(), Element::value)
+                : loadedMembers().values()) {
+            count += targets.contains(child) ? 0 : child.delete(targets, cost);
         }
         return count;
     }
@@ -181,6 +275,6 @@ final class JsonNode {
                 }
             }
         }
-        return kind == Kind.ARRAY || kind == Kind.OBJECT || content.equals(other.content);
+        return kind == Kind.ARRAY || kind == Kind.OBJECT || content().equals(other.content());
     }
 }

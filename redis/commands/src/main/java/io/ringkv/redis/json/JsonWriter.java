@@ -4,11 +4,14 @@ import static io.ringkv.redis.command.Declaration.write;
 
 import com.fasterxml.jackson.core.io.NumberOutput;
 
+import io.ringkv.protocol.Limits;
+import io.ringkv.redis.collection.JsonText;
 import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
+import java.util.Arrays;
 import java.util.Iterator;
 
 /** Writes nodes as text, with the same digits and escapes as Redis. */
@@ -21,16 +24,15 @@ final class JsonWriter {
     private static final int PLAIN_DIGITS_MAX = 16;
     private static final int PLAIN_ZEROS_MAX = 5;
 
-    /** The builder may be half empty with two bytes for each character, and is copied twice. */
-    private static final int BYTES_PER_CHARACTER = 6;
-
-    private final StringBuilder text = new StringBuilder();
+    private byte[] text = new byte[64];
+    private int length;
+    private final boolean isCompact;
     private final Layout layout;
     private final int depthMax;
     private final Cost cost;
-    private int countedLength;
 
-    JsonWriter(Layout layout, int depthMax, Cost cost) {
+    private JsonWriter(Layout layout, int depthMax, Cost cost) {
+        this.isCompact = layout.equals(Layout.COMPACT);
         this.layout = layout;
         this.depthMax = depthMax;
         this.cost = cost;
@@ -42,29 +44,33 @@ final class JsonWriter {
     }
 
     static byte[] text(JsonNode value, Layout layout, Cost cost) throws RespException {
-        return new JsonWriter(layout, Integer.MAX_VALUE, cost).write(value);
+        return new JsonWriter(layout, Integer.MAX_VALUE, cost).textOf(value, 0);
     }
 
-    byte[] write(JsonNode value) throws RespException {
-        write(value, 0);
-        return text.toString().getBytes(StandardCharsets.UTF_8);
+    /** @param depth the number of arrays and objects around the value in its document */
+    static JsonText toStore(JsonNode value, int depth, Cost cost) throws RespException {
+        return new JsonText(
+                new JsonWriter(Layout.COMPACT, JsonReader.DEPTH_MAX, cost).textOf(value, depth));
+    }
+
+    private byte[] textOf(JsonNode value, int depth) throws RespException {
+        write(value, depth);
+        return length == text.length ? text : Arrays.copyOf(text, length);
     }
 
     private void write(JsonNode value, int depth) throws RespException {
+        cost.addSteps(1);
+        if (isCompact && value.tryReadStored(this::append)) {
+            return;
+        }
         switch (value.kind()) {
-            case NULL -> text.append("null");
-            case BOOLEAN -> text.append(value.bool());
-            case INTEGER -> text.append(value.number());
-            case NUMBER -> text.append(digits(value.number().doubleValue()));
+            case NULL -> append("null");
+            case BOOLEAN -> append(Boolean.toString(value.bool()));
+            case INTEGER -> append(value.number().toString());
+            case NUMBER -> append(digits(value.number().doubleValue()));
             case STRING -> quote(value.string());
             case ARRAY, OBJECT -> writeChildren(value, depth + 1);
         }
-        count();
-    }
-
-    private void count() throws RespException {
-        cost.addBytes((long) BYTES_PER_CHARACTER * (text.length() - countedLength));
-        countedLength = text.length();
     }
 
     private void writeChildren(JsonNode parent, int depth) throws RespException {
@@ -74,53 +80,68 @@ final class JsonWriter {
         Iterator<String> names = parent.kind() == JsonNode.Kind.OBJECT
                 ? parent.members().keySet().iterator()
                 : null;
-        text.append(names == null ? '[' : '{');
+        append(names == null ? '[' : '{');
         boolean isEmpty = true;
         for (JsonNode child : parent.children()) {
-            text.append(isEmpty ? "" : ",");
+            if (!isEmpty) {
+                append(',');
+            }
             isEmpty = false;
             newLine(depth);
             if (names != null) {
                 quote(names.next());
-                text.append(':').append(layout.space);
+                append(':');
+                append(layout.space);
             }
             write(child, depth);
         }
         if (!isEmpty) {
             newLine(depth - 1);
         }
-        text.append(names == null ? ']' : '}');
+        append(names == null ? ']' : '}');
     }
 
-    private void newLine(int depth) throws RespException {
-        text.append(layout.newline);
+    private void newLine(int depth) {
+        append(layout.newline);
         for (int i = 0; i < depth && !layout.indent.isEmpty(); i++) {
-            text.append(layout.indent);
-            count();
+            append(layout.indent);
         }
     }
 
     private void quote(String string) {
-        text.append('"');
-        int plainFrom = 0;
-        int at = 0;
-        while (at < string.length()) {
-            int character = string.codePointAt(at);
-            // UTF-8 cannot encode half of a surrogate pair.
-            boolean isHalf =
-                    character >= Character.MIN_SURROGATE && character <= Character.MAX_SURROGATE;
-            if (character < ' ' || character == '"' || character == '\\' || isHalf) {
-                int shortEscape = "\"\\\b\f\n\r\t".indexOf(character);
-                text.append(string, plainFrom, at).append('\\');
-                text.append(
-                        shortEscape < 0
-                                ? "u" + HexFormat.of().toHexDigits((char) character)
-                                : "\"\\bfnrt".charAt(shortEscape));
-                plainFrom = at + 1;
-            }
-            at += Character.charCount(character);
+        append('"');
+        append(JsonStrings.escape(string));
+        append('"');
+    }
+
+    private void append(char ascii) {
+        grow(1);
+        text[length++] = (byte) ascii;
+    }
+
+    private void append(String string) {
+        if (!string.isEmpty()) {
+            append(new JsonText(string.getBytes(StandardCharsets.UTF_8)));
         }
-        (plainFrom == 0 ? text.append(string) : text.append(string, plainFrom, at)).append('"');
+    }
+
+    private void append(JsonText piece) {
+        grow(piece.length());
+        System.arraycopy(piece.bytes(), piece.from(), text, length, piece.length());
+        length += piece.length();
+    }
+
+    private void grow(int bytes) {
+        if (bytes > text.length - length) {
+            // A long piece is often all of the text, or all but a closing bracket.
+            long capacity =
+                    Math.max(text.length * 3L / 2, (long) length + bytes + Math.min(length, 1));
+            if (capacity > Limits.STRING_BYTES_CEILING) {
+                throw new RespWriter.ReplyTooLargeException();
+            }
+            cost.addCopied(2 * (capacity - text.length));
+            text = Arrays.copyOf(text, (int) capacity);
+        }
     }
 
     /** Returns the shortest digits that identify the number, always with a point or an exponent. */

@@ -86,20 +86,21 @@ public final class MemberCommands {
                     results.add(JsonNode.ofNull());
                 }
             }
-            if (last != null) {
-                document.store();
-            } else if (path.isLegacy()) {
+            if (last == null && path.isLegacy()) {
                 throw Document.missingOrNot(JsonNode.Kind.NUMBER, path);
             }
             if (!out.isResp3()) {
                 out.bulk(JsonWriter.text(
                         last != null && path.isLegacy() ? last : JsonNode.of(results),
                         document.cost()));
-                return;
+            } else {
+                out.array(results.size());
+                for (JsonNode result : results) {
+                    DocumentCommands.writeNested(result, document.cost(), out);
+                }
             }
-            out.array(results.size());
-            for (JsonNode result : results) {
-                DocumentCommands.writeNested(result, document.cost(), out);
+            if (last != null) {
+                document.store();
             }
         };
     }

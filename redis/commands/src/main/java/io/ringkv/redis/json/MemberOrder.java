@@ -12,7 +12,7 @@ import java.util.Objects;
 
 /**
  * Adds and removes the members of one object in the order of Redis, where the last member takes the place of a removed one.
- * A linked map cannot do that, so the order is kept here until {@link #finish}.
+ * A linked map cannot do that, so the order is kept here until {@link #finish}. An object in pages keeps it itself.
  */
 final class MemberOrder {
     /** The order in which Redis deletes several members: names ascending, then those that look like indexes descending. */
@@ -58,6 +58,10 @@ final class MemberOrder {
     }
 
     void remove(String name) throws RespException {
+        if (members instanceof PagedObject) {
+            members.remove(name);
+            return;
+        }
         if (!members.containsKey(name)) {
             return;
         }

@@ -46,25 +46,38 @@ record Targets(List<JsonNode> nodes, @Nullable String newName) {
     Targets inCopy(JsonNode root, JsonNode copy, Cost cost) throws RespException {
         cost.addBytes((long) JsonReader.MEMBER_BYTES * nodes.size());
         List<JsonNode> found = new ArrayList<>();
-        findInCopy(new LinkedHashSet<>(nodes), root, copy, found);
+        findInCopy(new LinkedHashSet<>(nodes), root, copy, found, cost);
         return new Targets(found, newName);
     }
 
     private static void findInCopy(
-            Set<JsonNode> wanted, JsonNode node, JsonNode copy, List<JsonNode> found) {
+            Set<JsonNode> wanted, JsonNode node, JsonNode copy, List<JsonNode> found, Cost cost)
+            throws RespException {
+        Iterable<JsonNode.Element> elements = node.loadedElements();
+        Map<String, JsonNode> members = node.loadedMembers();
         if (wanted.contains(node)) {
             found.add(copy);
+        } else if (!elements.iterator().hasNext() && members.isEmpty()) {
+            return;
         }
-        if (node.kind() == JsonNode.Kind.ARRAY && copy.kind() == JsonNode.Kind.ARRAY) {
-            for (int i = 0; i < Math.min(node.elements().size(), copy.elements().size()); i++) {
-                findInCopy(wanted, node.elements().get(i), copy.elements().get(i), found);
+        copy.unshare(cost);
+        if (node.kind() != copy.kind()) {
+            return;
+        }
+        for (JsonNode.Element element : elements) {
+            if (element.position() < copy.elements().size()) {
+                findInCopy(
+                        wanted,
+                        element.value(),
+                        copy.elements().get(element.position()),
+                        found,
+                        cost);
             }
-        } else if (node.kind() == JsonNode.Kind.OBJECT && copy.kind() == JsonNode.Kind.OBJECT) {
-            for (Map.Entry<String, JsonNode> member : node.members().entrySet()) {
-                JsonNode counterpart = copy.members().get(member.getKey());
-                if (counterpart != null) {
-                    findInCopy(wanted, member.getValue(), counterpart, found);
-                }
+        }
+        for (Map.Entry<String, JsonNode> member : members.entrySet()) {
+            JsonNode counterpart = copy.members().get(member.getKey());
+            if (counterpart != null) {
+                findInCopy(wanted, member.getValue(), counterpart, found, cost);
             }
         }
     }

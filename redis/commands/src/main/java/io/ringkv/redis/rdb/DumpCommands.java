@@ -148,7 +148,10 @@ public final class DumpCommands {
         if (expiryMs != Keyspace.NO_EXPIRY && expiryMs <= keys.nowMs()) {
             keys.delete(key);
         } else if (value.isDocument) {
-            keys.setJson(key, Document.normalize(value.document, keys), expiryMs);
+            keys.setJson(
+                    key,
+                    keys.encodeJson(key, Document.normalize(value.document, keys), false),
+                    expiryMs);
             keys.addGenericEvent("restore", key);
         } else {
             KeyspaceValues.Replacement replacement =

@@ -4,6 +4,7 @@ import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.HashValue;
+import io.ringkv.redis.collection.JsonValue;
 import io.ringkv.redis.collection.ListValue;
 import io.ringkv.redis.collection.SortedSetValue;
 import io.ringkv.redis.collection.StreamEntry;
@@ -45,7 +46,11 @@ final class KeyspaceValues {
                         .forEach(each -> sink.scored(each.member(), each.score()));
             }
             case STREAM -> read(keys, keys.openStream(key), sink);
-            case JSON -> sink.element(Objects.requireNonNull(keys.getJson(key)));
+            case JSON -> {
+                JsonValue document = Objects.requireNonNull(keys.openJson(key));
+                keys.reserve(document.length());
+                sink.element(document.text());
+            }
             case BLOOM ->
                 throw new RespException(
                         "ERR Redis could not restore this Bloom filter; copy it with BF.SCANDUMP or COPY");
@@ -58,7 +63,7 @@ final class KeyspaceValues {
             sink.element(keys.read(string, 0, string.length()));
         } else {
             sink.longString(string.length());
-            string.extents(0, string.length()).forEach(sink::extent);
+            string.extents(0, string.length()).forEach(extent -> sink.extent(extent.copy()));
         }
     }
 

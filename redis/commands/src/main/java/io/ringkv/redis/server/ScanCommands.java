@@ -127,7 +127,9 @@ public final class ScanCommands {
     }
 
     private static void randomkey(Call call) throws RespException {
-        call.send(request(Verb.COUNT, Output.SAMPLE, call).toBuilder(), ReplyHandlers.VALUE);
+        // The server of a client's own session may be too old for the faster request.
+        Output output = call.client().isInServer() ? Output.RANDOM_KEY : Output.SAMPLE;
+        call.send(request(Verb.COUNT, output, call).toBuilder(), ReplyHandlers.VALUE);
     }
 
     /** With ASYNC and with SYNC, the keys are gone at the reply, and their space is freed later. */

@@ -38,7 +38,7 @@ final class DataCommands {
             return;
         }
         if (!inOneSlot && merge != null && !session.isPreparingExec()) {
-            sendSplit(args, merge, session);
+            sendSplit(args, session);
             return;
         }
         Request verb = merge == null && !session.isPreparingExec()
@@ -61,8 +61,7 @@ final class DataCommands {
                 });
     }
 
-    private static void sendSplit(Args args, Declaration.Merge merge, Session session)
-            throws RespException {
+    private static void sendSplit(Args args, Session session) throws RespException {
         ClientState client = session.client();
         boolean resp3 = client.resp3();
         LastCommits commits = client.lastCommits();
@@ -73,19 +72,20 @@ final class DataCommands {
                 && !client.clusterMode()
                 && client.tracking() == null
                 && !client.noTouch()
-                && !client.usesText();
-        if (mayBeWhole && PerPrimaryRequests.isWrite(args) && !client.isServerBusy()) {
-            session.send(PerPrimaryRequests.of(Request.call(args)), ReplyHandlers.OK);
+                && !client.usesText()
+                && PerPrimaryRequests.accepts(args);
+        if (mayBeWhole && args.writes() && !client.isServerBusy()) {
+            session.send(PerPrimaryRequests.of(Request.call(args)), ReplyHandlers.RAW);
             return;
         }
-        if (mayBeWhole && commits != null && !mayBeTorn && PerPrimaryRequests.isRead(args)) {
+        if (mayBeWhole && commits != null && !mayBeTorn) {
             session.send(SplitRead.perPrimary(
                     commits,
-                    () -> new SlotFanOut(args, merge, session, resp3),
+                    () -> new SlotFanOut(args, session, resp3),
                     inClientProtocol(args, resp3)));
             return;
         }
-        SlotFanOut fanOut = new SlotFanOut(args, merge, session, resp3);
+        SlotFanOut fanOut = new SlotFanOut(args, session, resp3);
         fanOut.requireWithinOperationLimits();
         if (args.writes() && fanOut.hasPartAbove(session.limits().operationBytesMax())) {
             // Its slot may refuse so much, after the other slots have applied their parts.
@@ -117,9 +117,9 @@ final class DataCommands {
     }
 
     /** Returns the request for the part of a command that is in one slot. */
-    static Request request(Command command, List<byte[]> words, boolean resp3) {
-        Request verb = asVerb(command, words);
-        return verb != null ? verb : inClientProtocol(new Args(command, words), resp3);
+    static Request request(Args part, boolean resp3) {
+        Request verb = asVerb(part.command(), part.words());
+        return verb != null ? verb : inClientProtocol(part, resp3);
     }
 
     /**

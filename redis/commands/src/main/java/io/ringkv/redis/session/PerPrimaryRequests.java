@@ -19,16 +19,10 @@ public final class PerPrimaryRequests {
 
     private PerPrimaryRequests() {}
 
-    public static boolean isRead(Args args) {
-        return args.name().equals("mget") && isSmall(args);
-    }
-
-    public static boolean isWrite(Args args) {
-        return args.name().equals("mset") && isSmall(args);
-    }
-
-    private static boolean isSmall(Args args) {
-        return args.keys().size() <= KEYS_MAX && args.size() <= BYTES_MAX;
+    public static boolean accepts(Args args) {
+        return args.command().merge() != null
+                && args.keys().size() <= KEYS_MAX
+                && args.size() <= BYTES_MAX;
     }
 
     static Request of(Request call) {

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * with an intent serves no read, so a transaction that was decided before the command began is seen whole. Each reply names
  * its slot's last transaction; unless all of those were known before, the command is repeated.
  *
- * <p>The first attempts of a small {@code MGET} leave the splitting and this check to the node, which sends one request per
+ * <p>The first attempts of a small command leave the splitting and this check to the node, which sends one request per
  * primary. The next ones send one request per slot, and the last is a cross-slot transaction, which cannot conflict.
  */
 final class SplitRead extends RetryQueue.Entry<SplitRead> {

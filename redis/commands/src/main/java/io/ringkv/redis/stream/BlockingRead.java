@@ -44,7 +44,7 @@ final class BlockingRead implements Blocking {
 
         /** Runs on the event loop, so it looks only at the first entries. Each is acknowledged or becomes idle soon. */
         private boolean hasIdleEntry(StreamValue stream, ConsumerGroup group, long nowMs) {
-            return StreamSupport.stream(group.allPending(null).entries().spliterator(), false)
+            return StreamSupport.stream(group.claimCandidates().spliterator(), false)
                     .limit(PENDING_CHECKED_MAX)
                     .anyMatch(pending -> pending.idleMs(nowMs) >= claimIdleMs
                             && stream.get(pending.id()) != null);

@@ -5,6 +5,8 @@ import static io.ringkv.redis.command.Declaration.write;
 import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;
@@ -67,6 +69,12 @@ public final class ReadCommands {
             return group != null && after != null;
         }
     }
+
+    /** Fewer pending entries are read faster than an index is kept. */
+    private static final int INDEXED_PENDING_MIN = 64;
+
+    /** A command indexes at most this many pending entries of a group, which bounds its memory. */
+    private static final int INDEXED_PER_COMMAND = 10_000;
 
     private final Args args;
     private long count = -1;
@@ -153,6 +161,9 @@ public final class ReadCommands {
     }
 
     private void run(Keyspace keys, RespWriter out) throws RespException {
+        if (claimIdleMs >= 0 && keys.format() >= Formats.DELIVERY_INDEX) {
+            extendDeliveryIndexes(keys);
+        }
         List<Source> sources = new ArrayList<>();
         for (int i = 0; i < args.keys().size(); i++) {
             sources.add(open(
@@ -179,6 +190,20 @@ public final class ReadCommands {
             out.array(ready.size());
         }
         ready.forEach(source -> reply(source, keys, out));
+    }
+
+    /** This precedes {@link #open}, because a stream may be named twice, and each source has its own copy of the group. */
+    private void extendDeliveryIndexes(Keyspace keys) throws RespException {
+        for (byte[] key : args.keys()) {
+            ConsumerGroup group = keys.type(key) == ValueType.STREAM
+                    ? keys.openStream(key).group(args.bytes(groupIndex))
+                    : null;
+            if (group != null
+                    && !group.hasDeliveryIndex()
+                    && group.allPending(null).size() >= INDEXED_PENDING_MIN) {
+                group.extendDeliveryIndex(INDEXED_PER_COMMAND);
+            }
+        }
     }
 
     private Source open(byte[] key, String id, Keyspace keys) throws RespException {
@@ -217,12 +242,17 @@ public final class ReadCommands {
         if (claimIdleMs < 0) {
             return List.of();
         }
+
         NavigableSet<ConsumerGroup.Pending> found =
                 new TreeSet<>(Comparator.comparingLong(ConsumerGroup.Pending::deliveredMs)
                         .thenComparing(ConsumerGroup.Pending::id));
-        for (ConsumerGroup.Pending pending : group.allPending(null).entries()) {
+        for (ConsumerGroup.Pending pending : group.claimCandidates()) {
             boolean isFull = found.size() == count;
-            if (pending.idleMs(keys.nowMs()) >= claimIdleMs
+            boolean isIdle = pending.idleMs(keys.nowMs()) >= claimIdleMs;
+            if (group.hasDeliveryIndex() && (isFull || !isIdle)) {
+                break;
+            }
+            if (isIdle
                     && (!isFull || pending.deliveredMs() < found.last().deliveredMs())
                     && stream.get(pending.id()) != null) {
                 if (isFull) {

@@ -1,7 +1,10 @@
 package io.ringkv.redis.tree;
 
+import io.ringkv.protocol.record.Row;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -12,35 +15,43 @@ public final class Head {
     private final PageBuffer pages;
     private final List<Tree> trees = new ArrayList<>(3);
 
-    /** @param stored empty for a new collection */
-    public Head(PageBuffer pages, byte[] stored) {
-        this.pages = pages;
-        for (byte[] root : roots(stored)) {
-            trees.add(new Tree(pages, new Page(root)));
+    private record Roots(List<Page> pages) {
+        static Roots of(Row row) {
+            List<Page> roots = new ArrayList<>(3);
+            byte[] stored = row.bytes();
+            for (int at = row.valueOffset(), end = at + row.valueBytes(); at < end; ) {
+                int start = Varints.skip(stored, at);
+                at = start + (int) Varints.get(stored, at);
+                roots.add(new Page(stored, start, at));
+            }
+            return new Roots(roots);
         }
     }
 
-    private static List<byte[]> roots(byte[] stored) {
-        List<byte[]> roots = new ArrayList<>(3);
-        int at = 0;
-        while (at < stored.length) {
-            int start = Varints.skip(stored, at);
-            at = start + (int) Varints.get(stored, at);
-            roots.add(Arrays.copyOfRange(stored, start, at));
+    /** @param stored null for a new collection */
+    public Head(PageBuffer pages, @Nullable Row stored) {
+        this.pages = pages;
+        if (stored != null) {
+            for (Page root : roots(stored)) {
+                trees.add(new Tree(pages, new Page(root)));
+            }
         }
-        return roots;
+    }
+
+    private static List<Page> roots(Row stored) {
+        return stored.decoded(Roots.class, Roots::of).pages;
     }
 
     /** Returns the pages that a stored head refers to. */
-    public static List<PageId> childrenOf(byte[] stored) {
+    public static List<PageId> childrenOf(Row stored) {
         List<PageId> children = new ArrayList<>();
-        roots(stored).forEach(root -> children.addAll(Page.childrenOf(root)));
+        roots(stored).forEach(root -> children.addAll(root.children()));
         return children;
     }
 
     /** Returns the number of entries in the first tree of a stored head. */
-    public static long sizeOf(byte[] stored) {
-        return new Page(roots(stored).get(0)).count();
+    public static long sizeOf(Row stored) {
+        return roots(stored).get(0).count();
     }
 
     /** Whether the head has this tree. It may be empty. */

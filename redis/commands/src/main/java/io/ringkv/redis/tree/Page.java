@@ -1,6 +1,7 @@
 package io.ringkv.redis.tree;
 
 import io.ringkv.protocol.record.Bytes;
+import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ public final class Page {
     static final byte[] EMPTY = {};
 
     private static final int SPARE_BYTES = 64;
+    private static final int SPARE_BYTES_MAX = 256;
     private static final int ENTRY_BYTES_EXPECTED = 12;
     private static final int ENTRIES_EXPECTED_MAX = 128;
 
@@ -29,6 +31,15 @@ public final class Page {
     @Nullable
     PageId id;
 
+    // For the PageBuffer and its table
+    @Nullable
+    Page next;
+
+    boolean isChanged;
+
+    private final int level;
+
+    /** The page may be a part of this array, such as the value of a row. */
     private byte[] bytes;
 
     /** Where each entry starts, and where the last one ends. */
@@ -36,48 +47,79 @@ public final class Page {
 
     private int size;
 
-    /** Whether the array belongs to someone else, and must be copied before the first change. */
+    /** In an inner page, the number of elements below each entry; null until they are needed after a change. */
+    private int @Nullable [] counts;
+
+    /** Whether the arrays belong to someone else, and must be copied before the first change. */
     private boolean isShared = true;
 
     Page(int level) {
         this(new byte[] {(byte) level});
     }
 
-    Page(byte[] content) {
+    public Page(byte[] content) {
+        this(content, 0, content.length);
+    }
+
+    Page(byte[] content, int from, int to) {
         bytes = content;
+        level = content[from];
         int[] starts =
-                new int[Math.min(ENTRIES_EXPECTED_MAX, content.length / ENTRY_BYTES_EXPECTED) + 2];
+                new int[Math.min(ENTRIES_EXPECTED_MAX, (to - from) / ENTRY_BYTES_EXPECTED) + 2];
         int count = 0;
-        int at = 1;
-        while (at < content.length) {
-            starts = count + 2 < starts.length ? starts : Arrays.copyOf(starts, 4 * starts.length);
+        int at = from + 1;
+        while (at < to) {
+            starts = count + 2 < starts.length
+                    ? starts
+                    : Arrays.copyOf(starts, starts.length * 3 / 2 + 1);
             starts[count++] = at;
             at = skip(content, skip(content, at));
         }
         starts[count] = at;
         offsets = starts;
         size = count;
+        counts = isLeaf() ? null : counts();
+    }
+
+    /** Makes a copy that shares its arrays until it is changed. The original must not change any more. */
+    Page(Page original) {
+        level = original.level;
+        bytes = original.bytes;
+        offsets = original.offsets;
+        size = original.size;
+        counts = original.counts;
+    }
+
+    /** Returns null unless the row holds a page. Each row is decoded only once. */
+    public static @Nullable Page of(@Nullable Row row) {
+        return row == null || !row.isPage()
+                ? null
+                : new Page(row.decoded(Page.class, Page::decode));
+    }
+
+    private static Page decode(Row row) {
+        return new Page(row.bytes(), row.valueOffset(), row.valueOffset() + row.valueBytes());
     }
 
     /** Returns the pages that a stored page refers to; none for a leaf. */
     public static List<PageId> childrenOf(byte[] content) {
-        if (content[0] == 0) {
-            return List.of();
-        }
-        Page page = new Page(content);
-        List<PageId> children = new ArrayList<>(page.size);
-        for (int i = 0; i < page.size; i++) {
-            children.add(page.childId(i));
+        return content[0] == 0 ? List.of() : new Page(content).children();
+    }
+
+    List<PageId> children() {
+        List<PageId> children = new ArrayList<>();
+        for (int i = 0; i < size && !isLeaf(); i++) {
+            children.add(childId(i));
         }
         return children;
     }
 
     int level() {
-        return bytes[0];
+        return level;
     }
 
     boolean isLeaf() {
-        return bytes[0] == 0;
+        return level == 0;
     }
 
     /** Returns the number of entries. */
@@ -87,7 +129,11 @@ public final class Page {
 
     /** Returns the number of stored bytes. */
     int length() {
-        return offsets[size];
+        return lengthBefore(size);
+    }
+
+    private int start() {
+        return offsets[0] - 1;
     }
 
     /** Returns the number of elements in the subtree. */
@@ -99,15 +145,26 @@ public final class Page {
         if (isLeaf()) {
             return index;
         }
+        int[] below = counts();
         long count = 0;
         for (int i = 0; i < index; i++) {
-            count += childCount(i);
+            count += Integer.toUnsignedLong(below[i]);
         }
         return count;
     }
 
     long childCount(int index) {
-        return Integer.toUnsignedLong(Bytes.getInt(bytes, valueAt(index)));
+        return Integer.toUnsignedLong(counts()[index]);
+    }
+
+    private int[] counts() {
+        if (counts == null) {
+            counts = new int[size];
+            for (int i = 0; i < size; i++) {
+                counts[i] = Bytes.getInt(bytes, valueAt(i));
+            }
+        }
+        return counts;
     }
 
     PageId childId(int index) {
@@ -116,26 +173,45 @@ public final class Page {
 
     byte[] key(int index) {
         int from = Varints.skip(bytes, offsets[index]);
-        return slice(from, skip(offsets[index]));
+        return slice(bytes, from, skip(offsets[index]));
     }
 
     byte[] value(int index) {
-        return slice(valueAt(index), offsets[index + 1]);
+        return slice(bytes, valueAt(index), offsets[index + 1]);
     }
 
     boolean hasValue(int index, byte[] value) {
         return Arrays.equals(bytes, valueAt(index), offsets[index + 1], value, 0, value.length);
     }
 
-    Entry entry(int index) {
-        return new Entry(key(index), value(index));
+    <T> T read(int index, EntryReader<T> reader) {
+        int keyTo = skip(offsets[index]);
+        return reader.read(
+                bytes,
+                Varints.skip(bytes, offsets[index]),
+                keyTo,
+                Varints.skip(bytes, keyTo),
+                offsets[index + 1]);
     }
 
-    int compareKey(int index, byte[] key) {
+    int entryBytes(int index) {
+        return offsets[index + 1] - offsets[index];
+    }
+
+    boolean hasKey(int index, byte[] key) {
         int at = offsets[index];
+        return Arrays.equals(bytes, Varints.skip(bytes, at), skip(at), key, 0, key.length);
+    }
+
+    /** @param prefix the first eight bytes of the key */
+    private int compareKey(int index, byte[] key, long prefix) {
+        int at = offsets[index];
+        int common = Math.min(bytes[at], key.length);
         // Keys start with a hash or a score, so their first bytes nearly always decide.
-        if (bytes[at] >= Long.BYTES && key.length >= Long.BYTES) {
-            int order = Long.compareUnsigned(Bytes.getLong(bytes, at + 1), Bytes.getLong(key, 0));
+        if (common > 0 && at + Long.BYTES < bytes.length) {
+            int unusedBits = Byte.SIZE * Math.max(0, Long.BYTES - common);
+            int order = Long.compareUnsigned(
+                    Bytes.getLong(bytes, at + 1) >>> unusedBits, prefix >>> unusedBits);
             if (order != 0) {
                 return order;
             }
@@ -165,9 +241,11 @@ public final class Page {
         boolean isLeaf = isLeaf();
         int low = isLeaf ? 0 : 1;
         int high = size;
+        long prefix =
+                Bytes.getLong(key.length < Long.BYTES ? Arrays.copyOf(key, Long.BYTES) : key, 0);
         while (low < high) {
             int middle = (low + high) >>> 1;
-            int order = compareKey(middle, key);
+            int order = compareKey(middle, key, prefix);
             if (order < 0 || order == 0 && !isLeaf) {
                 low = middle + 1;
             } else {
@@ -194,25 +272,27 @@ public final class Page {
         int at = valueAt(index);
         boolean isSameChild =
                 at < offsets[index + 1] && child.equals(PageId.decode(bytes, at + Integer.BYTES));
-        if (isSameChild && childCount(index) == count) {
+        if (isSameChild && Bytes.getInt(bytes, at) == (int) count) {
             return false;
         }
         if (!isSameChild) {
             byte[] value = new byte[Integer.BYTES + child.length()];
             child.encode(value, Integer.BYTES);
             setValue(index, value);
-        } else if (isShared) {
-            bytes = bytes.clone();
-            isShared = false;
         }
+        prepareChange(0);
         Bytes.putInt(bytes, valueAt(index), (int) count);
+        if (counts != null) {
+            counts[index] = (int) count;
+        }
         return true;
     }
 
     /** Returns the entry nearest to the middle of the bytes, leaving at least this many entries on each side. */
     int middle(int entriesMin) {
         int index = entriesMin;
-        while (index < size - entriesMin && offsets[index] + offsets[index + 1] < length()) {
+        while (index < size - entriesMin
+                && lengthBefore(index) + lengthBefore(index + 1) < length()) {
             index++;
         }
         return index;
@@ -220,13 +300,14 @@ public final class Page {
 
     /** Returns the number of bytes of the entries before this one. */
     int lengthBefore(int index) {
-        return offsets[index];
+        return offsets[index] - start();
     }
 
     /** Returns the shortest key that separates this entry from the previous one. */
     byte[] separatorBefore(int index) {
         byte[] key = key(index);
-        return isLeaf() ? Arrays.copyOf(key, Arrays.mismatch(key(index - 1), key) + 1) : key;
+        int common = isLeaf() ? Arrays.mismatch(key(index - 1), key) : -1;
+        return common < 0 ? key : Arrays.copyOf(key, common + 1);
     }
 
     /** Moves the entries from this one on to a new page. */
@@ -248,20 +329,21 @@ public final class Page {
         }
         int index = size;
         int start = other.offsets[first];
-        int at = resize(index, index, other.size - first, other.length() - start);
-        System.arraycopy(other.bytes, start, bytes, at, other.length() - start);
+        int length = other.offsets[other.size] - start;
+        int at = resize(index, index, other.size - first, length);
+        System.arraycopy(other.bytes, start, bytes, at, length);
         for (int i = first; i < other.size; i++) {
             offsets[index++] = other.offsets[i] - start + at;
         }
     }
 
     byte[] encode() {
-        return Arrays.copyOf(bytes, length());
+        return Arrays.copyOfRange(bytes, start(), offsets[size]);
     }
 
     /** Returns the position after the page. */
     int encode(byte[] to, int at) {
-        System.arraycopy(bytes, 0, to, at, length());
+        System.arraycopy(bytes, start(), to, at, length());
         return at + length();
     }
 
@@ -282,16 +364,11 @@ public final class Page {
 
     /** Replaces entries by a gap for new ones, and returns where the gap starts. */
     private int resize(int from, int to, int entries, int gapBytes) {
+        int shift = offsets[from] + gapBytes - offsets[to];
+        prepareChange(shift);
+        counts = null;
         int start = offsets[from];
-        int end = offsets[to];
-        int shift = start + gapBytes - end;
-        byte[] old = bytes;
-        if (isShared || length() + shift > bytes.length) {
-            bytes = new byte[length() + shift + SPARE_BYTES];
-            System.arraycopy(old, 0, bytes, 0, start);
-            isShared = false;
-        }
-        System.arraycopy(old, end, bytes, start + gapBytes, length() - end);
+        System.arraycopy(bytes, offsets[to], bytes, start + gapBytes, length() - offsets[to]);
         int newSize = size - (to - from) + entries;
         growOffsets(newSize);
         System.arraycopy(offsets, to, offsets, from + entries, size - to + 1);
@@ -301,6 +378,23 @@ public final class Page {
         }
         offsets[from] = start;
         return start;
+    }
+
+    /** Gives the page arrays of its own, in which it starts at 0 and can grow by this much. */
+    private void prepareChange(int growth) {
+        int start = start();
+        if (isShared || length() + growth > bytes.length) {
+            int spare = Math.max(SPARE_BYTES, isShared ? 0 : Math.min(length(), SPARE_BYTES_MAX));
+            bytes = Arrays.copyOfRange(bytes, start, offsets[size] + Math.max(0, growth) + spare);
+        }
+        if (isShared) {
+            offsets = Arrays.copyOf(offsets, size + 2);
+            for (int i = 0; i <= size; i++) {
+                offsets[i] -= start;
+            }
+            counts = counts == null ? null : counts.clone();
+            isShared = false;
+        }
     }
 
     private void growOffsets(int entries) {
@@ -323,7 +417,7 @@ public final class Page {
         return first >= 0 ? at + 1 + first : Varints.skip(bytes, at) + (int) Varints.get(bytes, at);
     }
 
-    private byte[] slice(int from, int to) {
+    static byte[] slice(byte[] bytes, int from, int to) {
         return from == to ? EMPTY : Arrays.copyOfRange(bytes, from, to);
     }
 }

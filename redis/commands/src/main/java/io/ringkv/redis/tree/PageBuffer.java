@@ -2,11 +2,11 @@ package io.ringkv.redis.tree;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
 
 /**
  * The pages that one command, or one group of commands, has read and changed. No change reaches the store before
@@ -21,8 +21,11 @@ public final class PageBuffer {
 
     private final PageReader reader;
     private final @Nullable PageBuffer owner;
-    private final Map<PageId, Page> cached = new LinkedHashMap<>();
-    private final Map<PageId, Page> changed = new LinkedHashMap<>();
+    private PageTable table = new PageTable();
+
+    /** Includes those that were freed afterwards. */
+    private final Queue<Page> changed = new ArrayDeque<>(2);
+
     private final List<PageId> freed = new ArrayList<>(0);
     private final List<PageId> freedSubtrees = new ArrayList<>(0);
     private long cachedBytes;
@@ -69,8 +72,11 @@ public final class PageBuffer {
 
     @Nullable
     Page loaded(PageId id) {
-        Page page = changed.get(id);
-        return page == null ? cached.get(id) : page;
+        return table.get(id);
+    }
+
+    boolean readsAhead() {
+        return reader.readsAhead();
     }
 
     Page load(PageId id) {
@@ -78,38 +84,38 @@ public final class PageBuffer {
         if (page != null) {
             return page;
         }
-        byte[] content = reader.read(id);
-        if (content == null) {
+        page = reader.read(id);
+        if (page == null) {
             throw new DamagedCollectionException();
         }
-        return cache(id, content);
+        return cache(id, page);
     }
 
     /** Loads pages that will be needed in this order. None of them may be loaded yet. */
     void loadAhead(List<PageId> ids) {
-        List<byte[]> contents = reader.readAhead(ids);
+        List<Page> contents = reader.readAhead(ids);
         for (int i = 0; i < contents.size(); i++) {
             cache(ids.get(i), contents.get(i));
         }
     }
 
-    private Page cache(PageId id, byte[] content) {
-        spend(STEPS_PER_READ + content.length / BYTES_PER_STEP);
+    private Page cache(PageId id, Page page) {
+        spend(STEPS_PER_READ + page.length() / BYTES_PER_STEP);
         if (cachedBytes > CACHED_BYTES_MAX) {
-            cached.clear();
+            table.retain(each -> each.isChanged);
             cachedBytes = 0;
         }
-        Page page = new Page(content);
+
         page.id = id;
-        cached.put(id, page);
-        cachedBytes += PAGE_OVERHEAD_BYTES + content.length;
+        table.add(page);
+        cachedBytes += PAGE_OVERHEAD_BYTES + page.length();
         return page;
     }
 
     /** Marks a page as changed, and returns the id under which it will be written. */
     PageId markChanged(Page page) {
         PageId id = page.id;
-        if (id != null && changed.containsKey(id)) {
+        if (id != null && page.isChanged) {
             return id;
         }
         spend(STEPS_PER_WRITE + page.length() / BYTES_PER_STEP);
@@ -119,7 +125,11 @@ public final class PageBuffer {
             id = store().allocate();
             page.id = id;
         }
-        changed.put(id, page);
+        // The table may have dropped this page since it was read, and have another copy by now.
+        table.remove(id);
+        table.add(page);
+        page.isChanged = true;
+        changed.add(page);
         return id;
     }
 
@@ -127,8 +137,8 @@ public final class PageBuffer {
     void free(Page page) {
         PageId id = page.id;
         if (id != null) {
-            changed.remove(id);
-            cached.remove(id);
+            table.remove(id);
+            page.isChanged = false;
             freed.add(id);
             page.id = null;
         }
@@ -140,12 +150,15 @@ public final class PageBuffer {
 
     /** Writes all changes to the store. */
     public void flush() {
-        cached.clear();
-        for (Iterator<Map.Entry<PageId, Page>> all = changed.entrySet().iterator();
-                all.hasNext(); ) {
-            Map.Entry<PageId, Page> next = all.next();
-            store().write(next.getKey(), next.getValue().encode());
-            all.remove();
+        if (changed.isEmpty() && freed.isEmpty() && freedSubtrees.isEmpty()) {
+            return;
+        }
+        table = new PageTable();
+        for (Page page = changed.poll(); page != null; page = changed.poll()) {
+            if (page.isChanged) {
+                page.isChanged = false;
+                store().write(Objects.requireNonNull(page.id), page.encode());
+            }
         }
         freed.forEach(store()::free);
         freedSubtrees.forEach(store()::freeSubtree);

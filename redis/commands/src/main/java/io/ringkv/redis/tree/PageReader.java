@@ -7,14 +7,20 @@ import java.util.List;
 /** Reads the pages of one slot. */
 @FunctionalInterface
 public interface PageReader {
-    /** Returns the content of the page; null if there is no such page. */
-    byte @Nullable [] read(PageId id);
+    /** Returns a copy of the page, which the caller may change; null if there is no such page. */
+    @Nullable
+    Page read(PageId id);
+
+    /** Whether {@link #readAhead} is cheaper than single reads. */
+    default boolean readsAhead() {
+        return false;
+    }
 
     /**
      * Reads the first of these pages, and as many of the following ones as is cheap. Stops before a missing page.
      */
-    default List<byte[]> readAhead(List<PageId> ids) {
-        byte[] first = read(ids.get(0));
+    default List<Page> readAhead(List<PageId> ids) {
+        Page first = read(ids.get(0));
         return first == null ? List.of() : List.of(first);
     }
 

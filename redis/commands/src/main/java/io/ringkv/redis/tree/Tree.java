@@ -2,18 +2,21 @@ package io.ringkv.redis.tree;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
  * A B+tree whose inner pages count the elements below them, so that access by key and by rank both take O(log n). The
- * root is stored in the collection's head; a small tree has no other page. A tree is either ordered by unique keys, or
+ * root is stored in the collection's head; a small tree has no other page. A tree is either ordered by key, or
  * is used by rank alone.
  */
 public final class Tree {
     private static final int BYTES_PER_STEP = 512;
     private static final int STEPS_PER_LEVEL = 2;
     private static final int SAMPLES_MAX = 5;
+    private static final int ENTRY_BYTES = 8;
 
     private final PageBuffer pages;
     private Page root;
@@ -71,6 +74,11 @@ public final class Tree {
         return path.isAt(key) ? value(path) : null;
     }
 
+    public <T> @Nullable T get(byte[] key, EntryReader<T> reader) {
+        TreePath path = find(key);
+        return path.isAt(key) ? read(path.leaf(), path.index(), reader) : null;
+    }
+
     private TreePath find(byte[] key) {
         // A long key is copied, hashed, and compared several times.
         pages.spend(4L * key.length / BYTES_PER_STEP);
@@ -98,30 +106,39 @@ public final class Tree {
     }
 
     public Entry at(long rank) {
-        TreePath path = TreePath.toRank(pages, root, rank, 0);
-        return entry(path.leaf(), path.index());
+        return at(rank, EntryReader.COPY);
     }
 
-    private Entry entry(Page leaf, int index) {
-        Entry entry = leaf.entry(index);
-        pages.spend(1 + (entry.key().length + entry.value().length) / BYTES_PER_STEP);
-        return entry;
+    public <T> T at(long rank, EntryReader<T> reader) {
+        TreePath path = TreePath.toRank(pages, root, rank, 0);
+        return read(path.leaf(), path.index(), reader);
+    }
+
+    private <T> T read(Page leaf, int index, EntryReader<T> reader) {
+        pages.spend(1 + leaf.entryBytes(index) / BYTES_PER_STEP);
+        return leaf.read(index, reader);
     }
 
     /** Returns the elements with ranks from {@code from} to before {@code to}. The tree must not change meanwhile. */
     public Iterable<Entry> range(long from, long to, boolean backwards) {
-        return () ->
-                new Cursor(backwards ? to - 1 : from, Math.max(0, to - from), backwards ? -1 : 1);
+        return range(from, to, backwards, EntryReader.COPY);
     }
 
-    private final class Cursor implements Iterator<Entry> {
+    public <T> Iterable<T> range(long from, long to, boolean backwards, EntryReader<T> reader) {
+        return () -> new Cursor<>(
+                reader, backwards ? to - 1 : from, Math.max(0, to - from), backwards ? -1 : 1);
+    }
+
+    private final class Cursor<T> implements Iterator<T> {
+        private final EntryReader<T> reader;
         private final int step;
         private long rank;
         private long remaining;
         private @Nullable Page leaf;
         private int index;
 
-        Cursor(long rank, long remaining, int step) {
+        Cursor(EntryReader<T> reader, long rank, long remaining, int step) {
+            this.reader = reader;
             this.rank = rank;
             this.remaining = remaining;
             this.step = step;
@@ -133,7 +150,7 @@ public final class Tree {
         }
 
         @Override
-        public Entry next() {
+        public T next() {
             if (remaining <= 0) {
                 throw new NoSuchElementException();
             }
@@ -144,7 +161,7 @@ public final class Tree {
                 leaf = page;
                 index = path.index();
             }
-            Entry entry = entry(page, index);
+            T entry = read(page, index, reader);
             index += step;
             rank += step;
             remaining--;
@@ -182,12 +199,52 @@ public final class Tree {
         insert(TreePath.toRank(pages, root, rank, 0), key, value);
     }
 
+    /**
+     * Inserts entries a leaf at a time. Either their keys ascend from the end of the tree on, or they all have one key that
+     * belongs at this rank. Such duplicates keep their order, and are found by rank.
+     */
+    public void insertAll(long rank, List<Entry> entries) {
+        for (int done = 0; done < entries.size(); ) {
+            TreePath path = placeOf(rank + done, entries.get(done).key());
+            int index = path.index();
+            int length = path.leaf().length();
+            do {
+                Entry entry = entries.get(done++);
+                path.leaf().insert(index++, entry.key(), entry.value());
+                size++;
+            } while (done < entries.size() && path.leaf().length() <= pages.pageBytes());
+            pages.reserve(
+                    path.leaf().length() - length + (long) ENTRY_BYTES * (index - path.index()));
+            path.indexes[0] = index - 1;
+            rebalance(path, 0, path.edge(), false);
+        }
+    }
+
+    /** Sorts entries with distinct keys, and fills an empty tree with them. */
+    public void load(List<Entry> entries) {
+        pages.spend((long) STEPS_PER_LEVEL * entries.size());
+        entries.sort((a, b) -> Arrays.compareUnsigned(a.key(), b.key()));
+        insertAll(0, entries);
+    }
+
+    /** Between two leaves, a duplicate must join one that has its key, or it could be on the wrong side of their separator. */
+    private TreePath placeOf(long rank, byte[] key) {
+        for (long neighbour = Math.max(0, rank - 1); neighbour <= rank; neighbour++) {
+            TreePath path = TreePath.toRank(pages, root, neighbour, 0);
+            if (path.isAt(key)) {
+                path.indexes[0] += (int) (rank - neighbour);
+                return path;
+            }
+        }
+        return find(key);
+    }
+
     public void setValueAt(long rank, byte[] value) {
         setValue(TreePath.toRank(pages, root, rank, 0), value);
     }
 
     private void insert(TreePath path, byte[] key, byte[] value) {
-        pages.reserve(key.length + value.length + 8L);
+        pages.reserve((long) ENTRY_BYTES + key.length + value.length);
         path.leaf().insert(path.index(), key, value);
         size++;
         rebalance(path, 0, path.edge(), false);

@@ -45,7 +45,7 @@ final class TreePath {
                 rest -= page.childCount(index++);
             }
             path.indexes[level] = index;
-            if (level == 1 && Math.abs(ahead) > page.childCount(index)) {
+            if (level == 1 && Math.abs(ahead) > page.childCount(index) && buffer.readsAhead()) {
                 loadAhead(buffer, page, index, ahead);
             }
             path.pages[level - 1] = buffer.load(page.childId(index));
@@ -79,7 +79,7 @@ final class TreePath {
     }
 
     boolean isAt(byte[] key) {
-        return index() < leaf().size() && leaf().compareKey(index(), key) == 0;
+        return index() < leaf().size() && leaf().hasKey(index(), key);
     }
 
     long rank() {

@@ -36,6 +36,9 @@ public final class Varints {
 
     /** Returns the position after the number that starts here. */
     public static int skip(byte[] from, int at) {
+        if (from[at] >= 0) {
+            return at + 1;
+        }
         int next = at;
         while (from[next] < 0) {
             next++;

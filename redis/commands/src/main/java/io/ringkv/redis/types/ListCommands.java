@@ -20,8 +20,8 @@ import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
@@ -120,7 +120,7 @@ public final class ListCommands {
         ListValue list = keys.openList(args.bytes(1));
         IndexRange range = IndexRange.of(start, stop, list.size());
         out.array(range.size());
-        list.range(range.from(), range.to(), false).forEach(out::bulk);
+        list.rangeInPlace(range.from(), range.to(), false).forEach(out::bulk);
     }
 
     private static void ltrim(Args args, Keyspace keys, RespWriter out) throws RespException {
@@ -205,8 +205,9 @@ public final class ListCommands {
             List<Long> indexes = new ArrayList<>();
             long index = backwards ? list.size() - 1 : 0;
             long matches = 0;
-            for (byte[] element : list.range(range.from(), range.to(), backwards)) {
-                if (Arrays.equals(element, wanted) && ++matches >= Math.abs(rank)) {
+            ByteBuffer expected = ByteBuffer.wrap(wanted);
+            for (ByteBuffer element : list.rangeInPlace(range.from(), range.to(), backwards)) {
+                if (element.equals(expected) && ++matches >= Math.abs(rank)) {
                     keys.reserve(BYTES_PER_INDEX);
                     indexes.add(index);
                     if (indexes.size() == count) {

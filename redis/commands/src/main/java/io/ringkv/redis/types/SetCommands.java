@@ -20,7 +20,6 @@ import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.command.Handler;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.tree.Entry;
-import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -31,7 +30,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.BiConsumer;
 
 /** The commands on sets. */
 public final class SetCommands {
@@ -95,13 +94,15 @@ public final class SetCommands {
                     .key(1, READ)
                     .summary("Iterates over the members."),
             combine("SINTER", SetCommands::intersect).summary("Returns the intersection of sets."),
-            combine("SUNION", SetCommands::unite).summary("Returns the union of sets."),
+            read("SUNION key...", -2, SetCommands::sunion)
+                    .keys(1, READ)
+                    .summary("Returns the union of sets."),
             combine("SDIFF", SetCommands::subtract)
                     .summary("Returns the members that only the first set has."),
-            store("SINTERSTORE", SetCommands::intersect)
+            store("SINTERSTORE", copy(SetCommands::intersect))
                     .summary("Stores the intersection of sets."),
             store("SUNIONSTORE", SetCommands::unite).summary("Stores the union of sets."),
-            store("SDIFFSTORE", SetCommands::subtract)
+            store("SDIFFSTORE", copy(SetCommands::subtract))
                     .summary("Stores the members that only the first set has."),
             read("SINTERCARD numkeys key... [LIMIT limit]", -3, SetCommands::sintercard)
                     .countedKeys(1, READ)
@@ -110,9 +111,11 @@ public final class SetCommands {
 
     private static final int INTSET_SIZE_MAX = 512;
 
-    /** Passes on the members of a result, some perhaps twice, until the receiver returns false. */
-    private interface SetOperation {
-        void apply(List<HashValue> sets, Predicate<byte[]> receiver);
+    private static final int MEMBER_BYTES = 24;
+
+    /** Returns distinct members. */
+    private interface Selection {
+        Iterable<Entry> of(List<HashValue> sets);
     }
 
     private SetCommands() {}
@@ -125,17 +128,24 @@ public final class SetCommands {
 
     /** Whether Redis would store the set as a sorted array of integers. */
     static boolean isIntset(HashValue set) {
-        boolean isIntset = set.size() <= INTSET_SIZE_MAX;
-        for (Iterator<Entry> all = set.entries().iterator(); isIntset && all.hasNext(); ) {
-            isIntset = WholeNumber.isNumber(all.next().key());
+        return isIntset(Iterables.map(set.entries(), Entry::key), set.size());
+    }
+
+    private static boolean isIntset(Iterable<byte[]> members, long size) {
+        boolean isIntset = size <= INTSET_SIZE_MAX;
+        for (Iterator<byte[]> all = members.iterator(); isIntset && all.hasNext(); ) {
+            isIntset = WholeNumber.isNumber(all.next());
         }
         return isIntset;
     }
 
-    /** Redis returns a small set of integers in their order, and programs have come to rely on that. */
     static Iterable<byte[]> members(HashValue set) {
-        Iterable<byte[]> members = Iterables.map(set.entries(), Entry::key);
-        if (!isIntset(set)) {
+        return inRedisOrder(Iterables.map(set.entries(), Entry::key), set.size());
+    }
+
+    /** Redis returns a small set of integers in their order, and programs have come to rely on that. */
+    private static Iterable<byte[]> inRedisOrder(Iterable<byte[]> members, long size) {
+        if (!isIntset(members, size)) {
             return members;
         }
         List<byte[]> sorted = new ArrayList<>();
@@ -225,17 +235,25 @@ public final class SetCommands {
         }
     }
 
-    private static Declaration combine(String name, SetOperation operation) {
-        Handler.Data function = (args, keys, out) ->
-                writeMembers(fill(keys.temporary(), operation, open(args.keys(), keys)), out);
+    private static Declaration combine(String name, Selection selection) {
+        Handler.Data function = (args, keys, out) -> {
+            List<byte[]> members = new ArrayList<>();
+            for (Entry entry : selection.of(open(args.keys(), keys))) {
+                keys.reserve(MEMBER_BYTES + (long) entry.key().length);
+                members.add(entry.key());
+            }
+            out.set(members.size());
+            inRedisOrder(members, members.size()).forEach(out::bulk);
+        };
         return read(name + " key...", -2, function).keys(1, READ);
     }
 
-    private static Declaration store(String name, SetOperation operation) {
+    private static Declaration store(String name, BiConsumer<List<HashValue>, HashValue> fill) {
         Handler.Data function = (args, keys, out) -> {
             List<HashValue> sets = open(args.from(2), keys);
-            out.integer(fill(keys.replace(args.bytes(1), ValueType.SET), operation, sets)
-                    .size());
+            HashValue result = new HashValue(keys.replace(args.bytes(1), ValueType.SET));
+            fill.accept(sets, result);
+            out.integer(result.size());
         };
         return write(name + " destination key...", -3, function)
                 .key(1, WRITE)
@@ -243,13 +261,14 @@ public final class SetCommands {
                 .flags(DENYOOM);
     }
 
-    private static HashValue fill(Head head, SetOperation operation, List<HashValue> sets) {
-        HashValue result = new HashValue(head);
-        operation.apply(sets, member -> {
-            result.put(member, Entry.empty());
-            return true;
-        });
-        return result;
+    private static BiConsumer<List<HashValue>, HashValue> copy(Selection selection) {
+        return (sets, result) -> selection.of(sets).forEach(entry -> result.addNew(entry.key()));
+    }
+
+    private static void sunion(Args args, Keyspace keys, RespWriter out) throws RespException {
+        HashValue result = new HashValue(keys.temporary());
+        unite(open(args.keys(), keys), result);
+        writeMembers(result, out);
     }
 
     private static List<HashValue> open(List<byte[]> names, Keyspace keys) throws RespException {
@@ -260,31 +279,31 @@ public final class SetCommands {
         return sets;
     }
 
-    private static void intersect(List<HashValue> sets, Predicate<byte[]> receiver) {
+    private static Iterable<Entry> intersect(List<HashValue> sets) {
         sets.sort(Comparator.comparingLong(HashValue::size));
-        List<HashValue> others = sets.subList(1, sets.size());
-        for (Entry entry : sets.get(0).entries()) {
-            if (others.stream().allMatch(other -> other.contains(entry.key()))
-                    && !receiver.test(entry.key())) {
-                return;
-            }
-        }
+        return ofFirst(sets, true);
     }
 
-    private static void unite(List<HashValue> sets, Predicate<byte[]> receiver) {
+    private static void unite(List<HashValue> sets, HashValue result) {
         for (HashValue set : sets) {
-            subtract(List.of(set), receiver);
+            set.entries().forEach(entry -> result.put(entry.key(), Entry.empty()));
         }
     }
 
-    private static void subtract(List<HashValue> sets, Predicate<byte[]> receiver) {
-        List<HashValue> others = sets.subList(1, sets.size());
-        for (Entry entry : sets.get(0).entries()) {
-            if (others.stream().noneMatch(other -> other.contains(entry.key()))
-                    && !receiver.test(entry.key())) {
-                return;
+    private static Iterable<Entry> subtract(List<HashValue> sets) {
+        return ofFirst(sets, false);
+    }
+
+    /** Returns the members of the first set that are in all other sets, or in none of them. */
+    private static Iterable<Entry> ofFirst(List<HashValue> sets, boolean areInOthers) {
+        return Iterables.filter(sets.get(0).entries(), entry -> {
+            for (int i = 1; i < sets.size(); i++) {
+                if (sets.get(i).contains(entry.key()) != areInOthers) {
+                    return false;
+                }
             }
-        }
+            return true;
+        });
     }
 
     /** Returns 0 for no limit. */
@@ -305,8 +324,12 @@ public final class SetCommands {
 
     private static void sintercard(Args args, Keyspace keys, RespWriter out) throws RespException {
         long limit = parseLimit(args);
-        long[] count = {0};
-        intersect(open(args.keys(), keys), member -> ++count[0] != limit);
-        out.integer(count[0]);
+        long count = 0;
+        for (Iterator<Entry> all = intersect(open(args.keys(), keys)).iterator();
+                (limit == 0 || count < limit) && all.hasNext();
+                all.next()) {
+            count++;
+        }
+        out.integer(count);
     }
 }

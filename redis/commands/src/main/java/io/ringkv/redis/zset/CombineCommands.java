@@ -10,6 +10,7 @@ import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.HashValue;
 import io.ringkv.redis.collection.Iterables;
 import io.ringkv.redis.collection.ScoredMember;
+import io.ringkv.redis.collection.SortedSetBuilder;
 import io.ringkv.redis.collection.SortedSetValue;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
@@ -188,29 +189,24 @@ public final class CombineCommands {
     }
 
     private SortedSetValue fill(Head head) {
-        SortedSetValue result = new SortedSetValue(head);
+        SortedSetBuilder result = new SortedSetBuilder(head);
         if (kind == Kind.UNION) {
             inputs.forEach(input -> addAll(input, result));
-            return result;
+            return result.build();
         }
         for (ScoredMember element : inputs.get(0).elements) {
             Double score =
                     kind == Kind.DIFFERENCE ? scoreInFirstOnly(element) : scoreInAll(element);
             if (score != null) {
-                result.put(element.member(), null, score);
+                result.add(element.member(), score, aggregate);
             }
         }
-        return result;
+        return result.build();
     }
 
-    private void addAll(Input input, SortedSetValue result) {
+    private void addAll(Input input, SortedSetBuilder result) {
         for (ScoredMember element : input.elements) {
-            double score = zeroIfNaN(element.score() * input.weight);
-            Double old = result.score(element.member());
-            result.put(
-                    element.member(),
-                    old,
-                    old == null ? score : aggregate.applyAsDouble(old, score));
+            result.add(element.member(), zeroIfNaN(element.score() * input.weight), aggregate);
         }
     }
 

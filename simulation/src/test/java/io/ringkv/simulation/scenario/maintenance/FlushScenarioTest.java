@@ -26,9 +26,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 @Tag("thorough")
 class FlushScenarioTest {
@@ -376,5 +378,15 @@ class FlushScenarioTest {
         assertThat(client.received()).hasSize(1);
 
         assertThat(replies(client, 1)).containsExactly("0");
+    }
+
+    @Test
+    void many_clients_can_count_at_once() {
+        fill(0);
+        List<RedisClient> clients =
+                Stream.generate(() -> connect(other)).limit(20).toList();
+        clients.forEach(client -> Collections.nCopies(32, "DBSIZE").forEach(client::send));
+        clients.forEach(
+                client -> assertThat(replies(client, 32)).containsOnly(Integer.toString(KEYS + 1)));
     }
 }

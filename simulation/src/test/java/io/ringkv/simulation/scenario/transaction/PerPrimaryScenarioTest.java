@@ -13,10 +13,12 @@ import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
-/** A small {@code MGET} or {@code MSET} of several slots reaches the node as one request. */
+/** A small command such as {@code MGET} or {@code DEL} of several slots reaches the node as one request. */
 class PerPrimaryScenarioTest {
     private final Script script = new Script(Rules.ALL);
     private final TransactionSchedules cluster = new TransactionSchedules(script);
@@ -65,6 +67,31 @@ class PerPrimaryScenarioTest {
         assertThat(script.redis(node, mget)).isEqualTo(keys.toString());
 
         assertThat(script.stat(node, "forwarded")).isEqualTo(forwarded + 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EXISTS, DEL", "TOUCH, UNLINK"})
+    void the_counts_of_all_primaries_are_added(String read, String delete) {
+        List<String> keys = script.keys("key", 30);
+        keys.subList(0, 20).forEach(key -> script.redis(node, "SADD " + key + " member"));
+        String all = " " + String.join(" ", keys) + " " + keys.get(0);
+        assertThat(script.redis(node, read + all)).isEqualTo("21");
+        long forwarded = script.stat(node, "forwarded");
+        assertThat(script.redis(node, read + all)).isEqualTo("21");
+        assertThat(script.stat(node, "forwarded")).isEqualTo(forwarded + 2);
+        assertThat(pipeline(script.redis(node), delete + all, read + all))
+                .containsExactly("20", "0");
+    }
+
+    @Test
+    void a_delete_keeps_its_count_through_a_failover() {
+        RedisClient client = script.redis(node);
+        pipeline(client, "MSET " + a + " 1 " + b + " 1");
+        script.cutOneWay(cluster.nodeOfB, node);
+        client.send("DEL " + a + " " + b).send("SET " + b + " 2").send("EXISTS " + a + " " + b);
+        script.seconds(0.05);
+        script.cluster().kill(cluster.nodeOfB);
+        assertThat(awaitReplies(client, 4)).endsWith("2", "OK", "1");
     }
 
     @Test
@@ -159,10 +186,10 @@ class PerPrimaryScenarioTest {
 
     @Test
     void the_option_is_refused_for_other_commands() {
-        Request delete = CollectionSchedules.call("DEL " + a + " " + b, 0).toBuilder()
+        Request rename = CollectionSchedules.call("RENAME " + a + " " + b, 0).toBuilder()
                 .option(Option.PER_PRIMARY)
                 .build();
 
-        assertThat(script.call(node, delete).errorCode()).isEqualTo("BAD_ARGUMENT");
+        assertThat(script.call(node, rename).errorCode()).isEqualTo("BAD_ARGUMENT");
     }
 }

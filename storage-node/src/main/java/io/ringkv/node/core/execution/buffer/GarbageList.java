@@ -34,7 +34,7 @@ public final class GarbageList {
 
     /** Returns the items that free all pages of a collection. */
     public static List<Item> ofHead(Row head) {
-        return Head.childrenOf(head.value()).stream()
+        return Head.childrenOf(head).stream()
                 .map(id -> new Item(Kind.SUBTREE, id))
                 .toList();
     }

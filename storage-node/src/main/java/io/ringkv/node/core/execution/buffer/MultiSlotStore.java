@@ -3,6 +3,7 @@ package io.ringkv.node.core.execution.buffer;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
+import io.ringkv.redis.tree.Page;
 import io.ringkv.redis.tree.PageId;
 import io.ringkv.redis.wire.RespException;
 
@@ -85,7 +86,7 @@ public abstract class MultiSlotStore implements OperationStore {
     // The pages of a key are those of pagesOf. These methods serve temporary collections.
 
     @Override
-    public byte @Nullable [] read(PageId id) {
+    public @Nullable Page read(PageId id) {
         return first.read(id);
     }
 

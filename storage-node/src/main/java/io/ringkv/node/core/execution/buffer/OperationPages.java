@@ -2,6 +2,7 @@ package io.ringkv.node.core.execution.buffer;
 
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.tree.Page;
 import io.ringkv.redis.tree.PageId;
 
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The pages that one operation writes, and the garbage that it leaves.
@@ -28,7 +30,7 @@ public final class OperationPages {
     private final PageId base;
     private final boolean copiesOnWrite;
 
-    /** The rows that were read, if they may be replaced. The time slice or {@link #overwritableBytes} bounds them. */
+    /** The rows that are replaced, or with copy-on-write those that may be. The time slice or {@link #overwritableBytes} bounds them. */
     private final Map<PageId, Row> read = new LinkedHashMap<>();
 
     /** A null content deletes the page. */
@@ -92,32 +94,33 @@ public final class OperationPages {
         return written.size();
     }
 
-    byte @Nullable [] read(PageId id) {
+    @Nullable
+    Page read(PageId id) {
         byte[] own = written.get(id);
         if (own != null) {
-            return own;
+            return new Page(own);
         }
         Row row = rows.find(key(id));
         if (row == null || !row.isPage()) {
             return null;
         }
-        if (!copiesOnWrite || overwritableBytes > 0) {
+        if (overwritableBytes > 0) {
             overwritableBytes -= PAGE_OVERHEAD_BYTES + row.length();
             read.put(id, row.withoutValue());
         }
-        return row.value();
+        return Page.of(row);
     }
 
-    List<byte[]> readAhead(List<PageId> ids) {
+    List<Page> readAhead(List<PageId> ids) {
         if (mayOverwrite(ids.get(0))) {
-            byte[] first = read(ids.get(0));
+            Page first = read(ids.get(0));
             return first == null ? List.of() : List.of(first);
         }
         List<Key> keys =
                 ids.stream().takeWhile(id -> !mayOverwrite(id)).map(this::key).toList();
         return rows.findFirst(keys).stream()
-                .takeWhile(Row::isPage)
-                .map(Row::value)
+                .map(Page::of)
+                .takeWhile(Objects::nonNull)
                 .toList();
     }
 
@@ -135,6 +138,9 @@ public final class OperationPages {
     }
 
     void write(PageId id, byte @Nullable [] content) {
+        if (!copiesOnWrite && !isOwn(id)) {
+            read.computeIfAbsent(id, any -> rows.findWithoutValue(key(id)));
+        }
         byte[] old = content == null && isOwn(id) ? written.remove(id) : written.put(id, content);
         int growth = (content == null ? 0 : content.length) - (old == null ? 0 : old.length);
         bytes += growth;

@@ -6,6 +6,7 @@ import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.redis.command.KeyFilter;
+import io.ringkv.redis.tree.Page;
 import io.ringkv.redis.tree.PageId;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.script.StoppedException;
@@ -214,12 +215,17 @@ public final class RowKeyStore implements OperationStore {
     }
 
     @Override
-    public byte @Nullable [] read(PageId id) {
+    public @Nullable Page read(PageId id) {
         return rows.pages().read(id);
     }
 
     @Override
-    public List<byte[]> readAhead(List<PageId> ids) {
+    public boolean readsAhead() {
+        return limits.inBackground();
+    }
+
+    @Override
+    public List<Page> readAhead(List<PageId> ids) {
         return rows.pages().readAhead(ids);
     }
 

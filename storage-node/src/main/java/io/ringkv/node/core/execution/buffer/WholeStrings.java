@@ -5,6 +5,7 @@ import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.collection.StringValue;
 import io.ringkv.redis.tree.DamagedCollectionException;
+import io.ringkv.redis.tree.Page;
 import io.ringkv.redis.tree.PageId;
 
 import org.jspecify.annotations.Nullable;
@@ -21,8 +22,7 @@ public record WholeStrings(Rows rows, int bytesMax) {
         }
     }
 
-    private byte @Nullable [] page(int slot, PageId id) {
-        Row row = rows.peek(slot, new Key(slot, id.rowKey(slot)));
-        return row == null || !row.isPage() ? null : row.value();
+    private @Nullable Page page(int slot, PageId id) {
+        return Page.of(rows.peek(slot, new Key(slot, id.rowKey(slot))));
     }
 }

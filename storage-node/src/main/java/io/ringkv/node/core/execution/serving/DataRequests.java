@@ -45,7 +45,7 @@ public final class DataRequests implements LongOperations.Listener {
     private final OrderedRequests ordered;
     private final PrimaryExecutor executor;
     private final ReplicaReads replicaReads;
-    private final MgetSplitter mgets;
+    private final CommandSplitter splitter;
     private final Redirects redirects;
     private final WaitTimeouts waitTimeouts;
     private final LoadMeter load;
@@ -69,7 +69,7 @@ public final class DataRequests implements LongOperations.Listener {
             OrderedRequests ordered,
             PrimaryExecutor executor,
             ReplicaReads replicaReads,
-            MgetSplitter mgets,
+            CommandSplitter splitter,
             Redirects redirects,
             WaitTimeouts waitTimeouts,
             LoadMeter load) {
@@ -85,7 +85,7 @@ public final class DataRequests implements LongOperations.Listener {
         this.ordered = ordered;
         this.executor = executor;
         this.replicaReads = replicaReads;
-        this.mgets = mgets;
+        this.splitter = splitter;
         this.redirects = redirects;
         this.waitTimeouts = waitTimeouts;
         this.load = load;
@@ -103,12 +103,12 @@ public final class DataRequests implements LongOperations.Listener {
             long sequence,
             DataRequest received,
             @Nullable Forwarded forwarded) {
-        if (SplitWrite.accepts(received) && forwarded == null) {
-            List<DataRequest> parts = SplitWrite.partsOf(received);
-            SplitWrite whole = new SplitWrite(replies, connection, sequence, parts.size());
-            for (DataRequest part : parts) {
-                arrive(now, admission.admit(now, connection, sequence, part, null, whole));
-            }
+        if (forwarded == null && CommandSplitter.isSplitWrite(received)) {
+            splitter.write(
+                    received,
+                    reply -> replies.send(connection, sequence, reply),
+                    (part, onReply) -> arrive(
+                            now, admission.admit(now, connection, sequence, part, null, onReply)));
         } else {
             arrive(now, admission.admit(now, connection, sequence, received, forwarded, null));
         }
@@ -142,7 +142,7 @@ public final class DataRequests implements LongOperations.Listener {
         }
         if (request.isPerPrimary()) {
             routeArrivals(now);
-            mgets.execute(now, operation);
+            splitter.read(now, operation);
             return;
         }
         // Only simple requests are batched. Others may take long or get an immediate reply, which

@@ -94,7 +94,7 @@ final class LocalReads {
 
     /** Reads the newest state. The reply waits for its read confirmation, because this node may have been replaced. */
     void readAsPrimary(long now, Operation operation, PrimaryRole role) {
-        Row row = readRow(now, role, operation.key());
+        Row row = readRow(now, role, operation.key(), operation.verb() == Verb.CALL);
         if (operation.level() == Level.ALL) {
             readRepairQueue.request(operation.slot());
         }
@@ -111,8 +111,9 @@ final class LocalReads {
     }
 
     @Nullable
-    Row readRow(long now, PrimaryRole role, Key key) {
-        Row row = writes.internal.expireIfDue(now, role, key, rows.find(role.slotNumber(), key));
+    Row readRow(long now, PrimaryRole role, Key key, boolean readsInPlace) {
+        Row row = writes.internal.expireIfDue(
+                now, role, key, rows.find(role.slotNumber(), key, readsInPlace));
         countRead(row != null && row.holdsKey());
         return row;
     }

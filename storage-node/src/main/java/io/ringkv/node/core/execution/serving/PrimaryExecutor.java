@@ -132,9 +132,11 @@ final class PrimaryExecutor {
     }
 
     @Nullable
-    Row readRow(long now, PrimaryRole role, Key key) {
-        accessTimes.recordAccess(now, key);
-        return localReads.readRow(now, role, key);
+    Row readRow(long now, PrimaryRole role, Key key, boolean touches) {
+        if (touches) {
+            accessTimes.recordAccess(now, key);
+        }
+        return localReads.readRow(now, role, key, false);
     }
 
     void readChunk(long now, Operation operation) {

@@ -37,7 +37,7 @@ final class RequestAdmission {
 
     private static final Reply NOT_PER_PRIMARY = Reply.error(
             ErrorCode.BAD_ARGUMENT,
-            "--per-primary is only for a small MGET or MSET without other options; nothing was applied");
+            "--per-primary is only for a small MGET, MSET, EXISTS, TOUCH, DEL or UNLINK without other options; nothing was applied");
 
     private final NodeConfig config;
     private final DurableView views;
@@ -155,7 +155,8 @@ final class RequestAdmission {
 
     private static boolean isPerPrimaryRead(DataRequest request, boolean isForwarded) {
         return request.action() instanceof CommandAction command
-                && PerPrimaryRequests.isRead(command.args())
+                && PerPrimaryRequests.accepts(command.args())
+                && !command.writes()
                 && request.isPlain()
                 && (isForwarded || !request.route().reportsLastCommit());
     }

@@ -97,8 +97,8 @@ public final class RequestPath implements StatsSource {
                 cluster.clock());
         PrimaryExecutor executor = new PrimaryExecutor(
                 storage.rows(), storage.accessTimes(), views, writes, localReads, gate);
-        MgetReader mgetReader =
-                new MgetReader(views, storage, held, executor, reads, replies, load);
+        MultiSlotReader multiSlotReader =
+                new MultiSlotReader(views, storage, held, executor, reads, replies, load);
         ordered = new OrderedRequests(
                 config,
                 cluster,
@@ -117,8 +117,14 @@ public final class RequestPath implements StatsSource {
                 ordered,
                 executor,
                 new ReplicaReads(config, storage, localReads, cluster, replies, held::restart),
-                new MgetSplitter(
-                        config.id(), cluster, held, forwarder, mgetReader, replies, lastCommits),
+                new CommandSplitter(
+                        config.id(),
+                        cluster,
+                        held,
+                        forwarder,
+                        multiSlotReader,
+                        replies,
+                        lastCommits),
                 redirects,
                 new WaitTimeouts(views, storage.roles(), writes, intents, reads, replies),
                 load);

@@ -55,6 +55,7 @@ public final class SlotLog {
     private boolean isAtomic;
     private List<LocalWrite> writtenThisTurn = new ArrayList<>();
     private @Nullable AppendListener listener;
+    private AppendListener onRecord = (role, key, row) -> {};
     private BiConsumer<PrimaryRole, byte[]> onNewGarbageList = (role, key) -> {};
     private Consumer<PrimaryRole> onDeferredRows = role -> {};
     private KeyListener onKeyChanged = (role, key, row, writer) -> {};
@@ -144,7 +145,7 @@ public final class SlotLog {
             record = i < last ? record.joinedToNext() : record.withReplies(entry.replies());
             bytes += record.wireBytes();
             if (record.replacesLive() && views.view().format() >= Formats.DELTAS) {
-                record = record.withDelta(rows.deltaTo(key, record.row()));
+                record = record.withDelta(rows.deltaTo(role.slotNumber(), key, record.row()));
             }
             apply(role, key, record, writer);
             records.set(i, record);
@@ -203,6 +204,11 @@ public final class SlotLog {
         onDeferredRows = action;
     }
 
+    /** Sets the action for each record of a key or a watermark. It must not write. */
+    public void onRecord(AppendListener action) {
+        onRecord = action;
+    }
+
     public void onKeyChanged(KeyListener action) {
         onKeyChanged = action;
     }
@@ -243,6 +249,7 @@ public final class SlotLog {
             }
             return;
         }
+        onRecord.appended(role, key, record.row());
         if (listener != null) {
             listener.appended(role, key, record.row());
         }

@@ -46,6 +46,7 @@ public final class RoleTable {
 
     public void begin(PrimaryRole role) {
         bySlot[role.slotNumber()] = role;
+        role.slot().counts().leaveTotals();
         markWritten(role);
     }
 
@@ -71,6 +72,7 @@ public final class RoleTable {
 
     void end(PrimaryRole role) {
         bySlot[role.slot().number()] = null;
+        role.slot().counts().leaveTotals();
     }
 
     /** Returns the list of the followers that have got in sync in this turn. */

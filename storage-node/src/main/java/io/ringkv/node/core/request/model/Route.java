@@ -23,7 +23,7 @@ public record Route(
         SLOT,
         /** The transaction manager executes it. */
         CROSS_SLOT,
-        /** The client's node splits an {@code MGET} or {@code MSET}. */
+        /** The client's node splits a command such as {@code MGET} or {@code DEL}. */
         PER_PRIMARY,
         /** Like {@link #SLOT}, for a request that has used up a time slice in the consistency group already. */
         BACKGROUND,

@@ -9,6 +9,7 @@ import io.ringkv.node.core.request.model.Route;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.redis.command.Args;
 
 /** Tells the request path what all members of the cluster support, and sends requests in the formats before 5. */
 public final class OlderPeers {
@@ -50,8 +51,11 @@ public final class OlderPeers {
         return format() >= Formats.PINNED_SCRIPTS;
     }
 
-    public boolean supportMgetPerPrimary() {
-        return format() >= Formats.MGET_PER_PRIMARY;
+    public boolean supportPerPrimary(Args read) {
+        return format()
+                >= (read.name().equals("mget")
+                        ? Formats.MGET_PER_PRIMARY
+                        : Formats.READS_PER_PRIMARY);
     }
 
     public boolean supportRegions() {

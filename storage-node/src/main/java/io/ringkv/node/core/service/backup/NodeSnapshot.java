@@ -20,6 +20,7 @@ import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.redis.collection.CollectionDump;
 import io.ringkv.redis.collection.StringValue;
 import io.ringkv.redis.tree.DamagedCollectionException;
+import io.ringkv.redis.tree.Page;
 import io.ringkv.redis.tree.PageReader;
 
 import org.jspecify.annotations.Nullable;
@@ -132,7 +133,7 @@ final class NodeSnapshot {
             if (collection == null) {
                 bytes += readRow(strings);
             }
-            if (collection != null) {
+            if (collection != null && collection.dump.prepare()) {
                 Item item = Item.of("PART").with("v", collection.version.toString());
                 byte[] part = nextPart(collection).encode();
                 parts.add(item.withBlock(part));
@@ -171,11 +172,10 @@ final class NodeSnapshot {
         return 0;
     }
 
-    private byte @Nullable [] treePage(int slot, byte[] key) {
+    private @Nullable Page treePage(int slot, byte[] key) {
         steps += STEPS_PER_ROW;
         byte[] stored = rows.find(slot, key);
-        Row row = stored == null ? null : Rows.verified(slot, key, stored);
-        return row == null || !row.isPage() ? null : row.value();
+        return stored == null ? null : Page.of(Rows.verified(slot, key, stored));
     }
 
     private CollectionPart nextPart(OpenCollection open) {

@@ -107,7 +107,7 @@ final class ListFronts {
     void keyChanged(Key key, Row row) {
         Front front = byKey.isEmpty() ? null : byKey.get(key);
         if (front != null) {
-            long size = row.type() == ValueType.LIST ? Head.sizeOf(row.value()) : 0;
+            long size = row.type() == ValueType.LIST ? Head.sizeOf(row) : 0;
             if (size < front.listSize) {
                 front.elements.clear();
             }

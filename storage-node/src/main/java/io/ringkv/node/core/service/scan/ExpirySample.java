@@ -1,13 +1,15 @@
 package io.ringkv.node.core.service.scan;
 
-import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.Slot;
+import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
-import java.util.List;
+import java.util.BitSet;
+import java.util.Objects;
 
 /**
  * Estimates how many keys of a database have a time to live, from its first rows. There is no exact count, because replicas
@@ -31,35 +33,22 @@ final class ExpirySample {
     private int expiring;
     private double ttlSumMs;
 
-    ExpirySample(Rows rows, List<PrimaryRole> roles, long nowMs) {
+    ExpirySample(Rows rows, RoleTable roles, SlotTotals.Database totals, long nowMs) {
+        BitSet slots = totals.slotsThatMayExpire();
         this.takenAtMs = nowMs;
-        this.firstSlot = roles.get(0).slotNumber();
-        this.candidates = candidatesIn(roles);
-        for (int i = 0; candidates > 0 && i < roles.size() && !isFull(); i++) {
-            if (mayExpire(roles.get(i).slot())) {
-                add(rows, roles.get(i).slot());
-            }
+        this.firstSlot = slots.nextSetBit(0);
+        this.candidates = totals.expiryCandidates();
+        for (int slot = firstSlot; slot >= 0 && !isFull(); slot = slots.nextSetBit(slot + 1)) {
+            add(rows, Objects.requireNonNull(roles.of(slot)).slot());
         }
-    }
-
-    private static boolean mayExpire(Slot slot) {
-        return slot.counts().firstExpiryMs() != Long.MAX_VALUE;
-    }
-
-    private static long candidatesIn(List<PrimaryRole> roles) {
-        long keys = 0;
-        for (PrimaryRole role : roles) {
-            keys += mayExpire(role.slot()) ? role.slot().counts().keys() : 0;
-        }
-        return keys;
     }
 
     /** Many clients send {@code INFO} when they connect. A sample of all keys is never reused, so that it stays exact. */
-    boolean isReusable(List<PrimaryRole> roles, long nowMs) {
+    boolean isReusable(SlotTotals.Database totals, long nowMs) {
         return isFull()
-                && roles.get(0).slotNumber() == firstSlot
+                && totals.slotsThatMayExpire().nextSetBit(0) == firstSlot
                 && nowMs - takenAtMs < REUSE_MS
-                && Math.abs(candidatesIn(roles) - candidates) <= candidates / 100;
+                && Math.abs(totals.expiryCandidates() - candidates) <= candidates / 100;
     }
 
     private void add(Rows rows, Slot slot) {

@@ -5,12 +5,17 @@ import io.ringkv.protocol.Reply;
 
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /** The key counts in a reply: of the keys that the request selects, and of each other non-empty database. */
 public final class KeyCounts {
     private static final String EXPIRES = "expires";
     private static final String AVERAGE_TTL = "avg-ttl-ms";
+    private static final List<String> FIELDS = IntStream.range(0, Slots.DATABASES)
+            .mapToObj(database -> database == 0 ? "keys" : "db" + database)
+            .toList();
 
     private final long[] keys = new long[Slots.DATABASES];
 
@@ -43,6 +48,9 @@ public final class KeyCounts {
 
     void add(Reply part) {
         for (int database = 0; database < keys.length; database++) {
+            if (part.field(field(database)) == null) {
+                continue;
+            }
             keys[database] += part.longField(field(database), 0);
             addExpiring(database, part.longField(field(database, EXPIRES), 0), (double)
                     part.longField(field(database, AVERAGE_TTL), 0));
@@ -50,7 +58,7 @@ public final class KeyCounts {
     }
 
     private static String field(int database) {
-        return database == 0 ? "keys" : "db" + database;
+        return FIELDS.get(database);
     }
 
     private static String field(int database, String name) {

@@ -2,10 +2,10 @@ package io.ringkv.node.core.service.scan;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
-import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
-import io.ringkv.node.core.storage.slot.Slot;
+import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.protocol.record.Row;
@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -21,6 +22,7 @@ import java.util.random.RandomGenerator;
 final class KeySamples {
     private static final int KEYS_MAX = 100;
     private static final int ATTEMPTS = 4;
+    private static final int GUESSES_MAX = 64;
     private static final int HALVINGS_MAX = 64;
 
     /** The halves of a range are weighted by their keys, up to this many. */
@@ -32,58 +34,89 @@ final class KeySamples {
     private static final int ROWS_MAX = 2_000;
 
     private final Rows rows;
+    private final RoleTable roles;
+    private final KeyLists lists;
     private final ClusterClock clock;
     private final RandomGenerator random;
     private final @Nullable ExpirySample[] lastExpiries = new ExpirySample[Slots.DATABASES];
     private int rowsLeft;
 
-    KeySamples(Rows rows, ClusterClock clock, RandomGenerator random) {
+    KeySamples(
+            Rows rows,
+            RoleTable roles,
+            KeyLists lists,
+            ClusterClock clock,
+            RandomGenerator random) {
         this.rows = rows;
+        this.roles = roles;
+        this.lists = lists;
         this.clock = clock;
         this.random = random;
     }
 
-    /** @param roles some of one database */
-    ExpirySample expiries(long now, List<PrimaryRole> roles) {
+    /** @param totals with some keys that may expire */
+    ExpirySample expiries(long now, SlotTotals.Database totals) {
         long nowMs = clock.millis(now);
-        int database = Slots.databaseOf(roles.get(0).slotNumber());
+        int database = Slots.databaseOf(totals.slotsThatMayExpire().nextSetBit(0));
         ExpirySample sample = lastExpiries[database];
-        if (sample == null || !sample.isReusable(roles, nowMs)) {
-            sample = new ExpirySample(rows, roles, nowMs);
+        if (sample == null || !sample.isReusable(totals, nowMs)) {
+            sample = new ExpirySample(rows, roles, totals, nowMs);
             lastExpiries[database] = sample;
         }
         return sample;
     }
 
-    /** Returns null if it finds no key. */
-    byte @Nullable [] key(long now, List<PrimaryRole> roles) {
+    /**
+     * Returns null if it finds no key.
+     *
+     * @param slots at least one, each with keys
+     */
+    byte @Nullable [] key(long now, BitSet slots) {
         long nowMs = clock.millis(now);
-        int start = roles.isEmpty() ? 0 : random.nextInt(roles.size());
+        int start = randomOf(slots);
+        int slot = start;
         rowsLeft = ROWS_MAX;
-        byte[] chosen = null;
-        for (int i = 0; i < roles.size() && chosen == null && rowsLeft > 0; i++) {
-            Slot slot = roles.get((start + i) % roles.size()).slot();
-            if (slot.counts().keys() > 0) {
-                chosen = Slots.databaseOf(slot.number()) > 0
-                        ? sampleDatabase(slot.number(), nowMs)
-                        : sampleSlot(slot.number(), nowMs);
-            }
-        }
+        byte[] chosen;
+        do {
+            chosen = Slots.databaseOf(slot) > 0
+                    ? sampleDatabase(slot, nowMs)
+                    : sampleSlot(slot, nowMs);
+            slot = slots.nextSetBit((slot + 1) % slots.length());
+        } while (chosen == null && rowsLeft > 0 && slot != start);
         return chosen;
     }
 
+    /** Guessing is fast if many slots have keys, and counting if few do. */
+    private int randomOf(BitSet slots) {
+        for (int i = 0; i < GUESSES_MAX; i++) {
+            int slot = random.nextInt(slots.length());
+            if (slots.get(slot)) {
+                return slot;
+            }
+        }
+        return slots.stream()
+                .skip(random.nextInt(slots.cardinality()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Reads only the rows that it tries. */
     private byte @Nullable [] sampleSlot(int slot, long nowMs) {
-        byte[] chosen = null;
-        int seen = 0;
+        List<byte[]> keys = new ArrayList<>();
         try (RowCursor cursor = new KeyRows(rows, slot, null)) {
-            while (seen < KEYS_MAX && rowsLeft > 0 && cursor.next()) {
-                if (isLive(rows.peek(slot, new Key(slot, cursor.key())), nowMs)
-                        && random.nextInt(++seen) == 0) {
-                    chosen = cursor.key();
+            for (boolean hasMore = true; hasMore && rowsLeft > 0; ) {
+                while (hasMore && keys.size() < KEYS_MAX) {
+                    hasMore = cursor.next() && keys.add(cursor.key());
+                }
+                while (!keys.isEmpty()) {
+                    byte[] key = keys.remove(random.nextInt(keys.size()));
+                    if (isLive(rows.peek(slot, new Key(slot, key)), nowMs)) {
+                        return key;
+                    }
                 }
             }
         }
-        return chosen;
+        return null;
     }
 
     private byte @Nullable [] sampleDatabase(int slot, long nowMs) {
@@ -101,13 +134,13 @@ final class KeySamples {
     }
 
     private byte @Nullable [] boundaryKey(int slot, boolean last) {
-        try (KeyCursor keys = rows.listed(Slots.databaseOf(slot), null, last)) {
+        try (KeyCursor keys = lists.open(Slots.databaseOf(slot), null, last)) {
             return keys.next() ? keys.key() : null;
         }
     }
 
     private byte @Nullable [] firstLive(int slot, byte[] from, int rowsMax, long nowMs) {
-        try (KeyCursor keys = rows.listed(Slots.databaseOf(slot), from, false)) {
+        try (KeyCursor keys = lists.open(Slots.databaseOf(slot), from, false)) {
             for (int i = 0; i < rowsMax && keys.next(); i++) {
                 byte[] key = keys.key();
                 if (isLive(rows.peek(slot, new Key(slot, key)), nowMs)) {
@@ -146,7 +179,7 @@ final class KeySamples {
 
     private List<byte[]> keysUpTo(int slot, byte[] from, byte[] last, boolean backwards) {
         List<byte[]> found = new ArrayList<>();
-        try (KeyCursor keys = rows.listed(Slots.databaseOf(slot), from, backwards)) {
+        try (KeyCursor keys = lists.open(Slots.databaseOf(slot), from, backwards)) {
             boolean hasEnded = false;
             int bytes = 0;
             while (!hasEnded && keys.next()) {

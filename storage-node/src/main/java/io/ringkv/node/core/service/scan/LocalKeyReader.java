@@ -41,12 +41,19 @@ final class LocalKeyReader {
 
     private final RoleTable roles;
     private final Rows rows;
+    private final KeyLists lists;
     private final WholeStrings strings;
     private final WritePath writes;
     private final ClusterClock clock;
 
-    LocalKeyReader(RoleTable roles, WholeStrings strings, WritePath writes, ClusterClock clock) {
+    LocalKeyReader(
+            RoleTable roles,
+            KeyLists lists,
+            WholeStrings strings,
+            WritePath writes,
+            ClusterClock clock) {
         this.roles = roles;
+        this.lists = lists;
         this.rows = strings.rows();
         this.strings = strings;
         this.writes = writes;
@@ -136,7 +143,7 @@ final class LocalKeyReader {
         long bytes = 0;
         long before = query.patternSteps();
         byte[] begin = query.range().begin(query.backwards());
-        try (KeyCursor listed = rows.listed(query.database(), begin, query.backwards())) {
+        try (KeyCursor listed = lists.open(query.database(), begin, query.backwards())) {
             for (int steps = 1; listed.next(); steps++) {
                 byte[] key = listed.key();
                 if (!query.range().contains(key)) {

@@ -3,21 +3,20 @@ package io.ringkv.node.core.service.scan;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.execution.serving.RequestPath;
-import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
 import io.ringkv.node.core.storage.rows.ScanCursor;
+import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.request.ScanRequest;
 
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Executes the part of a scan, count, delete or sync that concerns this primary's slots, for the node that received the
@@ -32,6 +31,7 @@ final class LocalScanHandler {
     private final DurableView views;
     private final PrimaryRoles roles;
     private final RoleTable roleTable;
+    private final SlotTotals totals;
     private final LocalKeyReader keys;
     private final KeySamples samples;
     private final MultiSlotReadBarrier readBarrier;
@@ -43,6 +43,7 @@ final class LocalScanHandler {
             DurableView views,
             PrimaryRoles roles,
             RoleTable roleTable,
+            SlotTotals totals,
             LocalKeyReader keys,
             KeySamples samples,
             MultiSlotReadBarrier readBarrier,
@@ -54,6 +55,7 @@ final class LocalScanHandler {
         this.views = views;
         this.roles = roles;
         this.roleTable = roleTable;
+        this.totals = totals;
         this.keys = keys;
         this.samples = samples;
         this.readBarrier = readBarrier;
@@ -132,52 +134,46 @@ final class LocalScanHandler {
 
     private PartialScan read(long now, ValidScan scan, DeferredExpiries deferred) {
         KeyQuery query = scan.query;
-        Stream<PrimaryRole> withKeys = rolesOf(query.onlySlot()).stream()
-                .filter(role -> Slots.databaseOf(role.slotNumber()) == query.database()
-                        && role.slot().counts().keys() > 0);
+        SlotTotals.Database selected = query.onlySlot() < 0
+                ? totals.ofDatabase(query.database())
+                : totals.ofSlot(query.onlySlot());
         if (query.isFlush() && views.view().format() >= Formats.FLUSH_MARKS) {
             return new PartialScan(
-                    List.of(), null, requests.writes.internal.flush(withKeys.toList()));
+                    List.of(),
+                    null,
+                    requests.writes.internal.flush(selected.slotsWithKeys().stream()
+                            .mapToObj(slot -> Objects.requireNonNull(roleTable.of(slot)))
+                            .toList()));
         }
         long limit = Math.min(LIMIT_MAX, scan.request.page().limitOr(LIMIT_MAX));
         // The key list of an empty database may still have millions of flushed keys.
-        return withKeys.findFirst().isEmpty()
+        return selected.keys() == 0
                 ? new PartialScan(List.of(), null, 0)
                 : keys.read(now, query, Math.max(1, limit), deferred);
     }
 
     /** @param slot -1 for all slots */
-    private List<PrimaryRole> rolesOf(int slot) {
-        PrimaryRole role = slot < 0 ? null : roleTable.of(slot);
-        return slot < 0 ? roles.all() : role == null ? List.of() : List.of(role);
-    }
-
     private Reply count(long now, int slot, ScanRequest.Output output) {
-        List<PrimaryRole> selected = rolesOf(slot);
-        KeyCounts counts = new KeyCounts();
         // The keys that the request selects are reported as database 0.
-        List<PrimaryRole> ofDatabase0 = new ArrayList<>();
-        for (PrimaryRole role : selected) {
-            int database = slot < 0 ? Slots.databaseOf(role.slotNumber()) : 0;
-            long stored = role.slot().counts().keys();
-            counts.add(database, stored);
-            if (stored > 0 && output.sample() && database == 0) {
-                ofDatabase0.add(role);
-            } else if (stored > 0 && output.sample()) {
-                samples.expiries(now, List.of(role)).addTo(counts, database);
+        SlotTotals.Database selected = slot < 0 ? totals.ofDatabase(0) : totals.ofSlot(slot);
+        KeyCounts counts = new KeyCounts();
+        BitSet withKeys = new BitSet();
+        for (int database = 0; database < (slot < 0 ? Slots.DATABASES : 1); database++) {
+            SlotTotals.Database each = database == 0 ? selected : totals.ofDatabase(database);
+            counts.add(database, each.keys());
+            if (output.packed()) {
+                withKeys.or(each.slotsWithKeys());
+            }
+            if (output.sample() && !output.keyOnly() && each.expiryCandidates() > 0) {
+                samples.expiries(now, each).addTo(counts, database);
             }
         }
         if (output.packed()) {
-            BitSet withKeys = new BitSet();
-            selected.forEach(
-                    role -> withKeys.set(role.slotNumber(), role.slot().counts().keys() > 0));
             return counts.toReply().withBlock(withKeys.toByteArray());
         }
-        if (ofDatabase0.isEmpty()) {
-            return counts.toReply();
-        }
-        samples.expiries(now, ofDatabase0).addTo(counts, 0);
-        byte[] key = samples.key(now, ofDatabase0);
+        byte[] key = output.sample() && selected.keys() > 0
+                ? samples.key(now, selected.slotsWithKeys())
+                : null;
         return key == null ? counts.toReply() : counts.toReply().withBlock(key);
     }
 }

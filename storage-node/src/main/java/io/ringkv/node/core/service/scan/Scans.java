@@ -13,6 +13,7 @@ import io.ringkv.node.core.replication.recovery.PrimaryRoles;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
@@ -20,6 +21,8 @@ import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.request.ScanRequest;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -33,7 +36,8 @@ import java.util.stream.IntStream;
  * slots and merges the results.
  */
 public final class Scans {
-    private static final int PENDING_MAX = 256;
+    private static final int PENDING_MAX = 4_096;
+    private static final int ROUNDS_PER_TURN_MAX = 256;
 
     private record PendingScan(
             long connection, ScatterGatherRequest request, Consumer<Reply> respond) {}
@@ -45,10 +49,14 @@ public final class Scans {
     private final RandomGenerator random;
     private final MultiSlotReadBarrier readBarrier;
     private final SyncWaits syncWaits;
+    private final KeyLists lists;
     private final LocalScanHandler local;
     private final Primaries primaries;
     private final CursorNumbers cursorNumbers = new CursorNumbers();
     private final List<PendingScan> pending = new ArrayList<>();
+
+    /** A count that has not asked any primary yet, so that equal ones can share its result. */
+    private @Nullable ScatterGatherCount newestCount;
 
     public Scans(
             NodeConfig config,
@@ -57,6 +65,7 @@ public final class Scans {
             Peers peers,
             PrimaryRoles roles,
             RoleTable roleTable,
+            SlotTotals totals,
             Rows rows,
             DurableEffects durableEffects,
             RequestPath requests,
@@ -69,13 +78,17 @@ public final class Scans {
         readBarrier =
                 new MultiSlotReadBarrier(config.id(), views, roles, roleTable, requests.reads);
         WholeStrings strings = new WholeStrings(rows, config.bounds().limits().valueBytesMax());
-        LocalKeyReader keys = new LocalKeyReader(roleTable, strings, requests.writes, clock);
-        KeySamples samples = new KeySamples(rows, clock, this.random);
+        lists = new KeyLists(rows, totals, views::epoch, ports.memory());
+        requests.writes.log.onRecord(
+                (role, key, row) -> lists.written(role.slotNumber(), key, row));
+        LocalKeyReader keys = new LocalKeyReader(roleTable, lists, strings, requests.writes, clock);
+        KeySamples samples = new KeySamples(rows, roleTable, lists, clock, this.random);
         syncWaits = new SyncWaits(durableEffects, peers, config.bounds().hasStoreInMemory());
         local = new LocalScanHandler(
                 views,
                 roles,
                 roleTable,
+                totals,
                 keys,
                 samples,
                 readBarrier,
@@ -158,7 +171,7 @@ public final class Scans {
     private ScatterGatherRequest newRequest(long now, ScanRequest request) {
         long timeout = request.header().timeoutOr(config.timing().requestTimeoutNanos());
         return switch (request.verb()) {
-            case COUNT -> new ScatterGatherCount(primaries, random, request, now + timeout);
+            case COUNT -> count(request, now + timeout);
             case WAIT_SYNC ->
                 new ScatterGatherSync(primaries, request, now + timeout, SyncWaits.REPLICAS_FIELD);
             default ->
@@ -167,7 +180,15 @@ public final class Scans {
         };
     }
 
+    private ScatterGatherCount count(ScanRequest request, long deadline) {
+        if (newestCount == null || !newestCount.canAnswer(request)) {
+            newestCount = new ScatterGatherCount(primaries, random, request, deadline);
+        }
+        return newestCount;
+    }
+
     public void tick(long now) {
+        lists.tick();
         for (int i = 0; i < pending.size(); i++) {
             ScatterGatherRequest request = pending.get(i).request;
             request.tick(
@@ -180,13 +201,16 @@ public final class Scans {
 
     /** Starts the next rounds. They may write, so call this before everything else at the end of an event loop turn. */
     public void beginTurnEnd(long now) {
+        newestCount = null;
         syncWaits.beginTurnEnd();
         memory.resize(heldBytes());
-        for (int i = 0; i < pending.size(); i++) {
+        int started = 0;
+        for (int i = 0; i < pending.size() && started < ROUNDS_PER_TURN_MAX; i++) {
             ScatterGatherRequest request = pending.get(i).request;
             if (mayStartRound(i)) {
                 long before = request.heldBytes();
                 request.startRound(now);
+                started++;
                 memory.add(request.heldBytes() - before);
             }
         }

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.service.scan;
 
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.request.ScanRequest;
 
@@ -21,6 +22,11 @@ final class ScatterGatherCount extends ScatterGatherRequest {
         this.slot = KeyQuery.slotOf(request);
     }
 
+    /** Each sample needs a random key of its own. */
+    boolean canAnswer(ScanRequest other) {
+        return isReady() && !other.output().sample() && other.equals(request);
+    }
+
     @Override
     List<String> targets() {
         if (slot >= 0) {
@@ -31,7 +37,9 @@ final class ScatterGatherCount extends ScatterGatherRequest {
 
     @Override
     ScanRequest subRequest(ScanRequest part, int nodes) {
-        return part;
+        return part.output().keyOnly() && primaries.format() < Formats.KEY_ONLY_SAMPLES
+                ? part.with(ScanRequest.Output.SAMPLE)
+                : part;
     }
 
     @Override
@@ -41,6 +49,9 @@ final class ScatterGatherCount extends ScatterGatherRequest {
 
     @Override
     Reply merge(List<Reply> parts) {
+        if (parts.size() == 1) {
+            return parts.get(0).withTag(null);
+        }
         KeyCounts counts = new KeyCounts();
         parts.forEach(counts::add);
         if (request.output().packed()) {

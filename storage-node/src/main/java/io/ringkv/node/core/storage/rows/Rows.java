@@ -38,6 +38,7 @@ public final class Rows {
     private static final byte[] METADATA_KEY = {'l'};
 
     private static final int BATCH_BYTES_MAX = 2 << 20;
+    private static final int HOT_BYTES_MAX = 32 << 20;
 
     /** After about a second without a new delta, the delta log is written back. */
     private static final int IDLE_TICKS = 25;
@@ -48,6 +49,7 @@ public final class Rows {
     private final KeyValueStore store;
     private final StoreBatch batch;
     private final RowCache cache;
+    private final HotRows hot;
     private final DeltaLog deltas;
 
     /**
@@ -82,11 +84,16 @@ public final class Rows {
         this.store = store;
         this.batch = store.newBatch();
         this.cache = new RowCache(cacheBytesMax, memory);
+        // A memory store needs no row cache, but its pages must be decoded too.
+        this.hot = new HotRows(
+                cacheBytesMax == 0 ? HOT_BYTES_MAX : Math.min(HOT_BYTES_MAX, cacheBytesMax / 3),
+                memory);
         this.deltas = new DeltaLog(store, deltaBytesMax, memory);
     }
 
     /** Gives memory of the cache back if the budget needs it. */
     public void shrinkCache(long now) {
+        hot.resize();
         cache.shrink(now);
     }
 
@@ -108,14 +115,26 @@ public final class Rows {
      * is returned {@linkplain Row#asFlushed as expired}. Cursors and snapshots return rows as they are stored.
      */
     public @Nullable Row find(int slot, Key key) {
-        Row row = inMemory(key);
+        return find(slot, key, false);
+    }
+
+    /** @param readsInPlace whether the reader may need only a part of a long value, which is then worth keeping as an object */
+    public @Nullable Row find(int slot, Key key, boolean readsInPlace) {
+        Row row = hot.find(slot, key);
+        return visible(slot, key, row != null ? row : load(slot, key, readsInPlace));
+    }
+
+    private @Nullable Row load(int slot, Key key, boolean readsInPlace) {
+        Row row = cached(key);
         if (row == null) {
             row = stored(slot, key);
-            if (row != null) {
-                addToCache(slot, key, row);
+            if (row == null) {
+                return null;
             }
+            addToCache(slot, key, row);
         }
-        return visible(slot, key, row);
+        hot.offer(slot, key, row, readsInPlace);
+        return row;
     }
 
     private @Nullable Row visible(int slot, Key key, @Nullable Row row) {
@@ -137,7 +156,7 @@ public final class Rows {
 
     /** Like {@link #find}, but does not add the row to the cache; for scans. */
     public @Nullable Row peek(int slot, Key key) {
-        Row recent = inMemory(key);
+        Row recent = inMemory(slot, key);
         return visible(slot, key, recent != null ? recent : stored(slot, key));
     }
 
@@ -162,7 +181,12 @@ public final class Rows {
         return storeReads;
     }
 
-    private @Nullable Row inMemory(Key key) {
+    private @Nullable Row inMemory(int slot, Key key) {
+        Row row = hot.find(slot, key);
+        return row != null ? row : cached(key);
+    }
+
+    private @Nullable Row cached(Key key) {
         Row cached = cache.find(key);
         return cached != null ? cached : writtenThisTurn.find(key);
     }
@@ -205,8 +229,9 @@ public final class Rows {
     }
 
     /** Returns the delta from the key's current row; null unless that is a hot page or head, and changes little. */
-    public byte @Nullable [] deltaTo(Key key, Row row) {
-        Row current = isPageOrHead(row) && deltas.recordWrite(key, row) ? inMemory(key) : null;
+    public byte @Nullable [] deltaTo(int slot, Key key, Row row) {
+        Row current =
+                isPageOrHead(row) && deltas.recordWrite(key, row) ? inMemory(slot, key) : null;
         return current != null && isPageOrHead(current)
                 ? RowDelta.between(current.bytes(), row.bytes())
                 : null;
@@ -218,7 +243,7 @@ public final class Rows {
 
     /** Returns the row that a replicated delta applies to; null if the key has none that is intact. */
     public @Nullable Row findBase(int slot, Key key) {
-        Row recent = inMemory(key);
+        Row recent = inMemory(slot, key);
         byte[] stored = recent == null ? inStore(slot, key) : null;
         return stored != null && Row.of(stored).intactFor(slot, key.bytes())
                 ? Row.of(stored)
@@ -229,6 +254,7 @@ public final class Rows {
     public void change(int slot, Key key, Row row, byte[] delta) {
         if (deltas.tryAppend(batch, slot, key, row, delta)) {
             writtenThisTurn.add(key, row);
+            hot.remove(slot, key);
             bytesOfChangedRows += row.length();
             ticksSinceDelta = 0;
         } else {
@@ -253,6 +279,7 @@ public final class Rows {
     private void write(int slot, Key key, Row row) {
         deltas.endChain(batch, slot, key);
         batch.put(RowSpace.DATA, slot, key.bytes(), row.bytes());
+        hot.remove(slot, key);
         writtenThisTurn.add(key, row);
     }
 
@@ -329,6 +356,7 @@ public final class Rows {
         deltas.endChain(batch, slot, key);
         writtenThisTurn.remove(key);
         cache.remove(key);
+        hot.remove(slot, key);
         onlyInBatch.add(key);
     }
 

@@ -183,7 +183,7 @@ public final class Slot {
         suspect = false;
         hasRefusedWrites = false;
         changeBytes(-bytes);
-        counts = new SlotCounts();
+        counts(new SlotCounts());
         watermarks = SlotWatermarks.NONE;
         sessions = null;
         digest = SlotDigest.of(watermarks);
@@ -339,6 +339,7 @@ public final class Slot {
 
     /** Replaces the counts after all rows were counted. */
     public void counts(SlotCounts counted) {
+        counts.leaveTotals();
         counts = counted;
     }
 
@@ -436,7 +437,7 @@ public final class Slot {
         }
         digest += state.digest();
         changeBytes(state.bytes());
-        counts = SlotCounts.of(state);
+        counts(SlotCounts.of(state));
         sessions = state.ids() > 0 || state.sessionsEndMs() > 0 ? StoredSessions.of(state) : null;
     }
 

@@ -4,6 +4,8 @@ import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
+import org.jspecify.annotations.Nullable;
+
 /** Counts the keys and tombstones of a slot. Every written row updates the counts, so they never need a scan. */
 public final class SlotCounts {
     private long keys;
@@ -19,6 +21,11 @@ public final class SlotCounts {
 
     private long expiringWrites;
 
+    /** Null unless the totals include the counts as they are now. */
+    private @Nullable SlotTotals totals;
+
+    private int slot;
+
     static SlotCounts of(SlotState state) {
         SlotCounts counts = new SlotCounts();
         counts.keys = state.keys();
@@ -32,6 +39,19 @@ public final class SlotCounts {
         return counts;
     }
 
+    void joinTotals(SlotTotals joined, int number) {
+        totals = joined;
+        slot = number;
+    }
+
+    /** Call this method before the counts change or are replaced. */
+    public void leaveTotals() {
+        if (totals != null) {
+            totals.remove(slot, this);
+            totals = null;
+        }
+    }
+
     /** Returns the number of keys with a value. */
     public long keys() {
         return keys;
@@ -43,6 +63,7 @@ public final class SlotCounts {
     }
 
     void flushedKeys(long count) {
+        leaveTotals();
         keys += flushedKeys - count;
         flushedKeys = count;
     }
@@ -91,10 +112,12 @@ public final class SlotCounts {
 
     /** @param foundMs the first expiry among the rows that the scan has left */
     public void finishExpiryScan(long foundMs) {
+        leaveTotals();
         firstExpiryMs = Math.min(firstWrittenExpiryMs, foundMs);
     }
 
     void added(byte[] key, Row row, SlotWatermarks marks) {
+        leaveTotals();
         if (row.isTombstone()) {
             tombstones++;
             unpurged += row.version().compareTo(marks.purged()) > 0 ? 1 : 0;
@@ -110,6 +133,7 @@ public final class SlotCounts {
 
     /** @param version {@link Version#NONE} if there was no row */
     void replaced(byte[] key, Version version, boolean hadValue, SlotWatermarks marks) {
+        leaveTotals();
         if (hadValue) {
             addLive(key, version.compareTo(marks.flushed()) < 0, -1);
         } else if (!version.isNone()) {
@@ -125,6 +149,7 @@ public final class SlotCounts {
      * @param isGone whether it was removed
      */
     void purged(boolean isNew, boolean isGone) {
+        leaveTotals();
         unpurged -= isNew ? 1 : 0;
         tombstones -= isGone ? 1 : 0;
     }

@@ -63,7 +63,7 @@ class DeltaLogTest {
                 current == null ? new byte[0] : current.value(), PAGE_BYTES + random.nextInt(4));
         content[random.nextInt(content.length)]++;
         Row row = Row.page(SLOT, key.bytes(), new Version(1, ++sequence), content);
-        byte[] delta = rows.deltaTo(key, row);
+        byte[] delta = rows.deltaTo(SLOT, key, row);
         if (delta == null) {
             rows.put(SLOT, key, row);
         } else {

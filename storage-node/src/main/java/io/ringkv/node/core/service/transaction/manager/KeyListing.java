@@ -106,7 +106,7 @@ final class KeyListing {
     byte @Nullable [] randomKey() {
         byte[] key = run.hasFlushed(database)
                 ? null
-                : ask(ScanRequest.of(Verb.COUNT, Output.SAMPLE)).block();
+                : ask(ScanRequest.of(Verb.COUNT, Output.RANDOM_KEY)).block();
         boolean isDeleted = ownRows()
                 .flatMap(rows -> rows.written().stream())
                 .anyMatch(write ->

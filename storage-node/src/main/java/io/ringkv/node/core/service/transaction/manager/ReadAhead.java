@@ -64,9 +64,8 @@ final class ReadAhead {
 
     private void addChildren(LockedSlot slot, Row parent) {
         Children children = new Children();
-        for (PageId child : parent.isPage()
-                ? Page.childrenOf(parent.value())
-                : Head.childrenOf(parent.value())) {
+        for (PageId child :
+                parent.isPage() ? Page.childrenOf(parent.value()) : Head.childrenOf(parent)) {
             Key key = new Key(slot.number, child.rowKey(slot.number));
             slot.knownPages.add(key);
             children.keys.add(key);

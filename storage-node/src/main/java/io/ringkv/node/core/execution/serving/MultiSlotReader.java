@@ -19,8 +19,11 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Assignment;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
@@ -30,14 +33,14 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Reads the strings of several slots on their primary, all at one moment. A batch never waits for a slot: it ends with a
+ * Reads or counts the keys of several slots on their primary, all at one moment. A batch never waits for a slot: it ends with a
  * conflict instead, and its client's node then tries again, or sends one request per slot.
  *
- * <p>The block of the reply is that of an {@code MGET}. If asked for, the last cross-slot transaction of each key's slot
+ * <p>The block of the reply is that of the command. If asked for, the last cross-slot transaction of each key's slot
  * follows, as {@code term 8 | sequence 8}.
  */
-final class MgetReader {
-    record SlotKey(int slot, Key key) {
+final class MultiSlotReader {
+    private record SlotKey(int slot, Key key) {
         static SlotKey of(int database, byte[] bytes) {
             int slot = Slots.of(database, bytes);
             return new SlotKey(slot, new Key(slot, bytes));
@@ -47,7 +50,7 @@ final class MgetReader {
     private static final int COMMIT_BYTES = 2 * Long.BYTES;
 
     /** Larger values gain nothing from a batch. */
-    private static final int VALUE_BYTES_MAX = 256 << 10;
+    private static final int ROW_BYTES_MAX = 256 << 10;
 
     private final DurableView views;
     private final RoleTable roles;
@@ -64,7 +67,7 @@ final class MgetReader {
     @SuppressWarnings("UnusedVariable")
     private long prefetchSink;
 
-    MgetReader(
+    MultiSlotReader(
             DurableView views,
             LocalSlots storage,
             HeldSlots held,
@@ -91,37 +94,70 @@ final class MgetReader {
     void read(
             long now,
             Operation operation,
-            List<SlotKey> keys,
+            Args part,
             boolean withCommits,
             Consumer<Reply> onReply) {
+        List<SlotKey> keys = new ArrayList<>(part.count());
+        for (byte[] key : part.keys()) {
+            keys.add(SlotKey.of(operation.request().database(), key));
+        }
+        prefetch(keys);
         List<PrimaryRole> serving = rolesOf(now, operation, keys);
         if (serving.size() < keys.size()) {
             onReply.accept(Reply.conflict());
             return;
         }
-        keys.forEach(key -> prefetchSink += rows.prefetchBucket(key.key()));
-        keys.forEach(key -> prefetchSink += rows.prefetchRow(key.key()));
+
         Batch batch = new Batch(now, operation, withCommits, onReply);
-        writer.to(block.clear(), operation.command().resp3()).array(keys.size());
+        boolean returnsValues = part.command().merge() == Declaration.Merge.ARRAY;
+        boolean touches = operation.touchesKeys();
+        long found = 0;
+        long bytes = 0;
+        writer.to(block.clear(), operation.command().resp3());
+        if (returnsValues) {
+            writer.array(keys.size());
+        }
         for (int i = 0; i < keys.size(); i++) {
             PrimaryRole role = serving.get(i);
-            Row row = executor.readRow(now, role, keys.get(i).key());
-            byte[] value =
-                    row == null || !row.holdsKey() || row.holdsCollection() ? null : row.value();
-            if (row != null && row.holdsPagedString()
-                    || value != null && block.writerIndex() + value.length > VALUE_BYTES_MAX) {
+            Row row = executor.readRow(now, role, keys.get(i).key(), touches);
+            bytes += row == null ? 0 : row.length();
+            if (bytes > ROW_BYTES_MAX || returnsValues && !tryWriteValue(row)) {
                 batch.reply(Reply.conflict());
                 return;
             }
-            writer.bulkOrNil(value);
+            found += row != null && row.holdsKey() ? 1 : 0;
             load.countRequests(role.slotNumber(), 1);
             batch.await(role, Committer.sequenceToAwait(role, row));
+        }
+        if (!returnsValues) {
+            writer.integer(found);
         }
         for (int i = 0; withCommits && i < keys.size(); i++) {
             Version commit = serving.get(i).lastCommit();
             block.writeLong(commit.term()).writeLong(commit.sequence());
         }
         batch.hold(Reply.ok().withBlock(ByteBufUtil.getBytes(block)));
+    }
+
+    private void prefetch(List<SlotKey> keys) {
+        for (SlotKey key : keys) {
+            PrimaryRole role = roles.of(key.slot());
+            prefetchSink += role == null ? 0 : role.prefetch() + rows.prefetchBucket(key.key());
+        }
+        for (SlotKey key : keys) {
+            prefetchSink += rows.prefetchRow(key.key());
+        }
+    }
+
+    private boolean tryWriteValue(@Nullable Row row) {
+        if (row == null || row.type() != ValueType.STRING) {
+            writer.nil();
+        } else if (row.hasPages()) {
+            return false;
+        } else {
+            writer.bulk(row.valueBuffer());
+        }
+        return true;
     }
 
     /** Stops at the first key that cannot be read now. */

@@ -1,0 +1,56 @@
+package io.ringkv.redis.collection;
+
+import io.ringkv.redis.tree.Head;
+
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.DoubleBinaryOperator;
+
+/** Fills a new sorted set. The first elements are sorted in memory and stored a page at a time, which is several times as fast. */
+public final class SortedSetBuilder {
+    private static final int BUFFERED_BYTES_MAX = 4 << 20;
+    private static final int ELEMENT_BYTES = 160;
+
+    private final Head head;
+    private final SortedSetValue set;
+    private final Map<ByteBuffer, ScoredMember> buffered = new LinkedHashMap<>();
+    private long bufferedBytes;
+
+    public SortedSetBuilder(Head empty) {
+        this.head = empty;
+        this.set = new SortedSetValue(empty);
+    }
+
+    /** @param aggregate combines an earlier score of the member with this one */
+    public void add(byte[] member, double score, DoubleBinaryOperator aggregate) {
+        if (set.size() > 0) {
+            Double old = set.score(member);
+            set.put(member, old, old == null ? score : aggregate.applyAsDouble(old, score));
+            return;
+        }
+        long bytes = ELEMENT_BYTES + 2L * member.length;
+        head.reserve(bytes);
+        buffered.merge(
+                ByteBuffer.wrap(member),
+                new ScoredMember(member, score),
+                (old, next) ->
+                        new ScoredMember(member, aggregate.applyAsDouble(old.score(), score)));
+        bufferedBytes += bytes;
+        if (bufferedBytes > BUFFERED_BYTES_MAX) {
+            store();
+        }
+    }
+
+    private void store() {
+        if (!buffered.isEmpty()) {
+            set.load(buffered.values());
+            buffered.clear();
+        }
+    }
+
+    public SortedSetValue build() {
+        store();
+        return set;
+    }
+}

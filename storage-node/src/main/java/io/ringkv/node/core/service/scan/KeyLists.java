@@ -1,0 +1,132 @@
+package io.ringkv.node.core.service.scan;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.SlotTotals;
+import io.ringkv.node.port.KeyCursor;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.protocol.record.Row;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
+/**
+ * Lists the keys of a database in order. The store's key list has flushed keys until their rows are deleted, which may take
+ * minutes. Meanwhile a short list of the keys written since the flush takes its place, as long as it has all keys.
+ */
+final class KeyLists {
+    private static final int ENTRY_BYTES = 80;
+    private static final int BYTES_MAX = 1 << 20;
+
+    private final Rows rows;
+    private final SlotTotals totals;
+    private final LongSupplier epoch;
+    private final MemoryAccount account;
+    private final @Nullable NewKeys[] sinceFlush = new NewKeys[Slots.DATABASES];
+
+    /** Each of these keys exists in a slot of this primary, so they are complete if their number is right. */
+    private record NewKeys(
+            long epoch, NavigableMap<byte[], Integer> slotsByKey, Reservation memory) {}
+
+    KeyLists(Rows rows, SlotTotals totals, LongSupplier epoch, MemoryAccount account) {
+        this.rows = rows;
+        this.totals = totals;
+        this.epoch = epoch;
+        this.account = account;
+    }
+
+    /** Takes each flush mark, and each row of a key, that this primary writes. */
+    void written(int slot, Key key, Row row) {
+        int database = Slots.databaseOf(slot);
+        NewKeys keys = sinceFlush[database];
+        if (row.isFlushMark()) {
+            drop(database);
+            sinceFlush[database] = new NewKeys(
+                    epoch.getAsLong(),
+                    new TreeMap<>(Arrays::compareUnsigned),
+                    account.reservation(Purpose.LOG_TAIL));
+        } else if (keys != null && !tryApply(keys, slot, key.bytes(), row)) {
+            drop(database);
+        }
+    }
+
+    private static boolean tryApply(NewKeys keys, int slot, byte[] key, Row row) {
+        int bytes = ENTRY_BYTES + key.length;
+        if (row.isTombstone() && keys.slotsByKey.remove(key) != null) {
+            keys.memory.release(bytes);
+        }
+        boolean isNew = row.holdsKey() && keys.slotsByKey.put(key, slot) == null;
+        return !isNew || keys.memory.bytes() < BYTES_MAX && keys.memory.tryAdd(bytes);
+    }
+
+    private void drop(int database) {
+        NewKeys keys = sinceFlush[database];
+        if (keys != null) {
+            keys.memory.releaseAll();
+            sinceFlush[database] = null;
+        }
+    }
+
+    void tick() {
+        for (int database = 0; database < sinceFlush.length; database++) {
+            if (sinceFlush[database] != null && totals.ofDatabase(database).flushedKeys() == 0) {
+                drop(database);
+            }
+        }
+    }
+
+    /** Like {@link Rows#listed}, but may leave out flushed keys and those of other primaries. */
+    KeyCursor open(int database, byte @Nullable [] from, boolean backwards) {
+        NewKeys keys = sinceFlush[database];
+        if (keys == null
+                || keys.epoch != epoch.getAsLong()
+                || keys.slotsByKey.size() != totals.ofDatabase(database).keys()) {
+            return rows.listed(database, from, backwards);
+        }
+        NavigableMap<byte[], Integer> ordered =
+                backwards ? keys.slotsByKey.descendingMap() : keys.slotsByKey;
+        return new Cursor((from == null ? ordered : ordered.tailMap(from, !backwards))
+                .entrySet()
+                .iterator());
+    }
+
+    private static final class Cursor implements KeyCursor {
+        private final Iterator<Map.Entry<byte[], Integer>> entries;
+        private Map.@Nullable Entry<byte[], Integer> current;
+
+        Cursor(Iterator<Map.Entry<byte[], Integer>> entries) {
+            this.entries = entries;
+        }
+
+        @Override
+        public boolean next() {
+            current = entries.hasNext() ? entries.next() : null;
+            return current != null;
+        }
+
+        @Override
+        public int slot() {
+            return Objects.requireNonNull(current).getValue();
+        }
+
+        @Override
+        public byte[] key() {
+            return Objects.requireNonNull(current).getKey();
+        }
+
+        @Override
+        public void close() {
+            current = null;
+        }
+    }
+}
