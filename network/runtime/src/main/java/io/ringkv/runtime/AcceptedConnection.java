@@ -70,6 +70,9 @@ final class AcceptedConnection extends PausableConnection {
     private long serverHelloSequence = -1;
     private boolean isServer;
 
+    /** Whether the client had all its replies when it last sent something. Such a client waits for each pipeline as a whole. */
+    private boolean sendsInBatches;
+
     /** Set on a stopping node for a connection that is not known to speak RESP yet. */
     private boolean refusesResp;
 
@@ -225,6 +228,12 @@ final class AcceptedConnection extends PausableConnection {
     }
 
     // ---- requests in
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        sendsInBatches = pipeline.isEmpty();
+        super.channelRead(context, message);
+    }
 
     @Override
     protected void decode(Actor actor, ByteBuf bytes) {
@@ -482,6 +491,16 @@ final class AcceptedConnection extends PausableConnection {
             negotiator.useServerCodec(nodeLimits);
             inputShare.useServerLimits();
         }
+    }
+
+    /** The replies to one pipeline arrive over several turns if it uses several shards or nodes. Redis sends them in one write. */
+    @Override
+    protected boolean expectsMoreOutput() {
+        return sendsInBatches
+                && negotiator.isResp()
+                && responder.blocked() == null
+                && !draining()
+                && (!pipeline.isEmpty() || paused() && received().isReadable() && !mustPause());
     }
 
     @Override

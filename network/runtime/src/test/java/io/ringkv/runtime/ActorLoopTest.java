@@ -425,4 +425,14 @@ class ActorLoopTest {
         assertThat(netcat("@1 PING\n")).startsWith("@1 PONG");
         assertThat(failure).hasNullValue();
     }
+
+    @Test
+    void a_redis_client_gets_the_replies_before_one_that_never_comes() throws IOException {
+        start(0);
+        Socket socket = connect();
+
+        send(socket, "*2\r\n$3\r\nGET\r\n$1\r\na\r\n*2\r\n$3\r\nGET\r\n$5\r\nnever\r\n");
+
+        assertThat(read(socket, 5)).isEqualTo("$1\na\n");
+    }
 }

@@ -43,6 +43,9 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
     /** Netty grows a large buffer in fixed steps, so one buffer for the whole turn would take quadratic time. */
     private static final int FULL_BUFFER_BYTES = 1 << 20;
 
+    /** A longer output gains little from sharing a system call with the next. */
+    private static final int HELD_BYTES_MAX = 16 << 10;
+
     private static final long LINGER_SECONDS = 1;
     private static final long DROPPED_BYTES_MAX = 8 << 20;
 
@@ -57,6 +60,8 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
 
     private int fullBytes;
     private boolean flushScheduled;
+    private boolean hasHoldTimer;
+    private boolean isHoldOver;
     private boolean closing;
     private boolean closedByActor;
     private boolean lingering;
@@ -99,7 +104,7 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
         return current != null && current.isWritable();
     }
 
-    /** Returns the bytes written in this turn so far. */
+    /** Returns the bytes written since the last flush. */
     public final int outBytes() {
         return out == null ? 0 : fullBytes + out.readableBytes();
     }
@@ -152,8 +157,8 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
         if (bytes == null) {
             bytes = to.alloc().ioBuffer(expectedBytes);
             out = bytes;
-            scheduleFlush();
         }
+        scheduleFlush();
         return bytes;
     }
 
@@ -174,10 +179,42 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
         // Only subscribers have output that is encoded late.
     }
 
+    /** Whether more output will follow at once, and the peer probably waits for all of it. */
+    protected boolean expectsMoreOutput() {
+        return false;
+    }
+
+    /** Keeps a short output for a later turn, if that saves a write. */
+    private boolean tryHoldOutput() {
+        boolean holds = out != null
+                && !isHoldOver
+                && !closing
+                && outBytes() < HELD_BYTES_MAX
+                && expectsMoreOutput();
+        isHoldOver = false;
+        if (holds && !hasHoldTimer) {
+            hasHoldTimer = true;
+            turns().afterHold(this::endHold);
+        }
+        return holds;
+    }
+
+    private void endHold() {
+        hasHoldTimer = false;
+        if (out != null) {
+            isHoldOver = true;
+            scheduleFlush();
+        }
+    }
+
     @Override
     public final void flush() {
         beforeFlush();
         flushScheduled = false;
+        if (tryHoldOutput()) {
+            flushed();
+            return;
+        }
         ByteBuf bytes = out;
         out = null;
         Channel to = channel;

@@ -25,9 +25,12 @@ public final class Turns {
     /** How many turns may start each other, as when a flush resumes a pipeline, before the sockets are polled again. */
     private static final int CHAINED_TURNS_MAX = 2;
 
+    private static final long HOLD_MILLIS_MAX = 5;
+
     private final EventLoop loop;
     private final Consumer<Throwable> onFailure;
     private final List<Consumer<Actor>> earlyInputs = new ArrayList<>();
+    private final List<Runnable> holds = new ArrayList<>();
     private final ReplyClock clock = new ReplyClock();
     private final ReadSlice slice = new ReadSlice();
     private final Runnable endIteration = this::endIteration;
@@ -118,6 +121,20 @@ public final class Turns {
         if (!isActorEnding) {
             openTurn();
         }
+    }
+
+    /** Runs an action when output that is held back must be sent. All connections share one timer. */
+    void afterHold(Runnable action) {
+        if (holds.isEmpty()) {
+            Future<?> unused =
+                    loop.schedule(this::endHolds, HOLD_MILLIS_MAX, TimeUnit.MILLISECONDS);
+        }
+        holds.add(action);
+    }
+
+    private void endHolds() {
+        holds.forEach(Runnable::run);
+        holds.clear();
     }
 
     /** Ends the turn before the end of the iteration if it is large. Call it between two reads. */
