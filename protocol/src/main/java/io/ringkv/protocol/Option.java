@@ -50,7 +50,7 @@ public enum Option {
     PACKED(OptionKind.FLAG),
     /** Return one random key. */
     SAMPLE(OptionKind.FLAG),
-    /** With {@link #SAMPLE}, leaves out the estimates of expiry. */
+    /** With {@link #SAMPLE}, only the key is wanted, so the counts may be incomplete. */
     KEY_ONLY(OptionKind.FLAG),
     /** Only keys whose primary is the node that receives the request. */
     OWN(OptionKind.FLAG),

@@ -47,4 +47,14 @@ class RandomKeyScenarioTest {
                 "0");
         assertThat(replies(1).get(0)).contains("session:").doesNotContain("cache:", "user:");
     }
+
+    @Test
+    void the_only_key_is_found_whichever_primary_is_asked_first() {
+        String key = script.keyOf(script.cluster().nodes().get(1));
+        client.send("SELECT 0").send("RANDOMKEY").send("SET", key, "1");
+        IntStream.range(0, 20).forEach(i -> client.send("RANDOMKEY"));
+
+        assertThat(replies(23).get(1)).isEqualTo("nil");
+        assertThat(replies(23).subList(3, 23)).containsOnly(key);
+    }
 }

@@ -35,6 +35,7 @@ public final class Primaries {
     private final Peers peers;
     private final LocalHandler local;
     private List<String> all = List.of();
+    private List<String> ofDatabase0 = List.of();
     private long epoch = -1;
 
     public Primaries(NodeConfig config, DurableView views, Peers peers, LocalHandler local) {
@@ -64,8 +65,13 @@ public final class Primaries {
             view.assignedSlots()
                     .forEach(assigned -> ids.add(assigned.assignment().primary()));
             all = List.copyOf(ids);
+            ofDatabase0 = of(SlotSet.HASH_SLOTS);
         }
         return all;
+    }
+
+    List<String> ofDatabase0() {
+        return all().isEmpty() ? List.of() : ofDatabase0;
     }
 
     /** Returns the primaries of these slots, in the order of their ids; none while this node has no view. */

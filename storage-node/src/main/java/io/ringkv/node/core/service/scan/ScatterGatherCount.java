@@ -15,11 +15,16 @@ final class ScatterGatherCount extends ScatterGatherRequest {
     private final RandomGenerator random;
     private final int slot;
 
+    /** A random key is first sought on one random primary. */
+    private boolean asksOnePrimary;
+
     ScatterGatherCount(
             Primaries primaries, RandomGenerator random, ScanRequest request, long deadline) {
         super(primaries, request, deadline);
         this.random = random;
         this.slot = KeyQuery.slotOf(request);
+        this.asksOnePrimary =
+                request.output().keyOnly() && slot < 0 && !request.scope().onlyThisNode();
     }
 
     /** Each sample needs a random key of its own. */
@@ -31,6 +36,10 @@ final class ScatterGatherCount extends ScatterGatherRequest {
     List<String> targets() {
         if (slot >= 0) {
             return primaries.of(slot);
+        }
+        if (asksOnePrimary) {
+            List<String> all = primaries.ofDatabase0();
+            return all.isEmpty() ? all : List.of(all.get(random.nextInt(all.size())));
         }
         return request.scope().onlyThisNode() ? primaries.ofThisNode() : primaries.all();
     }
@@ -49,6 +58,10 @@ final class ScatterGatherCount extends ScatterGatherRequest {
 
     @Override
     Reply merge(List<Reply> parts) {
+        if (asksOnePrimary && parts.get(0).block() == null) {
+            asksOnePrimary = false;
+            return null;
+        }
         if (parts.size() == 1) {
             return parts.get(0).withTag(null);
         }
