@@ -2,6 +2,7 @@ package io.ringkv.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.User;
@@ -196,5 +197,25 @@ class CollectionsTest {
         Args args = RedisCommands.TABLE.parse(MapKeyStore.words(command));
         assertThat(CommandPermissions.denial(User.forScript("~own +@all"), args, 0) == null)
                 .isEqualTo(isAllowed);
+    }
+
+    @Test
+    void a_sorted_set_of_a_few_pages_is_one_row_unless_the_cluster_is_older() {
+        MapServer upgraded = new MapServer();
+        upgraded.keys.setFormat(Formats.LONG_SORTED_SET_HEADS - 1);
+        for (int i = 0; i < 128; i++) {
+            upgraded.run("ZADD old", i, "member" + i);
+        }
+        int pages = upgraded.keys.pages();
+        upgraded.keys.setFormat(Formats.LONG_SORTED_SET_HEADS);
+
+        upgraded.run("ZUNIONSTORE new 1 old");
+
+        assertThat(upgraded.keys.pages()).isPositive().isEqualTo(pages);
+        for (String key : List.of("old", "new")) {
+            assertThat(upgraded.run("ZREMRANGEBYRANK", key, 0, 99)).isEqualTo("100");
+            assertThat(upgraded.run("ZMSCORE", key, "member99", "member100"))
+                    .isEqualTo("(nil 100)");
+        }
     }
 }

@@ -22,6 +22,10 @@ public final class SortedSetBuilder {
         this.set = new SortedSetValue(empty);
     }
 
+    public void add(byte[] member, double score) {
+        add(member, score, (old, next) -> next);
+    }
+
     /** @param aggregate combines an earlier score of the member with this one */
     public void add(byte[] member, double score, DoubleBinaryOperator aggregate) {
         if (set.size() > 0) {

@@ -1,5 +1,6 @@
 package io.ringkv.redis.collection;
 
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.Head;
@@ -20,11 +21,15 @@ import java.util.function.Consumer;
 public final class SortedSetValue {
     private static final int SCORE_BYTES = Long.BYTES;
 
+    /** Up to this size, one row without an index is faster than pages with one. */
+    private static final int SMALL_PAGES_MAX = 4;
+
     private final Tree byScore;
     private final HashIndex byMember;
 
     public SortedSetValue(Head head) {
-        byScore = head.tree(0);
+        byScore = head.tree(0)
+                .pagedAbove(head.format() >= Formats.LONG_SORTED_SET_HEADS ? SMALL_PAGES_MAX : 1);
         byMember = new HashIndex(head.tree(1));
     }
 

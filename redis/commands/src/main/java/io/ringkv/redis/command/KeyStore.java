@@ -1,7 +1,6 @@
 package io.ringkv.redis.command;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
@@ -44,11 +43,6 @@ public interface KeyStore extends PageStore {
     int valueBytesMax();
 
     StringLimits stringLimits();
-
-    /** Returns the format that the cluster has enabled. */
-    default int format() {
-        return Formats.NEWEST;
-    }
 
     default KeyUsage usageOf(byte[] key) {
         return KeyUsage.JUST_USED;

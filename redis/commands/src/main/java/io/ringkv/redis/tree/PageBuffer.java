@@ -55,6 +55,10 @@ public final class PageBuffer {
         return store().pageBytes();
     }
 
+    int format() {
+        return reader.format();
+    }
+
     /** See {@link PageReader#spend}. */
     public void spend(long steps) {
         reader.spend(steps);

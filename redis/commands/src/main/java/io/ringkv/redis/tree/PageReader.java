@@ -1,5 +1,7 @@
 package io.ringkv.redis.tree;
 
+import io.ringkv.protocol.Formats;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
@@ -29,4 +31,9 @@ public interface PageReader {
      * stop.
      */
     default void spend(long steps) {}
+
+    /** Returns the format that the cluster has enabled. */
+    default int format() {
+        return Formats.NEWEST;
+    }
 }

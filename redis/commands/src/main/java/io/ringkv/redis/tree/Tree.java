@@ -32,7 +32,12 @@ public final class Tree {
 
     /** Keeps the whole tree in its root, however large it gets. The caller must bound its size. */
     public Tree neverPaged() {
-        rootLeafPages = Integer.MAX_VALUE;
+        return pagedAbove(Integer.MAX_VALUE);
+    }
+
+    /** Keeps the whole tree in its root, up to the size of this many pages. */
+    public Tree pagedAbove(int count) {
+        rootLeafPages = count;
         return this;
     }
 
@@ -212,7 +217,9 @@ public final class Tree {
                 Entry entry = entries.get(done++);
                 path.leaf().insert(index++, entry.key(), entry.value());
                 size++;
-            } while (done < entries.size() && path.leaf().length() <= pages.pageBytes());
+            } while (done < entries.size()
+                    && path.leaf().length()
+                            <= (isPaged() ? pages.pageBytes() : rootBytesMax(root)));
             pages.reserve(
                     path.leaf().length() - length + (long) ENTRY_BYTES * (index - path.index()));
             path.indexes[0] = index - 1;

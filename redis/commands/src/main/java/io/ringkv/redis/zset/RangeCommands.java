@@ -8,6 +8,7 @@ import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.collection.SortedSetBuilder;
 import io.ringkv.redis.collection.SortedSetValue;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
@@ -82,11 +83,11 @@ public final class RangeCommands {
         Query query = new Query(args, 2, null, false);
         SortedSetValue source = keys.openSortedSet(args.bytes(2));
         IndexRange range = query.ranksIn(source);
-        SortedSetValue destination =
-                new SortedSetValue(keys.replace(args.bytes(1), ValueType.ZSET));
+        SortedSetBuilder destination =
+                new SortedSetBuilder(keys.replace(args.bytes(1), ValueType.ZSET));
         source.range(range.from(), range.to(), false)
-                .forEach(each -> destination.put(each.member(), null, each.score()));
-        out.integer(range.size());
+                .forEach(each -> destination.add(each.member(), each.score()));
+        out.integer(destination.build().size());
     }
 
     private static Declaration count(String name, RangeBy by) {
