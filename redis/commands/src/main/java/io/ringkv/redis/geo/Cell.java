@@ -16,13 +16,17 @@ record Cell(long column, long row, int steps) {
     }
 
     static Cell ofHash(long hash) {
-        long column = 0;
-        long row = 0;
-        for (int bit = 0; bit < Integer.SIZE; bit++) {
-            row |= (hash >>> 2 * bit & 1) << bit;
-            column |= (hash >>> 2 * bit + 1 & 1) << bit;
-        }
-        return new Cell(column, row, STEPS_MAX);
+        return new Cell(evenBits(hash >>> 1), evenBits(hash), STEPS_MAX);
+    }
+
+    /** Packs every second bit. Each step joins neighbouring runs of bits. */
+    private static long evenBits(long number) {
+        long bits = number & 0x5555555555555555L;
+        bits = (bits | bits >>> 1) & 0x3333333333333333L;
+        bits = (bits | bits >>> 2) & 0x0f0f0f0f0f0f0f0fL;
+        bits = (bits | bits >>> 4) & 0x00ff00ff00ff00ffL;
+        bits = (bits | bits >>> 8) & 0x0000ffff0000ffffL;
+        return (bits | bits >>> 16) & 0xffffffffL;
     }
 
     /** Interleaves the bits of column and row, so that all finer cells within this one have consecutive hashes. */

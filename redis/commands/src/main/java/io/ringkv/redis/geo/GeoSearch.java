@@ -2,6 +2,7 @@ package io.ringkv.redis.geo;
 
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.ScoredMember;
+import io.ringkv.redis.collection.SortedSetBuilder;
 import io.ringkv.redis.collection.SortedSetValue;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Keyspace;
@@ -45,6 +46,9 @@ final class GeoSearch {
     private @Nullable Polygon polygon;
     private double unit = 1;
 
+    /** Nothing farther from the center can be in the result. */
+    private double metersMax;
+
     private GeoSearch(Args args, Keyspace keys) throws RespException {
         this.args = args;
         isSearch = args.name().startsWith("geosearch");
@@ -70,15 +74,14 @@ final class GeoSearch {
             matches.forEach(match -> search.write(match, out));
             return;
         }
-        SortedSetValue stored =
-                new SortedSetValue(keys.replace(search.destination, ValueType.ZSET));
+        SortedSetBuilder stored =
+                new SortedSetBuilder(keys.replace(search.destination, ValueType.ZSET));
         for (Match match : matches) {
-            stored.put(
+            stored.add(
                     match.element.member(),
-                    null,
                     search.storesDistance ? match.distance : match.element.score());
         }
-        out.integer(matches.size());
+        out.integer(stored.build().size());
     }
 
     private int parseCenter(int at, boolean isMember) throws RespException {
@@ -194,13 +197,22 @@ final class GeoSearch {
         if (extent != null) {
             Shape shape =
                     new Shape(center, extent.isBox(), extent.halfWidth(), extent.halfHeight());
+            metersMax = shape.halfWidth() + (shape.isBox() ? shape.halfHeight() : 0);
             shape.cells().forEach(cell -> collect(shape, cell, matches, keys));
         }
+        sortAndLimit(matches);
+        return matches;
+    }
+
+    private void sortAndLimit(List<Match> matches) {
         if (order != 0 || count > 0 && !takesAny) {
             Comparator<Match> nearestFirst = Comparator.comparingDouble(Match::distance);
             matches.sort(order < 0 ? nearestFirst.reversed() : nearestFirst);
         }
-        return count == 0 ? matches : matches.subList(0, (int) Math.min(count, matches.size()));
+        if (count > 0 && matches.size() > count) {
+            matches.subList((int) count, matches.size()).clear();
+            metersMax = order < 0 ? metersMax : matches.get(matches.size() - 1).distance * unit;
+        }
     }
 
     private void collect(Shape shape, Cell cell, List<Match> matches, Keyspace keys) {
@@ -213,10 +225,15 @@ final class GeoSearch {
             keys.spend(STEPS_PER_CANDIDATE
                     + (polygon == null ? 0 : polygon.vertices().size() / VERTICES_PER_STEP));
             Position position = Position.ofScore(element.score());
-            Double meters = shape.distanceTo(position);
+            Double meters = center.distanceAtLeast(position) > metersMax
+                    ? null
+                    : shape.distanceTo(position);
             if (meters != null && (polygon == null || polygon.contains(position))) {
                 keys.reserve(BYTES_PER_MATCH + element.member().length);
                 matches.add(new Match(element, meters / unit));
+            }
+            if (count > 0 && matches.size() - count > count / 2) {
+                sortAndLimit(matches);
             }
         }
     }

@@ -17,6 +17,7 @@ record Position(double longitude, double latitude) {
 
     static final double EARTH_RADIUS_METERS = 6372797.560856;
 
+    private static final double ROUNDING_MARGIN = 1e-9;
     private static final String BASE_32 = "0123456789bcdefghjkmnpqrstuvwxyz";
 
     static Position parse(Args args, int i) throws RespException {
@@ -67,6 +68,25 @@ record Position(double longitude, double latitude) {
                         * east
                         * east;
         return 2 * EARTH_RADIUS_METERS * StrictMath.asin(Math.sqrt(chord));
+    }
+
+    /** Returns at most {@link #distanceTo}, and nearly that for nearby points. It is several times as fast. */
+    double distanceAtLeast(Position other) {
+        double east = sineAtLeast(Math.abs(radians(other.longitude) - radians(longitude)) / 2);
+        double north = sineAtLeast(Math.abs(radians(other.latitude) - radians(latitude)) / 2);
+        double chord = north * north
+                + cosineAtLeast(latitude) * cosineAtLeast(other.latitude) * east * east;
+        return 2 * EARTH_RADIUS_METERS * Math.sqrt(chord) * (1 - ROUNDING_MARGIN);
+    }
+
+    /** Returns the first two terms of the series, for an angle from 0 to 180 degrees in radians. */
+    private static double sineAtLeast(double angle) {
+        double sum = angle - angle * angle * angle * (1.0 / 6);
+        return sum > 0 ? sum : 0;
+    }
+
+    private static double cosineAtLeast(double latitude) {
+        return sineAtLeast(radians(90 - Math.abs(latitude)));
     }
 
     static double radians(double degrees) {
