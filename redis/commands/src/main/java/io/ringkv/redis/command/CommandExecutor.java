@@ -5,7 +5,6 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Limits;
 import io.ringkv.redis.tree.DamagedCollectionException;
-import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -52,23 +51,26 @@ public final class CommandExecutor {
         boolean unused = run(
                 args,
                 KeylessCommands.handlerOf(args.command(), cursors, inScript),
-                new Keyspace(store, args.command().event(), null),
+                new Keyspace(store, args.command().event(), false),
                 resp3,
                 limits.commandBytesMax());
         return takeReply(store);
     }
 
     /**
-     * Like {@link #execute}, but leaves the changed pages in a buffer that further commands use, and that the caller
-     * flushes. Returns null if the command fails, after which the buffer and the store must be discarded.
+     * Like {@link #execute}, for a {@linkplain Keyspace#forGroup group}. Returns null if the command fails or must start another
+     * group, after which the keyspace and the store must be discarded.
      */
     public byte @Nullable [] executeInGroup(
-            Args args, KeyStore store, PageBuffer pages, boolean resp3) {
-        Keyspace keys = new Keyspace(store, args.command().event(), pages);
-        boolean succeeded =
-                run(args, args.command().handler(), keys, resp3, limits.commandBytesMax());
-        byte[] reply = takeReply(store);
-        return succeeded ? reply : null;
+            Args args, KeyStore store, Keyspace keys, boolean resp3) {
+        try {
+            boolean succeeded =
+                    run(args, args.command().handler(), keys, resp3, limits.commandBytesMax());
+            byte[] reply = takeReply(store);
+            return succeeded ? reply : null;
+        } catch (Keyspace.StaleRowException e) {
+            return null;
+        }
     }
 
     /** Executes a command whose reply is limited only by the memory of its operation, and returns that in pieces. */

@@ -42,6 +42,8 @@ public final class Keyspace {
     /** Every number and every HyperLogLog is shorter. */
     private static final int PARSED_BYTES_MAX = 64 << 10;
 
+    private static final int KEPT_OPEN_MAX = 2;
+
     /**
      * @param replaces whether the head is a new value, and not the successor of the key's old one
      * @param fieldExpiry returns the summary of a hash's deadlines after the command
@@ -54,8 +56,17 @@ public final class Keyspace {
             boolean replaces,
             Supplier<@Nullable FieldExpiry> fieldExpiry) {}
 
+    /** Stops a command that needs a row which its group has not written yet. */
+    static final class StaleRowException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        StaleRowException() {
+            super(null, null, false, false);
+        }
+    }
+
     private final KeyStore store;
-    private final boolean ownsPages;
+    private final boolean isShared;
     private final Map<ByteBuffer, Opened> opened = new LinkedHashMap<>(4);
     private @Nullable Opened replacement;
     private @Nullable PageBuffer pages;
@@ -65,17 +76,24 @@ public final class Keyspace {
 
     private String event;
 
+    /** Whether earlier commands of the group have left collections open, whose rows are therefore out of date. */
+    private boolean hasStaleRows;
+
+    /** Whether this command has used a value other than by opening it as a collection. */
+    private boolean hasUsedRows;
+
     public Keyspace(KeyStore store) {
-        this(store, "", null);
+        this(store, "", false);
     }
 
-    /**
-     * @param event the keyspace notification for the values that are written; empty for none
-     * @param sharedPages a buffer that the caller flushes; null for one of this command alone
-     */
-    Keyspace(KeyStore store, String event, @Nullable PageBuffer sharedPages) {
-        this.pages = sharedPages;
-        this.ownsPages = sharedPages == null;
+    /** For commands that are stored together, without notifications. The caller must {@link #flush} after the last one. */
+    public static Keyspace forGroup(KeyStore store) {
+        return new Keyspace(store, "", true);
+    }
+
+    /** @param event the keyspace notification for the values that are written; empty for none */
+    Keyspace(KeyStore store, String event, boolean isShared) {
+        this.isShared = isShared;
         this.store = store;
         this.event = event;
     }
@@ -162,7 +180,12 @@ public final class Keyspace {
         store.requireMemory(bytes);
     }
 
+    /** All writes go through here, and all reads of more than the type and the expiry of a collection's row. */
     KeyStore store() {
+        if (hasStaleRows) {
+            throw new StaleRowException();
+        }
+        hasUsedRows = true;
         return store;
     }
 
@@ -194,6 +217,17 @@ public final class Keyspace {
         }
         StringValue value = new StringValue(pages(key), row);
         return value.read(0, Math.min(value.length(), PARSED_BYTES_MAX));
+    }
+
+    /** Like {@link #getToParse}, without copying a flat string. The result must not be changed. */
+    public @Nullable ByteBuffer viewToParse(byte[] key) throws RespException {
+        Row row = find(key, ValueType.STRING);
+        if (row == null) {
+            return null;
+        }
+        return row.hasPages()
+                ? ByteBuffer.wrap(Objects.requireNonNull(getToParse(key)))
+                : row.valueBuffer().slice();
     }
 
     /** Returns what a function derives from an existing key's value. For a hot key, the result is kept until the key changes. */
@@ -266,7 +300,7 @@ public final class Keyspace {
     /** Stores the changes to a string that was opened under this key. */
     public void update(byte[] key, StringValue value) {
         addEvent(ValueType.STRING, event, key);
-        store.update(key, value.encode(), expiryMs(key));
+        store().update(key, value.encode(), expiryMs(key));
     }
 
     /** Returns the length of the string without copying it; 0 if the key does not exist. */
@@ -291,7 +325,7 @@ public final class Keyspace {
         if (store.publishesEvents() && expiryMs != NO_EXPIRY && expiryMs != expiryMs(key)) {
             store.addEvent(KeyEvents.GENERIC, "expire", key);
         }
-        store.put(key, string, expiryMs);
+        store().put(key, string, expiryMs);
     }
 
     /** Returns what the key's row holds for a new string. Its pages, if any, are written by {@link #commit}. */
@@ -308,7 +342,7 @@ public final class Keyspace {
     public boolean delete(byte[] key) {
         boolean exists = exists(key);
         if (exists) {
-            store.delete(key, true);
+            store().delete(key, true);
             store.addEvent(KeyEvents.GENERIC, "del", key);
         }
         return exists;
@@ -428,13 +462,13 @@ public final class Keyspace {
     /** Replaces whatever the key holds by a JSON document. */
     public void setJson(byte[] key, StoredValue document, long expiryMs) {
         addEvent(ValueType.JSON, event, key);
-        store.put(key, document, expiryMs);
+        store().put(key, document, expiryMs);
     }
 
     /** Stores a JSON document that keeps the key's pages. */
     public void updateJson(byte[] key, StoredValue document) {
         addEvent(ValueType.JSON, event, key);
-        store.update(key, document, expiryMs(key));
+        store().update(key, document, expiryMs(key));
     }
 
     /**
@@ -478,17 +512,48 @@ public final class Keyspace {
         return head;
     }
 
-    /** Writes the changed pages and collections. */
+    /** Ends a command that has succeeded. A group leaves its pages in the buffer, and if possible its collections open. */
     public void commit() {
+        if (!isShared) {
+            flush();
+        } else if (mayStayOpen()) {
+            hasStaleRows = !opened.isEmpty();
+        } else {
+            closeCollections();
+        }
+    }
+
+    /** Whether the old rows still tell which keys exist. */
+    private boolean mayStayOpen() {
+        if (hasUsedRows || replacement != null || opened.size() > KEPT_OPEN_MAX) {
+            return false;
+        }
+        for (Opened collection : opened.values()) {
+            Row row = store.find(collection.key);
+            if (row == null
+                    || collection.head.isEmpty()
+                    || row.fieldExpiry() != null
+                            && new HashValue(collection.head, fieldsNowMs(row)).size() == 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Writes the changed pages and collections. */
+    public void flush() {
         if (pages == null) {
             return;
         }
-        if (ownsPages) {
-            pages.flush();
-        }
+        pages.flush();
         if (pagesBySlot != null) {
             pagesBySlot.values().forEach(PageBuffer::flush);
         }
+        closeCollections();
+    }
+
+    /** Writes the heads of the changed collections. */
+    public void closeCollections() {
         for (Opened collection : opened.values()) {
             if (collection.head.isChanged()) {
                 write(collection);
@@ -497,6 +562,10 @@ public final class Keyspace {
         if (replacement != null) {
             write(replacement);
         }
+        opened.clear();
+        replacement = null;
+        hasStaleRows = false;
+        hasUsedRows = false;
     }
 
     private void write(Opened collection) {
@@ -542,7 +611,7 @@ public final class Keyspace {
     }
 
     private Row existing(byte[] key) {
-        return Objects.requireNonNull(store.find(key));
+        return Objects.requireNonNull(store().find(key));
     }
 
     private @Nullable Row find(byte[] key, ValueType type) throws RespException {

@@ -6,7 +6,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.command.KeyStore;
-import io.ringkv.redis.tree.PageBuffer;
+import io.ringkv.redis.command.Keyspace;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +34,8 @@ public final class CommandEngine {
     }
 
     /** See {@link CommandExecutor#executeInGroup}. */
-    public byte @Nullable [] callInGroup(CommandAction command, KeyStore store, PageBuffer pages) {
-        return executor.executeInGroup(command.args(), store, pages, command.resp3());
+    public byte @Nullable [] callInGroup(CommandAction command, KeyStore store, Keyspace keys) {
+        return executor.executeInGroup(command.args(), store, keys, command.resp3());
     }
 
     /** Like {@link #call}, for a reply of any length. */

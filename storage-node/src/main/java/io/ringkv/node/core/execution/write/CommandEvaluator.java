@@ -101,15 +101,6 @@ public final class CommandEvaluator {
             return reply.isError(ErrorCode.CROSS_SLOT);
         }
 
-        boolean writesOtherSlots() {
-            for (int i = 0; i < others.size(); i++) {
-                if (others.get(i).rows().count() > 0) {
-                    return true;
-                }
-            }
-            return false;
-        }
-
         boolean isRefused() {
             return !reply.isOk();
         }

@@ -334,7 +334,7 @@ public final class Committer {
         RequestId id = role.rules().isEnabled(Rule.G5) ? write.request().id() : null;
         OperationRows rows = decision.rows();
         boolean isDiscarded = decision.isRefused() && role.rules().isEnabled(Rule.G2);
-        boolean writesOthers = !isDiscarded && decision.writesOtherSlots();
+        boolean writesOthers = !isDiscarded && SlotBuffer.isAnyWritten(decision.others());
         LogEnd read = new LogEnd(
                 role, isDiscarded ? deleteExpired(role, rows) : rows.highestSequenceRead());
         read = writesOthers ? read : finishReads(read, decision.others());
@@ -382,7 +382,7 @@ public final class Committer {
         }
         replyOnCommit(entry, write, role.newest(), reply);
         if (writesOthers) {
-            log.atomically(() -> appendToGroup(write, entry, decision));
+            log.atomically(() -> appendToGroup(write, entry, rows, decision.others()));
         } else {
             log.append(entry, writerOf(write, rows));
         }
@@ -406,8 +406,8 @@ public final class Committer {
 
     /** The entry with the reply comes last, so its commit implies that of the others. Split reads must see a transaction (rule X10). */
     private void appendToGroup(
-            Operation write, LogEntry withReply, CommandEvaluator.Decision decision) {
-        for (SlotBuffer other : decision.others()) {
+            Operation write, LogEntry withReply, OperationRows first, List<SlotBuffer> others) {
+        for (SlotBuffer other : others) {
             OperationRows rows = other.rows();
             if (rows.count() > 0) {
                 List<OperationRows.Written> written = rows.written();
@@ -418,7 +418,7 @@ public final class Committer {
                 messages.addAll(write, other.role(), rows, written);
             }
         }
-        log.append(withReply, writerOf(write, decision.rows()));
+        log.append(withReply, writerOf(write, first));
         withReply.role().markCommit();
     }
 
@@ -456,21 +456,35 @@ public final class Committer {
 
     /** Commits writes that were evaluated together. There is one result for each of the first ones. */
     void commitGroup(
-            List<Operation> writes, PrimaryRole role, OperationRows rows, List<Reply> results) {
+            List<Operation> writes,
+            PrimaryRole role,
+            OperationRows rows,
+            List<SlotBuffer> others,
+            List<Reply> results) {
         internal.countExpirations(rows);
-        if (rows.count() == 0) {
+        others.forEach(other -> internal.countExpirations(other.rows()));
+        boolean writesOthers = SlotBuffer.isAnyWritten(others);
+        if (rows.count() == 0 && !writesOthers) {
+            LogEnd read = finishReads(new LogEnd(role, rows.highestSequenceRead()), others);
             for (int i = 0; i < results.size(); i++) {
-                reads.add(writes.get(i), role, rows.highestSequenceRead(), results.get(i));
+                reads.add(writes.get(i), read.role(), read.sequence(), results.get(i));
             }
             return;
         }
         LogEntry entry = log.newEntry(role);
         entry.addAll(rows.written(), rows.takePages());
+        if (rows.count() == 0) {
+            entry.addNote(writes.get(0).key(), null);
+        }
         Version last = role.newest();
         for (int i = 0; i < results.size(); i++) {
             replyOnCommit(entry, writes.get(i), last, results.get(i));
         }
-        log.append(entry);
+        if (writesOthers) {
+            log.atomically(() -> appendToGroup(writes.get(0), entry, rows, others));
+        } else {
+            log.append(entry);
+        }
     }
 
     /** Replies to a read once the deletion of the expired values that it has found is committed. */

@@ -82,8 +82,7 @@ public final class GroupEvaluator {
         TimeSliceBudget budget = new TimeSliceBudget();
         BooleanSupplier isExhausted = budget::isExhausted;
         RowKeyStore first = new RowKeyStore(firstRows, isExhausted, operation.seed());
-        GroupStore store = new GroupStore(
-                first, new OtherSlots(now, operation, first), isExhausted, operation.seed());
+        GroupStore store = newStore(now, operation, first, isExhausted);
         try {
             Reply reply = CommandEvaluator.evaluate(operation.request(), store, engine, budget);
             boolean isMarked = !reply.isError() && crossesSlots(operation, store);
@@ -98,6 +97,12 @@ public final class GroupEvaluator {
                     ? new CommandEvaluator.Decision(firstRows, CommandEvaluator.LEFT_SLOT)
                     : null;
         }
+    }
+
+    GroupStore newStore(
+            long now, Operation operation, RowKeyStore first, BooleanSupplier isExhausted) {
+        return new GroupStore(
+                first, new OtherSlots(now, operation, first), isExhausted, operation.seed());
     }
 
     /** Each key costs several misses of the CPU cache, which overlap in these short loops. */

@@ -1,21 +1,26 @@
 package io.ringkv.node.core.execution.write;
 
 import io.ringkv.node.core.execution.buffer.OperationRows;
+import io.ringkv.node.core.execution.buffer.OperationStore;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.script.TimeSliceBudget;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.model.CommandAction;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.protocol.Reply;
-import io.ringkv.redis.tree.PageBuffer;
+import io.ringkv.redis.command.Keyspace;
 import io.ringkv.script.StoppedException;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
- * Executes consecutive Redis writes to one slot as a single operation, so that a row or page that several of them change
+ * Executes consecutive Redis writes to one slot, or to the same two keys of the consistency group, as a single operation, so that a row or page that several of them change
  * is stored and replicated once. Each gets its own reply when the whole group is committed. An evaluation has no effects,
  * so a group in which a command fails or takes long is evaluated again, up to that command.
  */
@@ -28,9 +33,15 @@ public final class WriteGroups {
 
     private final CommandRunner commands;
     private final Committer committer;
+    private final GroupEvaluator consistencyGroup;
     private final AccessTimes accessTimes;
 
-    WriteGroups(CommandRunner commands, Committer committer, AccessTimes accessTimes) {
+    WriteGroups(
+            CommandRunner commands,
+            Committer committer,
+            GroupEvaluator consistencyGroup,
+            AccessTimes accessTimes) {
+        this.consistencyGroup = consistencyGroup;
         this.commands = commands;
         this.committer = committer;
         this.accessTimes = accessTimes;
@@ -38,23 +49,34 @@ public final class WriteGroups {
 
     /** Returns the index after the operations that can be in a group with the first one. */
     public static int endOfGroup(List<Operation> operations, int first) {
-        int slot = operations.get(first).slot();
-        boolean isOrdered = operations.get(first).request().isOrdered();
         int end = first;
-        while (end < operations.size()
-                && operations.get(end).slot() == slot
-                && operations.get(end).request().isOrdered() == isOrdered
-                && accepts(operations.get(end))) {
+        while (end < operations.size() && accepts(operations.get(first), operations.get(end))) {
             end++;
         }
         return end;
     }
 
-    private static boolean accepts(Operation operation) {
-        return operation.action() instanceof CommandAction command
-                && command.writes()
-                && command.keyCount() <= KEYS_MAX
-                && operation.request().isPlain();
+    private static boolean accepts(Operation first, Operation next) {
+        DataRequest request = next.request();
+        if (!(next.action() instanceof CommandAction command)
+                || !command.writes()
+                || command.keyCount() > KEYS_MAX
+                || request.isOrdered() != first.request().isOrdered()
+                || request.isCrossSlot() != first.request().isCrossSlot()) {
+            return false;
+        }
+        return request.isCrossSlot()
+                ? request.isOrdered()
+                        && isSamePair(first.action().keys(), command.keys())
+                        && request.with(Route.Scope.SLOT).isPlain()
+                : next.slot() == first.slot() && request.isPlain();
+    }
+
+    private static boolean isSamePair(List<byte[]> a, List<byte[]> b) {
+        return a.size() == 2
+                && b.size() == 2
+                && (Arrays.equals(a.get(0), b.get(0)) && Arrays.equals(a.get(1), b.get(1))
+                        || Arrays.equals(a.get(0), b.get(1)) && Arrays.equals(a.get(1), b.get(0)));
     }
 
     /** Executes the first of these operations, and returns how many; 0 if the first one has to run alone. */
@@ -64,47 +86,73 @@ public final class WriteGroups {
         }
         OperationRows rows = commands.peek(now, role);
         List<Reply> replies = new ArrayList<>(operations.size());
-        if (!evaluate(operations, rows, replies)) {
+        TimeSliceBudget budget = new TimeSliceBudget();
+        Operation first = operations.get(0);
+        RowKeyStore ofSlot = new RowKeyStore(rows, budget::isExhausted, first.seed());
+        GroupStore ofPair = first.request().isCrossSlot()
+                ? consistencyGroup.newStore(now, first, ofSlot, budget::isExhausted)
+                : null;
+        if (!evaluate(operations, ofPair == null ? ofSlot : ofPair, budget, replies)) {
             return replies.size() < 2
                     ? 0
                     : execute(now, operations.subList(0, replies.size()), role);
         }
 
+        List<SlotBuffer> others = ofPair == null ? List.of() : ofPair.others();
+        for (SlotBuffer other : others) {
+            if (!committer.admitsGroup(now, other.role())) {
+                return 0;
+            }
+            other.rows().forEachKey(key -> accessTimes.recordAccess(now, key));
+        }
         rows.forEachKey(key -> accessTimes.recordAccess(now, key));
-        committer.commitGroup(operations, role, rows, replies);
+        committer.commitGroup(operations, role, rows, others, replies);
         return replies.size();
     }
 
     /** Adds the replies to as many operations as fit into a group. Returns false if the one after these has failed. */
-    private boolean evaluate(List<Operation> operations, OperationRows rows, List<Reply> replies) {
-        TimeSliceBudget budget = new TimeSliceBudget();
-        RowKeyStore store =
-                new RowKeyStore(rows, budget::isExhausted, operations.get(0).seed());
-        PageBuffer pages = new PageBuffer(store);
+    private boolean evaluate(
+            List<Operation> operations,
+            OperationStore store,
+            TimeSliceBudget budget,
+            List<Reply> replies) {
+        Keyspace keys = Keyspace.forGroup(store);
+        boolean isCrossSlot = operations.get(0).request().isCrossSlot();
         long replyBytes = 0;
         try {
+            // Each slot may get cached replies, so it must not be busy, even if it is only read.
+            operations.get(0).action().keys().forEach(store::rowsOf);
             for (boolean isLast = false; !isLast; ) {
                 CommandAction command = operations.get(replies.size()).command();
-                byte[] reply = commands.engine().callInGroup(command, store, pages);
+                byte[] reply = commands.engine().callInGroup(command, store, keys);
                 if (reply == null) {
                     return false;
                 }
                 replyBytes += reply.length;
                 isLast = replies.size() + 1 == operations.size()
                         || budget.isHalfUsed()
-                        || replyBytes + rows.bytesProduced() > BYTES_MAX;
+                        || replyBytes + store.size().bytesProduced() > BYTES_MAX;
                 if (isLast) {
-                    pages.flush();
-                    rows.loadReplacedRows();
+                    keys.flush();
+                    store.allRows().forEach(OperationRows::loadReplacedRows);
+                } else if (!isRepeatedBy(
+                        command, operations.get(replies.size() + 1).command())) {
+                    keys.closeCollections();
                 }
                 if (CommandEvaluator.isTooLarge(store)) {
                     return false;
                 }
-                replies.add(Reply.ok().withBlock(reply));
+                Reply ok = Reply.ok().withBlock(reply);
+                replies.add(isCrossSlot ? ok.with(OperationReplies.CROSS_SLOT_FIELD, "1") : ok);
             }
         } catch (StoppedException e) {
             return false;
         }
         return true;
+    }
+
+    /** Another command, such as {@code EXPIRE}, may need the rows of the open collections, and would then end the group. */
+    private static boolean isRepeatedBy(CommandAction command, CommandAction next) {
+        return command.args().name().equals(next.args().name());
     }
 }

@@ -85,7 +85,7 @@ public final class WritePath {
                 accessTimes,
                 consistencyGroup);
         longOperations.writeWith(commands);
-        groups = new WriteGroups(commands, committer, accessTimes);
+        groups = new WriteGroups(commands, committer, consistencyGroup, accessTimes);
         single = new Writes(rows, committer, internal, commands, replies, clock);
     }
 
