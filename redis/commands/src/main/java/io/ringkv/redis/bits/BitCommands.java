@@ -19,7 +19,6 @@ import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 
 /** The commands on single bits and whole bitmaps. */
@@ -141,12 +140,11 @@ public final class BitCommands {
         while (from < length) {
             int to = Math.min(length, from + WINDOW_BYTES);
             int start = from;
-            Iterable<BitSet> windows = Iterables.map(sources, source -> {
+            Iterable<byte[]> windows = Iterables.map(sources, source -> {
                 keys.spend(1 + (to - start) / Bitmap.BYTES_PER_STEP);
-                return BitSet.valueOf(source.read(start, to));
+                return source.read(start, to);
             });
-            BitSet window = operator.apply(windows.iterator(), (to - from) * Byte.SIZE);
-            result.write(from, window.toByteArray());
+            result.write(from, operator.apply(windows.iterator()));
             from = negates ? to : nextWindow(sources, to);
         }
         if (length == 0) {

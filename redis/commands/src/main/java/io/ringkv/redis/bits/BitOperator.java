@@ -4,7 +4,6 @@ import io.ringkv.redis.command.Args;
 import io.ringkv.redis.wire.RespException;
 
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Iterator;
 
 /** An operator of {@code BITOP}. */
@@ -38,32 +37,60 @@ enum BitOperator {
         return operator;
     }
 
-    /** Combines the same range of each source, and may change these sets. */
-    BitSet apply(Iterator<BitSet> sources, int bits) {
-        BitSet first = sources.next();
-        BitSet others = new BitSet();
+    /** Combines the same range of each source, and may change these arrays. */
+    byte[] apply(Iterator<byte[]> sources) {
+        byte[] first = sources.next();
+        boolean needsOthers = this != AND && this != OR && this != XOR && this != NOT;
+        byte[] others = new byte[needsOthers ? first.length : 0];
         while (sources.hasNext()) {
-            BitSet source = sources.next();
+            byte[] source = sources.next();
             switch (this) {
-                case AND -> first.and(source);
-                case OR -> first.or(source);
-                case XOR -> first.xor(source);
+                case AND -> and(first, source);
+                case OR -> or(first, source);
+                case XOR -> xor(first, source);
                 case ONE -> {
-                    BitSet repeated = (BitSet) first.clone();
-                    repeated.and(source);
-                    others.or(repeated);
-                    first.or(source);
+                    or(others, and(first.clone(), source));
+                    or(first, source);
                 }
-                default -> others.or(source);
+                default -> or(others, source);
             }
         }
-        switch (this) {
-            case NOT -> first.flip(0, bits);
-            case DIFF, ONE -> first.andNot(others);
-            case DIFF1 -> others.andNot(first);
-            case ANDOR -> first.and(others);
-            default -> {}
+        return switch (this) {
+            case NOT -> not(first);
+            case DIFF, ONE -> and(first, not(others));
+            case DIFF1 -> and(others, not(first));
+            case ANDOR -> and(first, others);
+            default -> first;
+        };
+    }
+
+    // Each operator has a loop of its own, which the JIT compiler turns into vector instructions.
+
+    private static byte[] and(byte[] target, byte[] source) {
+        for (int i = 0; i < target.length; i++) {
+            target[i] &= source[i];
         }
-        return this == DIFF1 ? others : first;
+        return target;
+    }
+
+    private static byte[] or(byte[] target, byte[] source) {
+        for (int i = 0; i < target.length; i++) {
+            target[i] |= source[i];
+        }
+        return target;
+    }
+
+    private static byte[] xor(byte[] target, byte[] source) {
+        for (int i = 0; i < target.length; i++) {
+            target[i] ^= source[i];
+        }
+        return target;
+    }
+
+    private static byte[] not(byte[] target) {
+        for (int i = 0; i < target.length; i++) {
+            target[i] = (byte) ~target[i];
+        }
+        return target;
     }
 }

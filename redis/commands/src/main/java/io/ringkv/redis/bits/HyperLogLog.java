@@ -4,6 +4,8 @@ import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -27,34 +29,80 @@ final class HyperLogLog {
     private static final int DENSE_BYTES = HEADER_BYTES + REGISTERS / 4 * 3;
     private static final int SPARSE_BYTES_MAX = 3_000;
     private static final int SPARSE_VALUE_MAX = 32;
-    private static final byte[] MAGIC = {'H', 'Y', 'L', 'L'};
+
+    /** Splitting a run of zeros adds at most this much. */
+    private static final int SPLIT_BYTES_MAX = 3;
+
+    private static final int MAGIC = 'H' << 24 | 'Y' << 16 | 'L' << 8 | 'L';
     private static final byte STALE = (byte) 0x80;
     private static final byte[] ZEROS = new byte[REGISTERS];
+    private static final long TOP_BITS = 0x8080808080808080L;
+    private static final VarHandle LONGS =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    private interface RegisterAction {
-        void accept(int index, int value);
+    /** A cursor over the runs of a sparse string. */
+    private static final class Runs {
+        private final ByteBuffer stored;
+        int value;
+
+        // The registers of the run, and its bytes
+        int first;
+        int end;
+        int from;
+        int to = HEADER_BYTES;
+
+        Runs(ByteBuffer stored) {
+            this.stored = stored;
+        }
+
+        boolean hasNext() {
+            return end < REGISTERS || to < stored.limit();
+        }
+
+        void next() throws RespException {
+            from = to;
+            first = end;
+            int code = nextByte();
+            value = code < 0x80 ? 0 : (code >> 2 & 0x1f) + 1;
+            end += 1
+                    + (code >= 0x80
+                            ? code & 3
+                            : code < 0x40 ? code : (code & 0x3f) << 8 | nextByte());
+            requireIntact(end <= REGISTERS);
+        }
+
+        private int nextByte() throws RespException {
+            requireIntact(to < stored.limit());
+            return stored.get(to++) & 0xff;
+        }
+
+        private static void requireIntact(boolean isIntact) throws RespException {
+            if (!isIntact) {
+                throw new RespException("INVALIDOBJ Corrupted HLL object detected");
+            }
+        }
     }
 
     private final byte[] registers = new byte[REGISTERS];
     private boolean hasDenseSource;
 
     /** Raises each register to that of a stored HyperLogLog. */
-    void merge(byte[] stored) throws RespException {
+    void merge(ByteBuffer stored) throws RespException {
         if (isDense(stored)) {
             mergeDense(stored);
         } else {
-            forEachSparse(stored, this::raise);
+            mergeSparse(stored);
         }
     }
 
     /** @throws RespException if the string is no HyperLogLog */
-    private static boolean isDense(byte[] stored) throws RespException {
-        if (stored.length < HEADER_BYTES
-                || !Arrays.equals(stored, 0, MAGIC.length, MAGIC, 0, MAGIC.length)
-                || stored[4] != 1 && (stored[4] != 0 || stored.length != DENSE_BYTES)) {
+    private static boolean isDense(ByteBuffer stored) throws RespException {
+        if (stored.limit() < HEADER_BYTES
+                || stored.getInt(0) != MAGIC
+                || stored.get(4) != 1 && (stored.get(4) != 0 || stored.limit() != DENSE_BYTES)) {
             throw new RespException("WRONGTYPE Key is not a valid HyperLogLog string value.");
         }
-        return stored[4] == 0;
+        return stored.get(4) == 0;
     }
 
     /**
@@ -62,11 +110,48 @@ final class HyperLogLog {
      *
      * @param stored null for a new HyperLogLog
      */
-    static byte @Nullable [] add(byte @Nullable [] stored, List<byte[]> elements)
+    static byte @Nullable [] add(@Nullable ByteBuffer stored, List<byte[]> elements)
             throws RespException {
         if (stored != null && isDense(stored)) {
             return addToDense(stored, elements);
         }
+        return stored != null && elements.size() == 1
+                ? addToSparse(stored, elements.get(0))
+                : addToDecoded(stored, elements);
+    }
+
+    /** Splits the run of zeros that has the element's register. Only a value that may join its neighbours needs all registers. */
+    private static byte @Nullable [] addToSparse(ByteBuffer stored, byte[] element)
+            throws RespException {
+        long hash = murmur64a(element);
+        int rank = rankOf(hash);
+        Runs run = new Runs(stored);
+        do {
+            run.next();
+        } while (run.end <= indexOf(hash));
+        if (rank <= run.value) {
+            return null;
+        }
+        int before = indexOf(hash) - run.first;
+        int after = run.end - indexOf(hash) - 1;
+        int lengthMax = stored.limit() + SPLIT_BYTES_MAX;
+        if (run.value > 0
+                || before == 0
+                || after == 0
+                || rank > SPARSE_VALUE_MAX
+                || lengthMax > SPARSE_BYTES_MAX) {
+            return addToDecoded(stored, List.of(element));
+        }
+        ByteBuffer changed = ByteBuffer.allocate(lengthMax).put(stored.slice(0, run.from));
+        putRun(changed, 0, before);
+        putRun(changed, rank, 1);
+        putRun(changed, 0, after);
+        changed.put(stored.slice(run.to, stored.limit() - run.to)).put(HEADER_BYTES - 1, STALE);
+        return copyOf(changed.flip());
+    }
+
+    private static byte @Nullable [] addToDecoded(
+            @Nullable ByteBuffer stored, List<byte[]> elements) throws RespException {
         HyperLogLog decoded = new HyperLogLog();
         if (stored != null) {
             decoded.merge(stored);
@@ -80,15 +165,15 @@ final class HyperLogLog {
     }
 
     /** Decodes only the registers of the elements. */
-    private static byte @Nullable [] addToDense(byte[] stored, List<byte[]> elements) {
+    private static byte @Nullable [] addToDense(ByteBuffer stored, List<byte[]> elements) {
         byte[] changed = null;
         for (byte[] element : elements) {
             long hash = murmur64a(element);
             int at = HEADER_BYTES + indexOf(hash) / 4 * 3;
             int shift = indexOf(hash) % 4 * 6;
-            int four = getFour(changed == null ? stored : changed, at);
+            int four = getFour(changed == null ? stored : ByteBuffer.wrap(changed), at);
             if (rankOf(hash) > (four >> shift & 0x3f)) {
-                changed = changed == null ? stored.clone() : changed;
+                changed = changed == null ? copyOf(stored) : changed;
                 changed[HEADER_BYTES - 1] |= STALE;
                 putFour(changed, at, four & ~(0x3f << shift) | rankOf(hash) << shift);
             }
@@ -97,8 +182,14 @@ final class HyperLogLog {
     }
 
     /** Four dense registers take three bytes. */
-    private static int getFour(byte[] stored, int at) {
-        return stored[at] & 0xff | (stored[at + 1] & 0xff) << 8 | (stored[at + 2] & 0xff) << 16;
+    private static int getFour(ByteBuffer stored, int at) {
+        return Integer.reverseBytes(stored.getInt(at - 1)) >>> Byte.SIZE;
+    }
+
+    private static byte[] copyOf(ByteBuffer stored) {
+        byte[] copy = new byte[stored.limit()];
+        stored.get(0, copy);
+        return copy;
     }
 
     private static void putFour(byte[] stored, int at, int four) {
@@ -107,37 +198,38 @@ final class HyperLogLog {
         stored[at + 2] = (byte) (four >> 16);
     }
 
-    private void mergeDense(byte[] stored) {
+    /** Works on eight registers at a time, which take six stored bytes. */
+    private void mergeDense(ByteBuffer stored) {
         hasDenseSource = true;
-        for (int index = 0, at = HEADER_BYTES; index < REGISTERS; index += 4, at += 3) {
-            int four = getFour(stored, at);
-            for (int i = 0; i < 4; i++) {
-                raise(index + i, four >> 6 * i & 0x3f);
-            }
+        for (int index = 0, at = HEADER_BYTES; index < REGISTERS; index += 8, at += 6) {
+            // Reading two bytes early keeps the last read within the string.
+            long theirs = unpack(Long.reverseBytes(stored.getLong(at - 2)) >>> 16);
+            long own = (long) LONGS.get(registers, index);
+            // The top bit of a byte survives the subtraction if its own register is not smaller.
+            long keepsOwn = ((((own | TOP_BITS) - theirs) & TOP_BITS) >>> 7) * 0xff;
+            LONGS.set(registers, index, own & keepsOwn | theirs & ~keepsOwn);
         }
     }
 
-    /** Passes on the registers that are not zero. */
-    private static void forEachSparse(byte[] stored, RegisterAction action) throws RespException {
-        int index = 0;
-        int at = HEADER_BYTES;
-        while (at < stored.length && index <= REGISTERS) {
-            int code = stored[at++] & 0xff;
-            if (code >= 0x80) {
-                for (int i = 0; i <= (code & 3) && index + i < REGISTERS; i++) {
-                    action.accept(index + i, (code >> 2 & 0x1f) + 1);
-                }
-                index += (code & 3) + 1;
-            } else if (code < 0x40) {
-                index += code + 1;
-            } else {
-                index += at < stored.length
-                        ? ((code & 0x3f) << 8 | stored[at++] & 0xff) + 1
-                        : REGISTERS + 1;
+    /** Gives each of eight registers a byte. */
+    private static long unpack(long packed) {
+        long fours = packed & 0xffffffL | packed >>> 24 << 32;
+        long pairs = fours & 0x00000fff00000fffL | (fours & 0x00fff00000fff000L) << 4;
+        return pairs & 0x003f003f003f003fL | (pairs & 0x0fc00fc00fc00fc0L) << 2;
+    }
+
+    private static long pack(long bytes) {
+        long pairs = bytes & 0x003f003f003f003fL | bytes >>> 2 & 0x0fc00fc00fc00fc0L;
+        long fours = pairs & 0x00000fff00000fffL | pairs >>> 4 & 0x00fff00000fff000L;
+        return fours & 0xffffffL | fours >>> 32 << 24;
+    }
+
+    private void mergeSparse(ByteBuffer stored) throws RespException {
+        for (Runs run = new Runs(stored); run.hasNext(); ) {
+            run.next();
+            for (int index = run.first; run.value > 0 && index < run.end; index++) {
+                raise(index, run.value);
             }
-        }
-        if (index != REGISTERS) {
-            throw new RespException("INVALIDOBJ Corrupted HLL object detected");
         }
     }
 
@@ -166,18 +258,17 @@ final class HyperLogLog {
     }
 
     /** A sparse HyperLogLog is counted without its many zero registers. */
-    static long count(byte[] stored) throws RespException {
+    static long count(ByteBuffer stored) throws RespException {
         if (isDense(stored)) {
             HyperLogLog decoded = new HyperLogLog();
             decoded.mergeDense(stored);
             return decoded.count();
         }
         int[] histogram = new int[Long.SIZE];
-        histogram[0] = REGISTERS;
-        forEachSparse(stored, (index, value) -> {
-            histogram[0]--;
-            histogram[value]++;
-        });
+        for (Runs run = new Runs(stored); run.hasNext(); ) {
+            run.next();
+            histogram[run.value] += run.end - run.first;
+        }
         return estimate(histogram);
     }
 
@@ -238,20 +329,20 @@ final class HyperLogLog {
     }
 
     byte[] encode() {
-        ByteBuffer stored = ByteBuffer.allocate(DENSE_BYTES).put(MAGIC).put(4, (byte) 1);
+        ByteBuffer stored = ByteBuffer.allocate(DENSE_BYTES).putInt(MAGIC).put(4, (byte) 1);
         stored.put(HEADER_BYTES - 1, STALE).position(HEADER_BYTES);
         if (!hasDenseSource && encodeSparse(stored)) {
             return Arrays.copyOf(stored.array(), stored.position());
         }
         stored.put(4, (byte) 0);
-        for (int i = 0; i < REGISTERS; i += 4) {
-            int four = registers[i]
-                    | registers[i + 1] << 6
-                    | registers[i + 2] << 12
-                    | registers[i + 3] << 18;
-            putFour(stored.array(), HEADER_BYTES + i / 4 * 3, four);
+        byte[] dense = stored.array();
+        // Each write starts two bytes early, and repeats those.
+        long last = (long) LONGS.get(dense, HEADER_BYTES - Long.BYTES);
+        for (int index = 0, at = HEADER_BYTES; index < REGISTERS; index += 8, at += 6) {
+            last = last >>> 48 | pack((long) LONGS.get(registers, index)) << 16;
+            LONGS.set(dense, at - 2, last);
         }
-        return stored.array();
+        return dense;
     }
 
     /** Returns false if the registers need the dense form. */
@@ -265,16 +356,20 @@ final class HyperLogLog {
             while (index + run < REGISTERS && registers[index + run] == value && run < 4) {
                 run++;
             }
-            if (value > 0) {
-                stored.put((byte) (0x80 | value - 1 << 2 | run - 1));
-            } else if (run <= 0x40) {
-                stored.put((byte) (run - 1));
-            } else {
-                stored.putShort((short) (0x4000 | run - 1));
-            }
+            putRun(stored, value, run);
             index += run;
         }
         return index == REGISTERS && stored.position() <= SPARSE_BYTES_MAX;
+    }
+
+    private static void putRun(ByteBuffer stored, int value, int length) {
+        if (value > 0) {
+            stored.put((byte) (0x80 | value - 1 << 2 | length - 1));
+        } else if (length <= 0x40) {
+            stored.put((byte) (length - 1));
+        } else {
+            stored.putShort((short) (0x4000 | length - 1));
+        }
     }
 
     /** Austin Appleby's MurmurHash64A, with the seed that is part of Redis' format. */

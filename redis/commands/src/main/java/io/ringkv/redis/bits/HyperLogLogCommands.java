@@ -15,6 +15,7 @@ import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 
@@ -54,14 +55,14 @@ public final class HyperLogLogCommands {
 
     private static Estimate estimate(byte[] key, Keyspace keys) throws RespException {
         keys.spend(STEPS_PER_KEY);
-        return new Estimate(HyperLogLog.count(Objects.requireNonNull(keys.getToParse(key))));
+        return new Estimate(HyperLogLog.count(Objects.requireNonNull(keys.viewToParse(key))));
     }
 
     private static HyperLogLog union(Args args, Keyspace keys) throws RespException {
         HyperLogLog union = new HyperLogLog();
         for (byte[] key : args.keys()) {
             keys.spend(STEPS_PER_KEY);
-            byte[] stored = keys.getToParse(key);
+            ByteBuffer stored = keys.viewToParse(key);
             if (stored != null) {
                 union.merge(stored);
             }
@@ -71,7 +72,7 @@ public final class HyperLogLogCommands {
 
     private static void pfadd(Args args, Keyspace keys, RespWriter out) throws RespException {
         keys.spend(STEPS_PER_KEY);
-        byte[] changed = HyperLogLog.add(keys.getToParse(args.bytes(1)), args.from(2));
+        byte[] changed = HyperLogLog.add(keys.viewToParse(args.bytes(1)), args.from(2));
         if (changed != null) {
             store(args.bytes(1), changed, keys);
         }
