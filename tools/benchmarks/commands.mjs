@@ -141,6 +141,8 @@ for (const { name, lines } of readSections().filter((each) => each.name.match(op
         ringkv.setUp(line, commands);
         unlessUnsupported(() => valkey.setUp(line, commands));
       } else if (isSelected(line)) {
+        // The first rows would otherwise be measured while the JVM still compiles what all commands share.
+        if (rows.length === 0 && name === EVERYDAY) lines.filter(isSelected).forEach((each) => ringkv.warmUp(each, size, 2));
         rows.push({ name, size, text: line.text, ...measure(ringkv, valkey, line, size) });
         print(rows.at(-1));
       }
