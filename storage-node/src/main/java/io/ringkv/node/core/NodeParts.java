@@ -193,6 +193,7 @@ final class NodeParts {
                         slots,
                         roleTable,
                         rows,
+                        totals,
                         durableEffects,
                         capacity,
                         accessTimes,

@@ -7,6 +7,7 @@ import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.SlotTable;
+import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
 
 /** What this node has of the slots. */
@@ -14,6 +15,7 @@ public record LocalSlots(
         SlotTable slots,
         RoleTable roles,
         Rows rows,
+        SlotTotals totals,
         DurableEffects effects,
         StoreCapacity capacity,
         AccessTimes accessTimes,

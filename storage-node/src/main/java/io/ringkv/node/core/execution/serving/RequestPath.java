@@ -74,6 +74,7 @@ public final class RequestPath implements StatsSource {
                 ports,
                 storage.roles(),
                 storage.rows(),
+                storage.totals(),
                 storage.capacity(),
                 storage.accessTimes(),
                 cache,

@@ -3,6 +3,7 @@ package io.ringkv.node.core.execution.write;
 import io.ringkv.node.core.execution.buffer.NewestRows;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.KeyLists;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.record.Row;
@@ -16,7 +17,8 @@ import java.util.List;
  * The rows of a slot for an operation that is evaluated on a background thread. Each read is delegated to the event
  * loop. The operation has locked the slot, so the rows are as they were when it started.
  */
-record BackgroundRowReader(Rows rows, Slot slot, Background.CoreAccess core) implements NewestRows {
+record BackgroundRowReader(Rows rows, KeyLists keyLists, Slot slot, Background.CoreAccess core)
+        implements NewestRows {
     /** The number of rows that are read in one event loop turn. */
     private static final int ROWS_PER_TURN = 200;
 
@@ -54,7 +56,7 @@ record BackgroundRowReader(Rows rows, Slot slot, Background.CoreAccess core) imp
 
     @Override
     public List<byte[]> keysFrom(byte[] first) {
-        SlotKeys keys = new SlotKeys(rows, slot, first);
+        SlotKeys keys = new SlotKeys(rows, keyLists, slot, first);
         while (!keys.isDone()) {
             core.runOnLoop(keys::read);
         }

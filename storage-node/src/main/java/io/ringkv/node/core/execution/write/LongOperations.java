@@ -16,6 +16,7 @@ import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.KeyLists;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
@@ -74,6 +75,7 @@ public final class LongOperations {
     private final MemoryAccount account;
     private final NodeBounds bounds;
     private final Rows rows;
+    private final KeyLists keyLists;
     private final DurableView views;
     private final ClusterClock clock;
     private final OperationReplies replies;
@@ -101,6 +103,7 @@ public final class LongOperations {
             BackgroundRunner runner,
             NodeBounds bounds,
             Rows rows,
+            KeyLists keyLists,
             DurableView views,
             ClusterClock clock,
             OperationReplies replies,
@@ -110,6 +113,7 @@ public final class LongOperations {
         this.account = ports.memory();
         this.bounds = bounds;
         this.rows = rows;
+        this.keyLists = keyLists;
         this.views = views;
         this.clock = clock;
         this.replies = replies;
@@ -232,7 +236,7 @@ public final class LongOperations {
                 Background.CoreAccess core, boolean overwritesPages) {
             OperationLimits limits = beginPass();
             OperationRows operationRows = new OperationRows(
-                    new BackgroundRowReader(rows, slotLock.role.slot(), core),
+                    new BackgroundRowReader(rows, keyLists, slotLock.role.slot(), core),
                     slotLock.position,
                     nowMs,
                     limits,

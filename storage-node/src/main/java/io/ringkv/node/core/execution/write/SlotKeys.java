@@ -3,6 +3,7 @@ package io.ringkv.node.core.execution.write;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.KeyLists;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.protocol.record.Row;
@@ -16,13 +17,15 @@ final class SlotKeys {
     private static final int BYTES_PER_TURN = 1 << 20;
 
     private final Rows rows;
+    private final KeyLists lists;
     private final Slot slot;
     private final List<byte[]> found = new ArrayList<>();
     private byte[] from;
     private boolean isDone;
 
-    SlotKeys(Rows rows, Slot slot, byte[] from) {
+    SlotKeys(Rows rows, KeyLists lists, Slot slot, byte[] from) {
         this.rows = rows;
+        this.lists = lists;
         this.slot = slot;
         this.from = from;
     }
@@ -39,7 +42,7 @@ final class SlotKeys {
     void read() {
         int number = slot.number();
         long bytes = 0;
-        try (KeyCursor cursor = rows.listed(Slots.databaseOf(number), from, false)) {
+        try (KeyCursor cursor = lists.open(Slots.databaseOf(number), from, false)) {
             for (int read = 0; slot.counts().keys() > 0 && cursor.next(); read++) {
                 from = cursor.key();
                 if (read == KEYS_PER_TURN || bytes >= BYTES_PER_TURN) {

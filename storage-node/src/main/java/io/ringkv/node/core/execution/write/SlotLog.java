@@ -11,6 +11,7 @@ import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.AppliedRecord;
+import io.ringkv.node.core.storage.slot.KeyLists;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.record.CachedReply;
@@ -47,6 +48,7 @@ public final class SlotLog {
     private record LocalWrite(PrimaryRole role, long sequence) {}
 
     private final Rows rows;
+    private final KeyLists keyLists;
     private final DurableView views;
     private final RequestIds requestIds;
     private final RoleTable roles;
@@ -55,7 +57,7 @@ public final class SlotLog {
     private boolean isAtomic;
     private List<LocalWrite> writtenThisTurn = new ArrayList<>();
     private @Nullable AppendListener listener;
-    private AppendListener onRecord = (role, key, row) -> {};
+
     private BiConsumer<PrimaryRole, byte[]> onNewGarbageList = (role, key) -> {};
     private Consumer<PrimaryRole> onDeferredRows = role -> {};
     private KeyListener onKeyChanged = (role, key, row, writer) -> {};
@@ -69,11 +71,13 @@ public final class SlotLog {
 
     SlotLog(
             Rows rows,
+            KeyLists keyLists,
             RoleTable roles,
             DurableView views,
             RequestIds requestIds,
             long backlogBytesMax) {
         this.rows = rows;
+        this.keyLists = keyLists;
         this.views = views;
         this.requestIds = requestIds;
         this.roles = roles;
@@ -204,11 +208,6 @@ public final class SlotLog {
         onDeferredRows = action;
     }
 
-    /** Sets the action for each record of a key or a watermark. It must not write. */
-    public void onRecord(AppendListener action) {
-        onRecord = action;
-    }
-
     public void onKeyChanged(KeyListener action) {
         onKeyChanged = action;
     }
@@ -249,7 +248,7 @@ public final class SlotLog {
             }
             return;
         }
-        onRecord.appended(role, key, record.row());
+        keyLists.written(role.slotNumber(), key, record.row());
         if (listener != null) {
             listener.appended(role, key, record.row());
         }

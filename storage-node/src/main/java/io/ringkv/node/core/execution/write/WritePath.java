@@ -14,6 +14,8 @@ import io.ringkv.node.core.request.pending.RequestIds;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.KeyLists;
+import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
 
 /** Builds the components through which a primary writes: the evaluators, the committer, and the log below it. */
@@ -22,6 +24,7 @@ public final class WritePath {
     public final RequestIds requestIds;
     public final WriteAdmission admission;
     public final UncommittedMessages messages;
+    public final KeyLists keyLists;
     public final SlotLog log;
     public final InternalWrites internal;
     public final DeferredWrites deferred;
@@ -41,6 +44,7 @@ public final class WritePath {
             NodePorts ports,
             RoleTable roles,
             Rows rows,
+            SlotTotals totals,
             StoreCapacity capacity,
             AccessTimes accessTimes,
             ReplyCache replyCache,
@@ -59,7 +63,8 @@ public final class WritePath {
                 bounds,
                 ports.memory().budget());
         messages = new UncommittedMessages(broker, replies, ports.memory());
-        log = new SlotLog(rows, roles, views, requestIds, bounds.peerBacklogBytes());
+        keyLists = new KeyLists(rows, totals, views::epoch, ports.memory());
+        log = new SlotLog(rows, keyLists, roles, views, requestIds, bounds.peerBacklogBytes());
         internal = new InternalWrites(rows, log, messages, clock);
         deferred = new DeferredWrites(rows, log, internal, bounds);
         committer = new Committer(
@@ -68,7 +73,7 @@ public final class WritePath {
         largeReplies = new LargeReplies(ports.memory(), ports.journal());
         background = new BackgroundRunner(ports, bounds, views, messages);
         longOperations = new LongOperations(
-                ports, background, bounds, rows, views, clock, replies, committer);
+                ports, background, bounds, rows, keyLists, views, clock, replies, committer);
         consistencyGroup =
                 new GroupEvaluator(roles, rows, accessTimes, messages, engine, this::isLocked);
         commands = new CommandRunner(
@@ -107,6 +112,7 @@ public final class WritePath {
     public void tick(long now) {
         engine.scripts().shrinkCache();
         largeReplies.tick(now);
+        keyLists.tick();
         longOperations.checkPending(now);
     }
 }

@@ -5,6 +5,7 @@ import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.KeyLists;
 import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.RowCursor;

@@ -8,6 +8,7 @@ import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.rows.ScanCursor;
+import io.ringkv.node.core.storage.slot.KeyLists;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.protocol.Reply;

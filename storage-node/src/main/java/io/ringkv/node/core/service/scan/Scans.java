@@ -13,6 +13,7 @@ import io.ringkv.node.core.replication.recovery.PrimaryRoles;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.KeyLists;
 import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
@@ -49,7 +50,7 @@ public final class Scans {
     private final RandomGenerator random;
     private final MultiSlotReadBarrier readBarrier;
     private final SyncWaits syncWaits;
-    private final KeyLists lists;
+
     private final LocalScanHandler local;
     private final Primaries primaries;
     private final CursorNumbers cursorNumbers = new CursorNumbers();
@@ -78,9 +79,7 @@ public final class Scans {
         readBarrier =
                 new MultiSlotReadBarrier(config.id(), views, roles, roleTable, requests.reads);
         WholeStrings strings = new WholeStrings(rows, config.bounds().limits().valueBytesMax());
-        lists = new KeyLists(rows, totals, views::epoch, ports.memory());
-        requests.writes.log.onRecord(
-                (role, key, row) -> lists.written(role.slotNumber(), key, row));
+        KeyLists lists = requests.writes.keyLists;
         LocalKeyReader keys = new LocalKeyReader(roleTable, lists, strings, requests.writes, clock);
         KeySamples samples = new KeySamples(rows, roleTable, lists, clock, this.random);
         syncWaits = new SyncWaits(durableEffects, peers, config.bounds().hasStoreInMemory());
@@ -188,7 +187,7 @@ public final class Scans {
     }
 
     public void tick(long now) {
-        lists.tick();
+
         for (int i = 0; i < pending.size(); i++) {
             ScatterGatherRequest request = pending.get(i).request;
             request.tick(

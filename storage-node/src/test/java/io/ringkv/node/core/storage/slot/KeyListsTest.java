@@ -1,13 +1,10 @@
-package io.ringkv.node.core.service.scan;
+package io.ringkv.node.core.storage.slot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
-import io.ringkv.node.core.storage.slot.AppliedRecord;
-import io.ringkv.node.core.storage.slot.SlotTable;
-import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.store.MemoryStore;

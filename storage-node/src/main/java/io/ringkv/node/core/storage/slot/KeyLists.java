@@ -1,9 +1,8 @@
-package io.ringkv.node.core.service.scan;
+package io.ringkv.node.core.storage.slot;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
-import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.Purpose;
@@ -24,7 +23,7 @@ import java.util.function.LongSupplier;
  * Lists the keys of a database in order. The store's key list has flushed keys until their rows are deleted, which may take
  * minutes. Meanwhile a short list of the keys written since the flush takes its place, as long as it has all keys.
  */
-final class KeyLists {
+public final class KeyLists {
     private static final int ENTRY_BYTES = 80;
     private static final int BYTES_MAX = 1 << 20;
 
@@ -38,7 +37,7 @@ final class KeyLists {
     private record NewKeys(
             long epoch, NavigableMap<byte[], Integer> slotsByKey, Reservation memory) {}
 
-    KeyLists(Rows rows, SlotTotals totals, LongSupplier epoch, MemoryAccount account) {
+    public KeyLists(Rows rows, SlotTotals totals, LongSupplier epoch, MemoryAccount account) {
         this.rows = rows;
         this.totals = totals;
         this.epoch = epoch;
@@ -46,7 +45,7 @@ final class KeyLists {
     }
 
     /** Takes each flush mark, and each row of a key, that this primary writes. */
-    void written(int slot, Key key, Row row) {
+    public void written(int slot, Key key, Row row) {
         int database = Slots.databaseOf(slot);
         NewKeys keys = sinceFlush[database];
         if (row.isFlushMark()) {
@@ -77,7 +76,7 @@ final class KeyLists {
         }
     }
 
-    void tick() {
+    public void tick() {
         for (int database = 0; database < sinceFlush.length; database++) {
             if (sinceFlush[database] != null && totals.ofDatabase(database).flushedKeys() == 0) {
                 drop(database);
@@ -86,7 +85,7 @@ final class KeyLists {
     }
 
     /** Like {@link Rows#listed}, but may leave out flushed keys and those of other primaries. */
-    KeyCursor open(int database, byte @Nullable [] from, boolean backwards) {
+    public KeyCursor open(int database, byte @Nullable [] from, boolean backwards) {
         NewKeys keys = sinceFlush[database];
         if (keys == null
                 || keys.epoch != epoch.getAsLong()
