@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -217,5 +218,19 @@ class CollectionsTest {
             assertThat(upgraded.run("ZMSCORE", key, "member99", "member100"))
                     .isEqualTo("(nil 100)");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ZREM k member0", "ZPOPMIN k"})
+    void a_node_with_an_older_view_can_change_a_sorted_set_of_the_newer_format(String removal) {
+        MapServer lagging = new MapServer();
+        for (int i = 0; i < 128; i++) {
+            lagging.run("ZADD k", i, "member" + i);
+        }
+        lagging.keys.setFormat(Formats.LONG_SORTED_SET_HEADS - 1);
+
+        lagging.run(removal);
+
+        assertThat(lagging.run("ZMSCORE k member0 member1")).isEqualTo("(nil 1)");
     }
 }

@@ -58,9 +58,8 @@ public final class SortedSetValue {
         byScore.put(key(score, member), Entry.empty());
         if (isIndexed()) {
             byMember.put(member, key(score, Entry.empty()));
-        } else if (byScore.isPaged()) {
-            buildIndex();
         }
+        indexIfPaged();
     }
 
     /** Fills an empty set. */
@@ -69,12 +68,14 @@ public final class SortedSetValue {
         elements.forEach(
                 each -> entries.add(new Entry(key(each.score(), each.member()), Entry.empty())));
         byScore.load(entries);
-        if (byScore.isPaged()) {
-            buildIndex();
-        }
+        indexIfPaged();
     }
 
-    private void buildIndex() {
+    /** Even a removal can split the root, on a transaction manager that has not yet learned of the newer format. */
+    private void indexIfPaged() {
+        if (isIndexed() || !byScore.isPaged()) {
+            return;
+        }
         byMember.load(Iterables.map(
                 range(0, size(), false),
                 each -> new Entry(each.member(), key(each.score(), Entry.empty()))));
@@ -86,6 +87,7 @@ public final class SortedSetValue {
         if (score != null) {
             byScore.remove(key(score, member));
             byMember.remove(member);
+            indexIfPaged();
         }
         return score != null;
     }
@@ -97,6 +99,7 @@ public final class SortedSetValue {
             range(from, to, false).forEach(each -> byMember.remove(each.member()));
         }
         byScore.removeRange(from, to);
+        indexIfPaged();
     }
 
     /** Returns the number of elements before this one, which need not exist. */
