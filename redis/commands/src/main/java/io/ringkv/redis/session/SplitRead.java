@@ -70,6 +70,10 @@ final class SplitRead extends RetryQueue.Entry<SplitRead> {
         return read;
     }
 
+    String command() {
+        return whole.name();
+    }
+
     boolean isPerPrimary() {
         return fanOut == null;
     }

@@ -20,7 +20,7 @@ final class SplitReads {
     private static final String NOT_REPEATED =
             "TRYAGAIN the connection is closing, and the keys may have changed while they were read";
 
-    /** What has made one read give up its attempts per primary, such as large values, probably affects the next ones too. */
+    /** What has made one read give up its attempts per primary, such as large values, probably affects the next ones of that command too. */
     private static final int READS_PER_SLOT = 32;
 
     private final Deque<Inbound> outbox;
@@ -36,6 +36,7 @@ final class SplitReads {
 
     private int unorderedInFlight;
     private int readsPerSlotLeft;
+    private String commandPerSlot = "";
     private boolean isRepeating;
     private boolean mayRepeat = true;
 
@@ -50,7 +51,7 @@ final class SplitReads {
     }
 
     void sendInOrder(SplitRead read) {
-        if (read.isPerPrimary() && readsPerSlotLeft > 0) {
+        if (read.isPerPrimary() && readsPerSlotLeft > 0 && read.command().equals(commandPerSlot)) {
             readsPerSlotLeft--;
             read.splitBySlot();
         }
@@ -142,8 +143,10 @@ final class SplitReads {
                 read.forgetAttempt();
             }
             outbox.addAll(read.begin());
-            readsPerSlotLeft =
-                    wasPerPrimary && !read.isPerPrimary() ? READS_PER_SLOT : readsPerSlotLeft;
+            if (wasPerPrimary && !read.isPerPrimary()) {
+                readsPerSlotLeft = READS_PER_SLOT;
+                commandPerSlot = read.command();
+            }
         }
     }
 
