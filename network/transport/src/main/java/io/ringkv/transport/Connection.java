@@ -84,7 +84,7 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
     /** Called when the peer has shut down its output. */
     protected abstract void inputEnded();
 
-    /** Called after this turn's output was flushed to the channel. */
+    /** Called after this turn's output was flushed to the channel, or held for a later turn. */
     protected abstract void flushed();
 
     public final long id() {

@@ -180,7 +180,7 @@ public final class Keyspace {
         store.requireMemory(bytes);
     }
 
-    /** All writes go through here, and all reads of more than the type and the expiry of a collection's row. */
+    /** Call this before writing a row, or reading more than the type and the expiry of a collection's row. */
     KeyStore store() {
         if (hasStaleRows) {
             throw new StaleRowException();

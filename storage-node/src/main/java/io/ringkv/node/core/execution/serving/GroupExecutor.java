@@ -85,7 +85,7 @@ final class GroupExecutor {
     }
 
     /**
-     * Executes the first of these writes to one slot together, as {@link WriteGroups} does, and returns how many.
+     * Executes the first of these writes together, as {@link WriteGroups} does, and returns how many.
      *
      * @param mayRun whether the write of a local client is its connection's next request
      */

@@ -57,6 +57,7 @@ final class ScatterGatherCount extends ScatterGatherRequest {
     }
 
     @Override
+    @Nullable
     Reply merge(List<Reply> parts) {
         if (asksOnePrimary && parts.get(0).block() == null) {
             asksOnePrimary = false;
