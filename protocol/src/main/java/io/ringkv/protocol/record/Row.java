@@ -47,6 +47,7 @@ public final class Row {
     /** See {@link Row#decoded}. */
     @FunctionalInterface
     public interface Decoder<T, E extends Exception> {
+        /** Returns what is derived from the row. */
         T decode(Row row) throws E;
     }
 
