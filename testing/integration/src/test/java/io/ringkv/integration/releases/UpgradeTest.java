@@ -91,6 +91,14 @@ class UpgradeTest {
                 Release.V0_4_0,
                 node -> assertReplies(
                         node,
+                        "JSON.SET #:large $ [" + "1234,".repeat(20_000) + "0] => +OK",
+                        "JSON.ARRAPPEND #:large . 1 => :20002",
+                        "ZADD #:scores 1 " + "a".repeat(900) + " 2 " + "b".repeat(900)
+                                + " 3 c 4 d => :",
+                        "ZREM #:scores c => :1",
+                        "ZSCORE #:scores d => 4",
+                        "EXISTS #:large #:scores #:none => :2",
+                        "RANDOMKEY => $",
                         "JSON.SET # $ [3] => +OK",
                         "JSON.NUMPOWBY # [0] 2 => -TRYAGAIN",
                         "EVAL redis.call('JSON.NUMPOWBY',KEYS[1],'[0]',2) 1 # => -ERR",
@@ -100,6 +108,10 @@ class UpgradeTest {
                 node -> assertReplies(
                         node,
                         "JSON.NUMPOWBY # $[0] 2 => [9]",
+                        "JSON.ARRAPPEND #:large . 2 => :20003",
+                        "JSON.GET #:large $[-3:] => [0,1,2]",
+                        "ZINCRBY #:scores 1 d => 5",
+                        "DEL #:large #:scores #:none => :2",
                         "ACL SETUSER app +json.numpowby => +OK",
                         "BF.EXISTS #:seen a => :1",
                         "HPERSIST #:tokens FIELDS 1 f => :1"));
