@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Standalone servers with 1, 2, 4 and 8 shards under valkey-benchmark, at pipeline depth 16. Prints medians of
+# Standalone servers with 1, 2, 4 and 8 spread shards under valkey-benchmark, at pipeline depth 16. Prints medians of
 # interleaved runs: throughput, CPU per request, and the busiest event loop's share of the time of all loops.
 # Usage: tools/benchmarks/shards.sh [runs] [seconds a run]. Needs a built checkout, Linux, valkey-cli and valkey-benchmark 9.
 set -euo pipefail
@@ -11,15 +11,15 @@ pids=()
 trap 'kill "${pids[@]}"; wait; rm -rf "$work"' EXIT
 
 for shards in $counts; do
-    KV_JAVA_OPTS=-Xmx2g bin/kv server --shards "$shards" --port $((5700 + shards)) --data-dir "$work/$shards" \
+    KV_JAVA_OPTS=-Xmx2g bin/kv server --shards "$shards" --cross-slot relaxed --port $((5700 + shards)) --data-dir "$work/$shards" \
         >"$work/$shards.log" 2>&1 &
     pids[shards]=$!
     until valkey-cli -e -p $((5700 + shards)) set ready yes >/dev/null 2>&1; do kill -0 $! && sleep 1; done
 done
 
-# Prints the ticks of each event loop of a process.
+# Prints the ticks of each event loop of a process. Other threads may end before their files are read.
 loop_ticks() {
-    awk '$2 ~ /^\(node-/ {print $14 + $15}' /proc/"$1"/task/*/stat
+    awk '{print $14 + $15}' <(grep -hs ' (node-' /proc/"$1"/task/*/stat)
 }
 
 # Prints ops/s, CPU per request, the busiest loop's share, and the percentage of the CPU that all loops have used.
