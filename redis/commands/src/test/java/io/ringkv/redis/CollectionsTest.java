@@ -10,6 +10,7 @@ import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.command.CommandPermissions;
+import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.tree.PageId;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespValue;
@@ -232,5 +233,20 @@ class CollectionsTest {
         lagging.run(removal);
 
         assertThat(lagging.run("ZMSCORE k member0 member1")).isEqualTo("(nil 1)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"COPY k c", "RENAME k c", "EXPIRE k 9", "DEL k", "SET k v"})
+    void a_command_that_needs_the_row_of_an_open_collection_ends_its_group(String command)
+            throws RespException {
+        MapServer grouped = new MapServer();
+        grouped.run("RPUSH k a");
+        Keyspace keys = Keyspace.forGroup(grouped.keys);
+        CommandExecutor executor = new CommandExecutor(Limits.DEFAULT);
+        Args push = RedisCommands.TABLE.parse(MapKeyStore.words("RPUSH k b"));
+        Args next = RedisCommands.TABLE.parse(MapKeyStore.words(command));
+
+        assertThat(executor.executeInGroup(push, grouped.keys, keys, false)).isNotNull();
+        assertThat(executor.executeInGroup(next, grouped.keys, keys, false)).isNull();
     }
 }

@@ -3,6 +3,7 @@ package io.ringkv.simulation.scenario.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.access.CrossSlot;
@@ -10,6 +11,7 @@ import io.ringkv.simulation.cluster.PageAudit;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;
 import io.ringkv.simulation.settings.ClusterSettings;
+import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.AfterEach;
@@ -28,8 +30,12 @@ import java.util.regex.Pattern;
 /** Pipelined writes to the same two slots of the consistency group share log entries, and behave as if each had its own. */
 @Tag("thorough")
 class PairGroupScenarioTest {
-    private final Script script =
-            new Script(Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN));
+    private final SimSettings settings = Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN);
+
+    /** With a lease, only a missing commit keeps an isolated primary from answering. */
+    private final Script script = new Script(
+            settings.cluster(settings.cluster().withLeases(NodeTiming.DEFAULT.leaseNanos())));
+
     private final List<String> keys = script.keys("key", 4);
     private final String a = keys.get(0);
     private final String b = keys.get(1);
@@ -104,22 +110,31 @@ class PairGroupScenarioTest {
     }
 
     @Test
-    void writes_that_find_nothing_wait_for_the_commit_of_the_delete_in_the_second_slot() {
-        script.redis(primary, "SET " + b + " x");
-        script.replicasOf(a)
-                .subList(1, 3)
-                .forEach(node -> script.cluster().diskExhausted(node, true));
-        script.redis(primary).send("MSET " + b + " y " + keys.get(2) + " y").send("DEL " + b);
-        script.seconds(0.01);
+    void writes_that_change_nothing_wait_for_the_commit_of_what_they_saw_in_the_second_slot() {
+        script.redis(primary, "GET " + a);
+        script.replicasOf(a).subList(1, 3).forEach(node -> script.cutOneWay(primary, node));
+        script.redis(primary).send("SET " + b + " y");
+        script.seconds(0.005);
+        RedisClient client = script.redis(primary);
 
-        RedisClient client =
-                script.redis(primary).send("DEL " + a + " " + b).send("DEL " + b + " " + a);
+        Collections.nCopies(2, "MSETNX " + a + " 1 " + b + " 1").forEach(client::send);
+
         script.seconds(0.05);
+        assertThat(client.received()).isEmpty();
+        script.heal();
+        assertThat(replies(client, 2)).containsOnly("0");
+    }
 
-        assertThat(client.received()).doesNotContain("0");
-        script.replicasOf(a)
-                .subList(1, 3)
-                .forEach(node -> script.cluster().diskExhausted(node, false));
+    @Test
+    void a_list_that_is_empty_between_two_writes_loses_its_expiry() {
+        List.of("RPUSH " + a + " 0", "RPUSH " + b + " 0", "EXPIRE " + a + " 900")
+                .forEach(command -> script.redis(primary, command));
+        RedisClient client = script.redis(primary);
+
+        List<String> expected = sendMoves(client, 1);
+
+        assertThat(replies(client, 2)).isEqualTo(expected);
+        assertThat(script.redis(primary, "TTL " + a)).isEqualTo("-1");
     }
 
     /** Each command is repeated, because a collection then stays open. In them, # and @ are the keys, and ? is a number. */
