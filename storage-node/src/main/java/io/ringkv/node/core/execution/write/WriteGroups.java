@@ -20,9 +20,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Executes consecutive Redis writes to one slot, or to the same two keys of the consistency group, as a single operation, so that a row or page that several of them change
- * is stored and replicated once. Each gets its own reply when the whole group is committed. An evaluation has no effects,
- * so a group in which a command fails or takes long is evaluated again, up to that command.
+ * Executes consecutive Redis writes to one slot, or to the same two keys of the consistency group, as a single
+ * operation, so that a row or page that several of them change is stored and replicated once. Each gets its own reply when
+ * the whole group is committed. An evaluation has no effects, so a group in which a command fails or takes long is
+ * evaluated again, up to that command.
  */
 public final class WriteGroups {
     /** A group ends once its replies and the new rows of its keys have this size. Its time slice bounds its pages. */
@@ -67,6 +68,7 @@ public final class WriteGroups {
         }
         return request.isCrossSlot()
                 ? request.isOrdered()
+                        && !command.isLargeForGroup()
                         && isSamePair(first.action().keys(), command.keys())
                         && request.with(Route.Scope.SLOT).isPlain()
                 : next.slot() == first.slot() && request.isPlain();
