@@ -229,7 +229,9 @@ public final class ScriptEngine {
     }
 
     private Table list(List<byte[]> values) {
-        Table table = new Table(memory);
+        // The size to which the array part would grow.
+        Table table = new Table(
+                memory, values.isEmpty() ? 0 : Integer.highestOneBit(2 * values.size() - 1), 0);
         for (int i = 0; i < values.size(); i++) {
             memory.chargeText(values.get(i).length);
             table.set(i + 1, new Text(values.get(i).clone()));

@@ -55,7 +55,8 @@ final class JsonTokens {
     private final Call call;
     private final JsonOptions options;
     private final String json;
-    private final Matcher number;
+    private final byte[] bytes;
+
     private int at;
     private int start;
     private Kind kind = Kind.T_ERROR;
@@ -71,7 +72,7 @@ final class JsonTokens {
         }
         call.memory().charge(text.length());
         json = text.toString();
-        number = NUMBER.matcher(json);
+        bytes = text.bytes();
     }
 
     Kind kind() {
@@ -153,6 +154,17 @@ final class JsonTokens {
     }
 
     private void number() {
+        long whole = 0;
+        for (; current() >= '0' && current() <= '9' && at - start < Numbers.LONG_DIGITS; at++) {
+            whole = 10 * whole + current() - '0';
+        }
+        if (",]}".indexOf(current()) >= 0) {
+            kind = Kind.T_NUMBER;
+            value = (double) whole;
+            return;
+        }
+        at = start;
+        Matcher number = NUMBER.matcher(json);
         if (!number.region(at, json.length()).lookingAt()) {
             fail("invalid number");
             return;
@@ -172,8 +184,14 @@ final class JsonTokens {
                 return;
             }
             if (c != '\\') {
-                text.add(c);
-                at++;
+                int from = at;
+                while (at < bytes.length
+                        && bytes[at] != '"'
+                        && bytes[at] != '\\'
+                        && bytes[at] != 0) {
+                    at++;
+                }
+                text.add(bytes, from, at - from);
                 continue;
             }
             char escape = at + 1 < json.length() ? json.charAt(at + 1) : 0;

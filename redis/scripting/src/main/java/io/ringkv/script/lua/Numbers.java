@@ -10,6 +10,9 @@ import java.util.regex.Pattern;
 
 /** Formats and parses numbers exactly as C's printf and strtod do. */
 public final class Numbers {
+    /** So many digits always fit into a long. */
+    public static final int LONG_DIGITS = 18;
+
     private static final int TOSTRING_DIGITS = 14;
     private static final double EXACT_MAX = 1e14;
 
@@ -184,8 +187,8 @@ public final class Numbers {
 
     private static @Nullable Double ofText(Text text) {
         int length = text.length();
-        if (length > 0 && length < 10) {
-            int value = 0;
+        if (length > 0 && length <= LONG_DIGITS) {
+            long value = 0;
             for (int i = 0; i < length; i++) {
                 int digit = text.at(i) - '0';
                 if (digit < 0 || digit > 9) {

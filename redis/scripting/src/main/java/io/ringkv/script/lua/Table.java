@@ -224,12 +224,11 @@ public final class Table {
     private void rehash(Object added) {
         int[] counts = new int[ARRAY_BITS_MAX + 1];
         int total = 1;
+        int integers = count(added, counts);
         for (int i = next(0); i > 0; i = next(i)) {
-            count(keyAt(i), counts);
+            integers += count(keyAt(i), counts);
             total++;
         }
-        count(added, counts);
-        int integers = Arrays.stream(counts).sum();
         int size = 0;
         int inArray = 0;
         int below = 0;
@@ -246,12 +245,15 @@ public final class Table {
         resize(size, total - inArray);
     }
 
-    private static void count(Object key, int[] counts) {
+    /** Returns 1 if the key could be in the array part, and otherwise 0. */
+    private static int count(Object key, int[] counts) {
         if (key instanceof Double index) {
             int intKey = (int) index.doubleValue();
             if (intKey == index && intKey > 0 && intKey <= 1 << ARRAY_BITS_MAX) {
                 counts[32 - Integer.numberOfLeadingZeros(intKey - 1)]++;
+                return 1;
             }
         }
+        return 0;
     }
 }
