@@ -2,6 +2,7 @@ package io.ringkv.redis.wire;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /** Parses and prints floating-point numbers, such as scores, as Redis does. */
@@ -9,6 +10,11 @@ public final class Doubles {
     private static final int TEXT_MAX = 5_000;
     private static final int PLAIN_BYTES_MAX = 18;
     private static final long EXACT_MAX = 1L << 53;
+    private static final int PLAIN_SCALE_MAX = 6;
+
+    /** No two numbers of up to 15 digits have the same double. */
+    private static final double UNIQUE_DIGITS_LIMIT = 1e15;
+
     private static final Pattern DECIMAL =
             Pattern.compile("[-+]?+(?:\\d++(?:\\.\\d*+)?+|\\.\\d++)(?:[eE][-+]?+\\d++)?+");
     private static final Pattern INFINITE = Pattern.compile("[-+]?(?i:inf|infinity)");
@@ -60,7 +66,33 @@ public final class Doubles {
 
     /** Returns digits from which {@link #parse} gets the same number again. */
     public static byte[] text(double value) {
+        double magnitude = Math.abs(value);
+        double power = 1;
+        for (int scale = 0;
+                scale <= PLAIN_SCALE_MAX && magnitude * power < UNIQUE_DIGITS_LIMIT;
+                scale++, power *= 10) {
+            double digits = Math.rint(magnitude * power);
+            if (digits / power == magnitude) {
+                return plainText(value < 0, (long) digits, scale);
+            }
+        }
         return format(value).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private static byte[] plainText(boolean isNegative, long digits, int scale) {
+        byte[] text = new byte[PLAIN_BYTES_MAX];
+        int at = text.length;
+        long rest = digits;
+        for (int place = 0; rest > 0 || place <= scale; place++, rest /= 10) {
+            if (place == scale && scale > 0) {
+                text[--at] = '.';
+            }
+            text[--at] = (byte) ('0' + rest % 10);
+        }
+        if (isNegative) {
+            text[--at] = '-';
+        }
+        return Arrays.copyOfRange(text, at, text.length);
     }
 
     private static String format(double value) {
@@ -74,7 +106,7 @@ public final class Doubles {
         int exponent = number.precision() - number.scale() - 1;
         boolean isPlain = number.scale() <= 0
                 ? number.scale() > -8
-                : number.scale() < 7 || Math.abs(exponent) < 4;
+                : number.scale() <= PLAIN_SCALE_MAX || Math.abs(exponent) < 4;
         return isPlain
                 ? number.toPlainString()
                 : number.movePointLeft(exponent).stripTrailingZeros().toPlainString()

@@ -3,6 +3,8 @@ package io.ringkv.redis.wire;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledHeapByteBuf;
+import io.ringkv.protocol.record.Bytes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -115,9 +117,25 @@ public final class RespWriter {
 
     private void bulk(byte[] bytes, int from, int length) {
         requireSpace(length);
+        if (length <= SHORT_NUMBER_MAX && out instanceof UnpooledHeapByteBuf heap) {
+            bulkToArray(heap, bytes, from, length);
+            return;
+        }
         header('$', length);
         out.writeBytes(bytes, from, length);
         out.writeShort(CRLF);
+    }
+
+    /** The buffer's checks for each of three writes would be most of the time of a long array of short strings. */
+    private static void bulkToArray(UnpooledHeapByteBuf heap, byte[] bytes, int from, int length) {
+        heap.ensureWritable(Long.BYTES + length + Short.BYTES);
+        byte[] array = heap.array();
+        long header = shortHeader('$', length);
+        int at = heap.writerIndex() + lengthOf(header);
+        Bytes.putLong(array, heap.writerIndex(), header);
+        System.arraycopy(bytes, from, array, at, length);
+        Bytes.putShort(array, at + length, CRLF);
+        heap.writerIndex(at + length + Short.BYTES);
     }
 
     /** Writes a floating-point number: a double in RESP3, a bulk string in RESP2. */
@@ -236,15 +254,24 @@ public final class RespWriter {
             out.writeShort(CRLF);
             return;
         }
+        long header = shortHeader(type, (int) number);
+        int end = out.writerIndex() + lengthOf(header);
+        out.writeLong(header).writerIndex(end);
+    }
+
+    private static int lengthOf(long header) {
+        return Long.BYTES - Long.numberOfTrailingZeros(header) / Byte.SIZE;
+    }
+
+    private static long shortHeader(char type, int number) {
         long bytes = (long) CRLF << 48;
-        int end = out.writerIndex() + 3;
-        int rest = (int) number;
+        int rest = number;
         do {
             bytes = bytes >>> Byte.SIZE | (long) ('0' + rest % 10) << 56;
             rest /= 10;
-            end++;
+
         } while (rest > 0);
-        out.writeLong(bytes >>> Byte.SIZE | (long) type << 56).writerIndex(end);
+        return bytes >>> Byte.SIZE | (long) type << 56;
     }
 
     private void line(String text) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
@@ -31,5 +32,18 @@ class DoublesTest {
     void other_text_is_no_number() {
         assertThat(List.of("", "-", ".", "-.", "1..", "1.2.3", "1-", " 1"))
                 .allMatch(text -> Double.isNaN(parse(text)));
+    }
+
+    @Test
+    void a_short_decimal_number_is_printed_with_its_own_digits() {
+        Random random = new Random(1);
+        for (int i = 0; i < 20_000; i++) {
+            long bound = (long) Math.pow(10, random.nextInt(16));
+            String text = BigDecimal.valueOf(random.nextLong(-bound, bound), random.nextInt(7))
+                    .stripTrailingZeros()
+                    .toPlainString();
+
+            assertThat(Doubles.text(parse(text))).asString().isEqualTo(text);
+        }
     }
 }
