@@ -79,7 +79,8 @@ final class PushOrder {
 
     /** Whether the request must wait until all earlier ones have their replies, because it cannot be deferred. */
     boolean mustPauseFor(Request request) {
-        boolean mayWait = !deferred.isEmpty() || !open.isEmpty() && isPush(request);
+        boolean mayWait =
+                !deferred.isEmpty() || !open.isEmpty() && (isPush(request) || blocks(request));
         return mayWait && (deferredBytes > DEFERRED_BYTES_MAX || !isOrderedBySlot(request));
     }
 
@@ -94,6 +95,11 @@ final class PushOrder {
                 && !request.has(Option.CROSS_SLOT)
                 && !(request.invocation() instanceof Args args && args.command().blocking() != null)
                 && request.isIn(request.slot());
+    }
+
+    /** Its attempts are requests of the node, which could overtake the retry of a client's write. */
+    private static boolean blocks(Request request) {
+        return request.invocation() instanceof Args args && args.blocks();
     }
 
     private static boolean isPush(Request request) {

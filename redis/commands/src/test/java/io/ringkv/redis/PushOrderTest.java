@@ -85,6 +85,15 @@ class PushOrderTest {
     }
 
     @Test
+    void a_blocking_pop_waits_for_an_earlier_write() {
+        assertThat(order.tryStart(0, call("DEL queue"))).isTrue();
+        assertThat(order.mustPauseFor(call("BLPOP queue 1"))).isTrue();
+
+        order.replied(0);
+        assertThat(order.mustPauseFor(call("BLPOP queue 1"))).isFalse();
+    }
+
+    @Test
     void an_abandoned_push_never_starts() {
         List<Long> dropped = new ArrayList<>();
         assertThat(order.tryStart(0, call("HSET job f v"))).isTrue();
