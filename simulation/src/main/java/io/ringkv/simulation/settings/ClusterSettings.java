@@ -150,10 +150,10 @@ public record ClusterSettings(
         return SlotSet.of(spread);
     }
 
-    /** Returns small limits, so that runs reach them. */
+    /** Returns small limits, so that runs reach them. Only in some runs does the row cache hold whole trees. */
     public NodeBounds bounds() {
         return new NodeBounds(
-                        1 << 12,
+                        64L * transferChunkBytes,
                         1 << 20,
                         transferChunkBytes,
                         1 << 12,

@@ -22,7 +22,7 @@ public final class Head {
             for (int at = row.valueOffset(), end = at + row.valueBytes(); at < end; ) {
                 int start = Varints.skip(stored, at);
                 at = start + (int) Varints.get(stored, at);
-                roots.add(new Page(stored, start, at));
+                roots.add(Page.decode(stored, start, at));
             }
             return new Roots(roots);
         }

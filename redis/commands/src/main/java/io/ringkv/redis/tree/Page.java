@@ -50,6 +50,12 @@ public final class Page {
     /** In an inner page, the number of elements below each entry; null until they are needed after a change. */
     private int @Nullable [] counts;
 
+    /** In an inner page as it is stored, the children that have been found in the cache. All copies share the array. */
+    private @Nullable PageRef @Nullable [] cachedChildren;
+
+    /** Null unless this is a copy of a row's page. */
+    private @Nullable PageRef origin;
+
     /** Whether the arrays belong to someone else, and must be copied before the first change. */
     private boolean isShared = true;
 
@@ -61,7 +67,7 @@ public final class Page {
         this(content, 0, content.length);
     }
 
-    Page(byte[] content, int from, int to) {
+    private Page(byte[] content, int from, int to) {
         bytes = content;
         level = content[from];
         int[] starts =
@@ -88,17 +94,38 @@ public final class Page {
         offsets = original.offsets;
         size = original.size;
         counts = original.counts;
+        cachedChildren = original.cachedChildren;
     }
 
     /** Returns null unless the row holds a page. Each row is decoded only once. */
     public static @Nullable Page of(@Nullable Row row) {
-        return row == null || !row.isPage()
-                ? null
-                : new Page(row.decoded(Page.class, Page::decode));
+        if (row == null || !row.isPage()) {
+            return null;
+        }
+        PageRef ref = PageRef.of(row);
+        Page copy = new Page(ref.decode(row));
+        copy.origin = ref;
+        return copy;
     }
 
-    private static Page decode(Row row) {
-        return new Page(row.bytes(), row.valueOffset(), row.valueOffset() + row.valueBytes());
+    /** Returns a page for many readers, which must not change it. */
+    static Page decode(byte[] content, int from, int to) {
+        Page page = new Page(content, from, to);
+        page.cachedChildren = page.isLeaf() ? null : new PageRef[page.size];
+        return page;
+    }
+
+    /** Returns the newest stored version of a child, which must not be changed; null if it has to be looked up. */
+    @Nullable
+    Page cachedChild(int index) {
+        PageRef ref = cachedChildren == null ? null : cachedChildren[index];
+        return ref == null ? null : ref.current();
+    }
+
+    void rememberChild(int index, Page child) {
+        if (cachedChildren != null && child.origin != null && child.origin.isCached()) {
+            cachedChildren[index] = child.origin;
+        }
     }
 
     /** Returns the pages that a stored page refers to; none for a leaf. */
@@ -393,6 +420,7 @@ public final class Page {
                 offsets[i] -= start;
             }
             counts = counts == null ? null : counts.clone();
+            cachedChildren = null;
             isShared = false;
         }
     }

@@ -95,6 +95,19 @@ public final class PageBuffer {
         return cache(id, page);
     }
 
+    /** Returns a child that the caller must not change, because other operations may share it. */
+    Page read(Page parent, int index) {
+        if (!changed.isEmpty() || !reader.readsCache()) {
+            return load(parent.childId(index));
+        }
+        Page child = parent.cachedChild(index);
+        if (child == null) {
+            child = load(parent.childId(index));
+            parent.rememberChild(index, child);
+        }
+        return child;
+    }
+
     /** Loads pages that will be needed in this order. None of them may be loaded yet. */
     void loadAhead(List<PageId> ids) {
         List<Page> contents = reader.readAhead(ids);

@@ -13,6 +13,11 @@ public interface PageReader {
     @Nullable
     Page read(PageId id);
 
+    /** Whether the pages come from one {@linkplain PageRef cache}, without changes on top, and no other thread uses that cache meanwhile. */
+    default boolean readsCache() {
+        return false;
+    }
+
     /** Whether {@link #readAhead} is cheaper than single reads. */
     default boolean readsAhead() {
         return false;

@@ -75,19 +75,27 @@ public final class Tree {
     }
 
     public byte @Nullable [] get(byte[] key) {
-        TreePath path = find(key);
-        return path.isAt(key) ? value(path) : null;
+        return get(key, (page, keyFrom, keyTo, from, to) -> Page.slice(page, from, to));
     }
 
     public <T> @Nullable T get(byte[] key, EntryReader<T> reader) {
-        TreePath path = find(key);
-        return path.isAt(key) ? read(path.leaf(), path.index(), reader) : null;
+        pages.spend(STEPS_PER_LEVEL * (root.level() + 1L) + stepsOf(key));
+        Page page = root;
+        while (!page.isLeaf()) {
+            page = pages.read(page, page.search(key));
+        }
+        int index = page.search(key);
+        return index < page.size() && page.hasKey(index, key) ? read(page, index, reader) : null;
     }
 
     private TreePath find(byte[] key) {
-        // A long key is copied, hashed, and compared several times.
-        pages.spend(4L * key.length / BYTES_PER_STEP);
+        pages.spend(stepsOf(key));
         return TreePath.toKey(pages, root, key);
+    }
+
+    /** A long key is copied, hashed, and compared several times. */
+    private static long stepsOf(byte[] key) {
+        return 4L * key.length / BYTES_PER_STEP;
     }
 
     private byte[] value(TreePath path) {
@@ -139,6 +147,7 @@ public final class Tree {
         private final int step;
         private long rank;
         private long remaining;
+        private @Nullable TreePath path;
         private @Nullable Page leaf;
         private int index;
 
@@ -161,7 +170,9 @@ public final class Tree {
             }
             Page page = leaf;
             if (page == null || index < 0 || index >= page.size()) {
-                TreePath path = TreePath.toRank(pages, root, rank, step * remaining);
+                if (path == null || !path.tryNextLeaf(pages, step * remaining)) {
+                    path = TreePath.toRank(pages, root, rank, step * remaining);
+                }
                 page = path.leaf();
                 leaf = page;
                 index = path.index();
@@ -193,7 +204,7 @@ public final class Tree {
             return null;
         }
         byte[] old = value(path);
-        path.leaf().remove(path.index(), path.index() + 1);
+        path.writable(pages).leaf().remove(path.index(), path.index() + 1);
         size--;
         rebalance(path, 0, 0, true);
         return old;
@@ -210,7 +221,7 @@ public final class Tree {
      */
     public void insertAll(long rank, List<Entry> entries) {
         for (int done = 0; done < entries.size(); ) {
-            TreePath path = placeOf(rank + done, entries.get(done).key());
+            TreePath path = placeOf(rank + done, entries.get(done).key()).writable(pages);
             int index = path.index();
             int length = path.leaf().length();
             do {
@@ -252,7 +263,7 @@ public final class Tree {
 
     private void insert(TreePath path, byte[] key, byte[] value) {
         pages.reserve((long) ENTRY_BYTES + key.length + value.length);
-        path.leaf().insert(path.index(), key, value);
+        path.writable(pages).leaf().insert(path.index(), key, value);
         size++;
         rebalance(path, 0, path.edge(), false);
     }
@@ -265,7 +276,7 @@ public final class Tree {
         }
         pages.reserve(value.length);
         int length = path.leaf().length();
-        path.leaf().setValue(path.index(), value);
+        path.writable(pages).leaf().setValue(path.index(), value);
         rebalance(path, 0, 0, path.leaf().length() < length);
     }
 
@@ -273,7 +284,7 @@ public final class Tree {
     public void removeRange(long from, long to) {
         long remaining = to - from;
         while (remaining > 0) {
-            TreePath path = TreePath.toRank(pages, root, from, 0);
+            TreePath path = TreePath.toRank(pages, root, from, 0).writable(pages);
             int level = 0;
             // Climbs as long as the whole page is to be removed.
             while (level < root.level()

@@ -24,7 +24,7 @@ final class TreePath {
             Page page = path.pages[level];
             path.indexes[level] = page.search(key);
             if (level > 0) {
-                path.pages[level - 1] = buffer.load(page.childId(path.indexes[level]));
+                path.pages[level - 1] = buffer.read(page, path.indexes[level]);
             }
         }
         return path;
@@ -44,14 +44,34 @@ final class TreePath {
             while (index < page.size() - 1 && rest >= page.childCount(index)) {
                 rest -= page.childCount(index++);
             }
-            path.indexes[level] = index;
-            if (level == 1 && Math.abs(ahead) > page.childCount(index) && buffer.readsAhead()) {
-                loadAhead(buffer, page, index, ahead);
-            }
-            path.pages[level - 1] = buffer.load(page.childId(index));
+            path.descend(buffer, level, index, ahead);
         }
         path.indexes[0] = (int) rest;
         return path;
+    }
+
+    private void descend(PageBuffer buffer, int level, int index, long ahead) {
+        Page page = pages[level];
+        indexes[level] = index;
+        if (level == 1 && Math.abs(ahead) > page.childCount(index) && buffer.readsAhead()) {
+            loadAhead(buffer, page, index, ahead);
+        }
+        pages[level - 1] = buffer.read(page, index);
+    }
+
+    /**
+     * Moves to the nearest entry of the next leaf. Returns false if that has another parent.
+     *
+     * @param ahead as for {@link #toRank}
+     */
+    boolean tryNextLeaf(PageBuffer buffer, long ahead) {
+        int next = indexes[1] + Long.signum(ahead);
+        if (next < 0 || next == pages[1].size()) {
+            return false;
+        }
+        descend(buffer, 1, next, ahead);
+        indexes[0] = ahead > 0 ? 0 : leaf().size() - 1;
+        return true;
     }
 
     private static void loadAhead(PageBuffer buffer, Page parent, int first, long ahead) {
@@ -68,6 +88,16 @@ final class TreePath {
         if (ids.size() > 1) {
             buffer.loadAhead(ids);
         }
+    }
+
+    /** Replaces the pages that other operations share by the buffer's copies. Call it before any of them is changed. */
+    TreePath writable(PageBuffer buffer) {
+        for (int level = pages.length - 2; level >= 0; level--) {
+            if (pages[level].id == null) {
+                pages[level] = buffer.load(pages[level + 1].childId(indexes[level + 1]));
+            }
+        }
+        return this;
     }
 
     Page leaf() {

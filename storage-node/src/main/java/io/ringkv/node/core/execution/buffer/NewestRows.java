@@ -3,6 +3,7 @@ package io.ringkv.node.core.execution.buffer;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.command.KeyUsage;
+import io.ringkv.redis.tree.PageReader;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,11 @@ public interface NewestRows {
     /** Returns the newest row of a key, which may be a tombstone; null if the key has none. */
     @Nullable
     Row find(Key key);
+
+    /** See {@link PageReader#readsCache}. */
+    default boolean readsCache() {
+        return false;
+    }
 
     /** An operation that has locked its keys has just used them. */
     default KeyUsage usageOf(Key key) {

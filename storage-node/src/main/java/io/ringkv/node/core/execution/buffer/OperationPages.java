@@ -30,11 +30,10 @@ public final class OperationPages {
     private final PageId base;
     private final boolean copiesOnWrite;
 
-    /** The rows that are replaced, or with copy-on-write those that may be. The time slice or {@link #overwritableBytes} bounds them. */
+    /** With copy-on-write, the rows that may be replaced. {@link #overwritableBytes} bounds them. */
     private final Map<PageId, Row> read = new LinkedHashMap<>();
 
-    /** A null content deletes the page. */
-    private final Map<PageId, byte @Nullable []> written = new LinkedHashMap<>();
+    private final Map<PageId, PageWrite> written = new LinkedHashMap<>();
 
     private final List<GarbageList.Item> garbage = new ArrayList<>();
     private long allocated;
@@ -71,8 +70,8 @@ public final class OperationPages {
 
     long growth() {
         long growth = bytes;
-        for (PageId id : written.keySet()) {
-            Row before = read.get(id);
+        for (PageWrite write : written.values()) {
+            Row before = write.before();
             // The row has no value any more, so its bytes are its header.
             growth -= before == null ? 0 : before.length() - before.bytes().length;
         }
@@ -94,11 +93,15 @@ public final class OperationPages {
         return written.size();
     }
 
+    boolean readsCache() {
+        return written.isEmpty() && rows.readsCache();
+    }
+
     @Nullable
     Page read(PageId id) {
-        byte[] own = written.get(id);
-        if (own != null) {
-            return new Page(own);
+        PageWrite own = written.get(id);
+        if (own != null && own.content() != null) {
+            return new Page(own.content());
         }
         Row row = rows.find(key(id));
         if (row == null || !row.isPage()) {
@@ -138,13 +141,26 @@ public final class OperationPages {
     }
 
     void write(PageId id, byte @Nullable [] content) {
-        if (!copiesOnWrite && !isOwn(id)) {
-            read.computeIfAbsent(id, any -> rows.findWithoutValue(key(id)));
+        Key key = key(id);
+        PageWrite old = written.get(id);
+        if (content == null && isOwn(id)) {
+            written.remove(id);
+        } else {
+            written.put(
+                    id,
+                    new PageWrite(key, old == null ? replacedRow(id, key) : old.before(), content));
         }
-        byte[] old = content == null && isOwn(id) ? written.remove(id) : written.put(id, content);
-        int growth = (content == null ? 0 : content.length) - (old == null ? 0 : old.length);
+        int growth = lengthOf(content) - lengthOf(old == null ? null : old.content());
         bytes += growth;
         overwrittenBytes += copiesOnWrite && !isOwn(id) ? growth : 0;
+    }
+
+    private @Nullable Row replacedRow(PageId id, Key key) {
+        return copiesOnWrite || isOwn(id) ? read.get(id) : rows.findWithoutValue(key);
+    }
+
+    private static int lengthOf(byte @Nullable [] content) {
+        return content == null ? 0 : content.length;
     }
 
     void free(PageId id) {
@@ -168,11 +184,9 @@ public final class OperationPages {
     public List<PageWrite> take(int countMax, long bytesMax) {
         List<PageWrite> writes = new ArrayList<>(Math.min(countMax, written.size()));
         long taken = 0;
-        Iterator<Map.Entry<PageId, byte @Nullable []>> all = written.entrySet().iterator();
+        Iterator<PageWrite> all = written.values().iterator();
         while (all.hasNext() && writes.size() < countMax && taken < bytesMax) {
-            Map.Entry<PageId, byte @Nullable []> next = all.next();
-            PageWrite write =
-                    new PageWrite(key(next.getKey()), read.get(next.getKey()), next.getValue());
+            PageWrite write = all.next();
             writes.add(write);
             taken += write.bytes();
             all.remove();
@@ -192,11 +206,12 @@ public final class OperationPages {
     /** Removes and returns the changes of existing pages. */
     List<PageWrite> takeOverwritten() {
         List<PageWrite> writes = new ArrayList<>();
-        read.forEach((id, before) -> {
-            if (written.containsKey(id)) {
-                writes.add(new PageWrite(key(id), before, written.remove(id)));
+        for (PageId id : read.keySet()) {
+            PageWrite write = written.remove(id);
+            if (write != null) {
+                writes.add(write);
             }
-        });
+        }
         return writes;
     }
 

@@ -220,6 +220,11 @@ public final class RowKeyStore implements OperationStore {
     }
 
     @Override
+    public boolean readsCache() {
+        return rows.pages().readsCache();
+    }
+
+    @Override
     public boolean readsAhead() {
         return limits.inBackground();
     }

@@ -105,6 +105,11 @@ public final class CommandRunner {
         long nowMs = clock.millis(now);
         NewestRows newest = new NewestRows() {
             @Override
+            public boolean readsCache() {
+                return true;
+            }
+
+            @Override
             public @Nullable Row find(Key key) {
                 return key.equals(operation.key()) ? first : rows.find(operation.slot(), key);
             }

@@ -6,6 +6,7 @@ import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.tree.PageRef;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,11 @@ final class HotRows {
     /** A full cache admits one of this many misses. Hot rows get in soon, whereas a scan leaves little old garbage. */
     private static final int MISSES_PER_ADMISSION = 61;
 
-    private record Entry(Key key, Row row, @Nullable Entry next) {}
+    private record Entry(
+            Key key,
+            Row row,
+            @Nullable PageRef page,
+            @Nullable Entry next) {}
 
     private final long bytesMax;
     private final MemoryAccount account;
@@ -82,15 +87,15 @@ final class HotRows {
         if (fits(bytes)) {
             memory.add(bytes);
             slots.set(slot);
-            link(key, row);
+            link(key, row, row.isPage() ? PageRef.ofCached(row) : null);
             if (++count > table.length / 2) {
                 grow();
             }
         }
     }
 
-    private void link(Key key, Row row) {
-        table[bucketOf(key)] = new Entry(key, row, table[bucketOf(key)]);
+    private void link(Key key, Row row, @Nullable PageRef page) {
+        table[bucketOf(key)] = new Entry(key, row, page, table[bucketOf(key)]);
     }
 
     private void grow() {
@@ -98,7 +103,7 @@ final class HotRows {
         table = new Entry[2 * old.length];
         for (Entry first : old) {
             for (Entry entry = first; entry != null; entry = entry.next) {
-                link(entry.key, entry.row);
+                link(entry.key, entry.row, entry.page);
             }
         }
     }
@@ -134,8 +139,11 @@ final class HotRows {
             if (entry.key.equals(key)) {
                 memory.release(bytesOf(key, entry.row));
                 count--;
+                if (entry.page != null) {
+                    entry.page.invalidate();
+                }
             } else {
-                link(entry.key, entry.row);
+                link(entry.key, entry.row, entry.page);
             }
         }
     }

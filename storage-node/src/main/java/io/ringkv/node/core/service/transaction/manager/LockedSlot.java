@@ -8,6 +8,7 @@ import io.ringkv.node.core.service.transaction.wire.LockReply;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.tree.PageRef;
 
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +85,10 @@ final class LockedSlot {
         return fetched.containsKey(key) || changes.rows().containsKey(key);
     }
 
+    boolean hasOnlyFetchedRows() {
+        return guessedRows.isEmpty() && changes.rows().isEmpty();
+    }
+
     /** Returns null also for a key that has not been fetched. */
     @Nullable
     Row find(Key key) {
@@ -94,6 +99,10 @@ final class LockedSlot {
 
     void addFetched(Key key, @Nullable Row row) {
         fetched.put(key, row);
+        if (row != null && row.isPage()) {
+            // The lock keeps the page current for as long as the batch has it.
+            PageRef.ofCached(row);
+        }
         wanted.remove(key);
         if (row != null && (row.hasPages() || row.isPage())) {
             newParents.add(row);

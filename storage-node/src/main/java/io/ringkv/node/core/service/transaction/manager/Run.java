@@ -101,7 +101,7 @@ abstract class Run implements ExecutionBudget {
                 restartIfFlushed(number);
                 fetchOrGuess(slot, new Key(number, key));
             }
-            store = newStore(slot, each -> find(slot, each));
+            store = newStore(slot, rowsOf(slot));
             stores.put(slot, store);
             allRows.add(store.rows());
         }
@@ -166,6 +166,20 @@ abstract class Run implements ExecutionBudget {
         OperationRows rows =
                 new OperationRows(source, slot.position(rules), nowMs, limits, audience);
         return new RowKeyStore(rows, this::isExhausted, transaction.seed);
+    }
+
+    private NewestRows rowsOf(LockedSlot slot) {
+        return new NewestRows() {
+            @Override
+            public @Nullable Row find(Key key) {
+                return Run.this.find(slot, key);
+            }
+
+            @Override
+            public boolean readsCache() {
+                return slot.hasOnlyFetchedRows();
+            }
+        };
     }
 
     private @Nullable Row find(LockedSlot slot, Key key) {
