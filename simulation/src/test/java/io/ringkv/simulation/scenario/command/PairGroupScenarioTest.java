@@ -172,4 +172,20 @@ class PairGroupScenarioTest {
 
         assertThat(replies(client, commands.size())).isEqualTo(expected);
     }
+
+    @Test
+    void a_delete_that_finds_nothing_waits_for_the_commit_of_the_earlier_delete() {
+        script.redis(primary, "SET " + b + " x");
+        script.redis(primary, "GET " + a);
+        script.replicasOf(a).subList(1, 3).forEach(node -> script.cutOneWay(primary, node));
+        script.redis(primary).send("DEL " + b);
+        script.seconds(0.01);
+        RedisClient client = script.redis(primary).send("DEL " + a + " " + b);
+        script.seconds(0.05);
+        assertThat(client.received()).isEmpty();
+
+        script.heal();
+        script.waitFor("the reply", () -> !client.received().isEmpty());
+        assertThat(client.received()).containsExactly("0");
+    }
 }

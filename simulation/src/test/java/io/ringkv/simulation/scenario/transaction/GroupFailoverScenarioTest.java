@@ -108,21 +108,6 @@ class GroupFailoverScenarioTest {
         assertThat(client.received()).containsExactly("nil", "1");
     }
 
-    @Test
-    void a_delete_that_finds_nothing_waits_for_the_commit_of_the_earlier_delete() {
-        script.redis(primary, "SET " + keys.get(1) + " x");
-        replicas.subList(1, 3).forEach(node -> script.cutOneWay(primary, node));
-        script.redis(primary).send("DEL " + keys.get(1));
-        script.seconds(0.01);
-        RedisClient client = script.redis(primary).send("DEL " + keys.get(0) + " " + keys.get(1));
-        script.seconds(0.05);
-        assertThat(client.received()).isEmpty();
-
-        script.heal();
-        script.waitFor("the reply", () -> !client.received().isEmpty());
-        assertThat(client.received()).containsExactly("0");
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void a_large_transaction_is_applied_once_however_many_followers_have_its_one_phase_commit(
