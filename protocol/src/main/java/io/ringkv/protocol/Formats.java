@@ -121,14 +121,17 @@ public final class Formats {
     /** The first format whose heartbeats report the capacity of the store, on which colocation then depends. */
     public static final int STORE_CAPACITY = 5;
 
-    /** The first format whose members take one request for the keys of an {@code EXISTS} or {@code TOUCH} in several slots. */
+    /** The first format whose members take one request for the keys of any split command in several slots. */
     public static final int READS_PER_PRIMARY = 5;
 
     /** The first format whose members keep an index of pending stream entries by their delivery time. */
     public static final int DELIVERY_INDEX = 5;
 
-    /** The first format whose nodes can return a random key without estimates of expiry. */
-    public static final int KEY_ONLY_SAMPLES = 5;
+    /** The first format whose nodes can return a random key without estimates of expiry, or the estimates alone. */
+    public static final int PARTIAL_SAMPLES = 5;
+
+    /** The first format whose nodes bound the bytes of their part of a scan by its number of keys. */
+    public static final int SHORT_SCAN_PARTS = 5;
 
     /** The first format whose members can store a JSON document in pages. */
     public static final int PAGED_DOCUMENTS = 5;

@@ -52,6 +52,8 @@ public enum Option {
     SAMPLE(OptionKind.FLAG),
     /** With {@link #SAMPLE}, only the key is wanted, so the counts may be incomplete. */
     KEY_ONLY(OptionKind.FLAG),
+    /** A sample has only the estimates of expiry. */
+    NO_KEY(OptionKind.FLAG),
     /** Only keys whose primary is the node that receives the request. */
     OWN(OptionKind.FLAG),
     /** Each request of a batch has its own result, and a failed condition does not abort the others. */
@@ -167,7 +169,7 @@ public enum Option {
     QUEUE_TIMEOUT(OptionKind.DURATION),
     /** The reply to a read names the log position of its slot's last cross-slot transaction, in the field of this name. */
     LAST_COMMIT(OptionKind.FLAG),
-    /** The node splits this {@code MSET} or {@code MGET} of several slots. The latter ends with a conflict in place of waiting. */
+    /** The node splits this command on several slots, such as {@code MGET} or {@code DEL}. A read ends with a conflict in place of waiting. */
     PER_PRIMARY(OptionKind.FLAG),
     /** Identifies a forwarded request that its node may retry. */
     ATTEMPT(OptionKind.TEXT),

@@ -142,6 +142,7 @@ final class OptionSet {
             Option.OWN,
             Option.SAMPLE,
             Option.KEY_ONLY,
+            Option.NO_KEY,
             Option.PACKED,
             SLOT);
     static final OptionSet SCAN = KEY_COUNT.and(

@@ -81,12 +81,18 @@ public record ScanRequest(
      * @param packed whether the reply has one block for programs, instead of lines
      * @param sample whether a count also returns a random key, and estimates of expiry
      * @param keyOnly whether a sample leaves out these estimates, which take much longer
+     * @param noKey whether a sample leaves out the key
      */
-    public record Output(boolean packed, boolean values, boolean sample, boolean keyOnly) {
-        public static final Output PLAIN = new Output(false, false, false, false);
-        public static final Output PACKED = new Output(true, false, false, false);
-        public static final Output SAMPLE = new Output(false, false, true, false);
-        public static final Output RANDOM_KEY = new Output(false, false, true, true);
+    public record Output(
+            boolean packed, boolean values, boolean sample, boolean keyOnly, boolean noKey) {
+        public static final Output PLAIN = new Output(false, false, false, false, false);
+        public static final Output PACKED = new Output(true, false, false, false, false);
+        public static final Output SAMPLE = new Output(false, false, true, false, false);
+        public static final Output RANDOM_KEY = new Output(false, false, true, true, false);
+
+        public boolean hasKey() {
+            return sample && !noKey;
+        }
     }
 
     /** @param isForwarded whether this is one primary's part, which it may execute only in this epoch */
@@ -137,7 +143,8 @@ public record ScanRequest(
                         request.has(Option.PACKED),
                         request.has(Option.VALUES),
                         request.has(Option.SAMPLE),
-                        request.has(Option.KEY_ONLY)),
+                        request.has(Option.KEY_ONLY),
+                        request.has(Option.NO_KEY)),
                 request.longOption(Option.COUNT, 0),
                 new Header(
                         request.nanosOption(Option.TIMEOUT, ABSENT),
@@ -156,6 +163,7 @@ public record ScanRequest(
                 .flag(Option.VALUES, output.values)
                 .flag(Option.SAMPLE, output.sample)
                 .flag(Option.KEY_ONLY, output.keyOnly)
+                .flag(Option.NO_KEY, output.noKey)
                 .number(Option.SLOT, scope.slot)
                 .flag(Option.RANGE, filter.isRange)
                 .value(Option.MATCH, filter.pattern)
@@ -178,6 +186,12 @@ public record ScanRequest(
 
     public int database() {
         return scope.database;
+    }
+
+    /** Returns a scan for the first key that this count covers. */
+    public ScanRequest forFirstKey() {
+        return new ScanRequest(
+                Verb.SCAN, scope, filter, new Page(null, 1, false), Output.PACKED, 0, header);
     }
 
     /** Returns this request for one database. */

@@ -57,4 +57,19 @@ class RandomKeyScenarioTest {
         assertThat(replies(23).get(1)).isEqualTo("nil");
         assertThat(replies(23).subList(3, 23)).containsOnly(key);
     }
+
+    @Test
+    void a_key_is_found_behind_thousands_of_deleted_ones() {
+        String tag = "{" + script.keys("tag", 1).get(0) + "}";
+        client.send("SELECT 0")
+                .send("SET", tag + "last", "1")
+                .send(
+                        "EVAL",
+                        "for i = 1, 5000 do redis.call('set', KEYS[1] .. i, i) redis.call('del', KEYS[1] .. i) end",
+                        "1",
+                        tag)
+                .send("RANDOMKEY");
+
+        assertThat(replies(4).get(3)).isEqualTo(tag + "last");
+    }
 }

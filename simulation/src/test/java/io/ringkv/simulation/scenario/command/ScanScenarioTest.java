@@ -107,4 +107,15 @@ class ScanScenarioTest {
 
         assertThat(call(0, 0, List.of("SCAN " + (long) (double) old))).startsWith("ERR no SCAN");
     }
+
+    @Test
+    void a_page_of_long_keys_is_filled_in_several_rounds() {
+        List<String> longKeys = keys.subList(0, 90).stream()
+                .map(key -> "{" + key + "}" + "x".repeat(900))
+                .sorted()
+                .toList();
+        call(0, 0, longKeys.stream().map(key -> "SET " + key + " v").toList());
+
+        assertThat(call(0, 0, List.of("SCAN 0"))).isEqualTo("[0, " + longKeys + "]");
+    }
 }

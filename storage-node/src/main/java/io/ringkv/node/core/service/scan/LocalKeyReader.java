@@ -39,6 +39,7 @@ final class LocalKeyReader {
     private static final int PATTERN_STEPS_MAX = 1_000_000;
 
     private static final int BYTES_MAX = 1 << 20;
+    private static final int BYTES_PER_KEY = 128;
 
     private final RoleTable roles;
     private final Rows rows;
@@ -66,6 +67,11 @@ final class LocalKeyReader {
             return role.slot().counts().firstExpiryMs() <= nowMs
                     || role.slot().counts().flushedKeys() > 0;
         }
+    }
+
+    /** Returns the size from which a part takes no more keys. A scan thus reserves little memory, and long keys take more rounds. */
+    static long keyBytesMax(long limit) {
+        return limit * BYTES_PER_KEY;
     }
 
     /** @param limit the most keys to return */
@@ -142,6 +148,7 @@ final class LocalKeyReader {
             return null;
         }
         long bytes = 0;
+        long bytesLeft = query.deletes() || query.values() ? BYTES_MAX : keyBytesMax(limit);
         long before = query.patternSteps();
         byte[] begin = query.range().begin(query.backwards());
         try (KeyCursor listed = lists.open(query.database(), begin, query.backwards())) {
@@ -155,10 +162,12 @@ final class LocalKeyReader {
                         && role.slot().counts().keys() > 0
                         && query.matches(listed.slot(), key)) {
                     found.add(new Found(role, key));
+                    bytesLeft -= key.length;
                 }
                 bytes += key.length;
                 if (steps == STEPS_MAX
                         || bytes >= BYTES_MAX
+                        || bytesLeft <= 0
                         || found.size() >= limit
                         || query.patternSteps() - before > PATTERN_STEPS_MAX) {
                     return key;

@@ -171,7 +171,7 @@ final class LocalScanHandler {
         if (output.packed()) {
             return counts.toReply().withBlock(withKeys.toByteArray());
         }
-        byte[] key = output.sample() && selected.keys() > 0
+        byte[] key = output.hasKey() && selected.keys() > 0
                 ? samples.key(now, selected.slotsWithKeys())
                 : null;
         return key == null ? counts.toReply() : counts.toReply().withBlock(key);

@@ -26,8 +26,8 @@ import io.ringkv.protocol.request.ScanRequest;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -129,11 +129,30 @@ public final class Scans {
                                 "too many scans are open on this node; try again later")
                         .with("retry-after", "50ms"));
             } else {
-                pending.add(new PendingScan(connection, newRequest(now, request), respond));
+                Consumer<Reply> onResult =
+                        request.verb() == Verb.COUNT && request.output().hasKey()
+                                ? count -> completeSample(now, connection, request, count, respond)
+                                : respond;
+                pending.add(new PendingScan(connection, newRequest(now, request), onResult));
             }
         } catch (IllegalArgumentException e) {
             respond.accept(Reply.error(ErrorCode.BAD_ARGUMENT, String.valueOf(e.getMessage())));
         }
+    }
+
+    /** Sampling gives up among many deleted, flushed or expired keys. A scan can take several turns to get past them. */
+    private void completeSample(
+            long now, long connection, ScanRequest request, Reply count, Consumer<Reply> respond) {
+        if (count.block() != null || count.longField("keys", 0) == 0) {
+            respond.accept(count);
+            return;
+        }
+        start(
+                now,
+                connection,
+                request.forFirstKey(),
+                page -> respond.accept(
+                        page.isError() ? page : ScatterGatherCount.withFirstKey(count, page)));
     }
 
     private void deleteInEachDatabase(
@@ -235,14 +254,11 @@ public final class Scans {
     public void endTurn(long now) {
         readBarrier.endTurn(now);
         syncWaits.endTurn(now);
-        for (Iterator<PendingScan> all = pending.iterator(); all.hasNext(); ) {
-            PendingScan scan = all.next();
-            Reply result = scan.request.result();
-            if (result != null) {
-                all.remove();
-                scan.respond.accept(result);
-            }
-        }
+        // A reply may start another request.
+        List<PendingScan> finished = new ArrayList<>(0);
+        pending.removeIf(scan -> scan.request.result() != null && finished.add(scan));
+        finished.forEach(
+                scan -> scan.respond.accept(Objects.requireNonNull(scan.request.result())));
         memory.resize(heldBytes());
     }
 

@@ -1,13 +1,17 @@
 package io.ringkv.node.core.service.scan;
 
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.keys.ListedKey;
+import io.ringkv.protocol.keys.ListedKeys;
 import io.ringkv.protocol.request.ScanRequest;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 
 /** Adds up the key counts of the primaries, and chooses a random key if the client wants a sample. */
@@ -29,7 +33,7 @@ final class ScatterGatherCount extends ScatterGatherRequest {
 
     /** Each sample needs a random key of its own. */
     boolean canAnswer(ScanRequest other) {
-        return isReady() && !other.output().sample() && other.equals(request);
+        return isReady() && !other.output().hasKey() && other.equals(request);
     }
 
     @Override
@@ -46,7 +50,8 @@ final class ScatterGatherCount extends ScatterGatherRequest {
 
     @Override
     ScanRequest subRequest(ScanRequest part, int nodes) {
-        return part.output().keyOnly() && primaries.format() < Formats.KEY_ONLY_SAMPLES
+        return (part.output().keyOnly() || part.output().noKey())
+                        && primaries.format() < Formats.PARTIAL_SAMPLES
                 ? part.with(ScanRequest.Output.SAMPLE)
                 : part;
     }
@@ -86,6 +91,19 @@ final class ScatterGatherCount extends ScatterGatherRequest {
         }
         Reply count = counts.toReply();
         return sample == null ? count : count.withBlock(sample);
+    }
+
+    /** Adds the first key of a scan's page to a count that has found no sample. */
+    static Reply withFirstKey(Reply count, Reply page) {
+        List<ListedKey> keys = ListedKeys.decode(Objects.requireNonNull(page.block()));
+        if (!keys.isEmpty()) {
+            return count.withBlock(keys.get(0).key());
+        }
+        return page.field("cursor") == null
+                ? count
+                : Reply.error(
+                        ErrorCode.UNAVAILABLE,
+                        "timed out among keys that are being deleted; try again later");
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.util.List;
 /** Merges the primaries' keys into one sorted page, or deletes the keys of all pages. */
 final class ScatterGatherScan extends ScatterGatherRequest {
     private static final long DEFAULT_LIMIT = 100;
+    private static final long SPARE_KEYS = 10;
 
     /** A client that requests more keys than this wants all of them in one reply, or an error. */
     private static final long PAGE_KEYS_MAX = 10_000;
@@ -123,7 +124,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
         // Each node has about an equal share of the keys. Requesting twice that makes another round
         // rare.
         long limitPerNode =
-                nodes == 1 ? limit - found.size() : 2 * (limit - found.size()) / nodes + 10;
+                nodes == 1 ? limit - found.size() : 2 * (limit - found.size()) / nodes + SPARE_KEYS;
         return part.withLimit(limitPerNode);
     }
 
@@ -193,10 +194,14 @@ final class ScatterGatherScan extends ScatterGatherRequest {
 
     @Override
     long partBytes() {
-        long keys = query.deletes() ? 0 : Math.min(limit, LocalScanHandler.LIMIT_MAX);
-        return query.values()
-                ? PAGE_BYTES_MAX
-                : Math.min(PAGE_BYTES_MAX, keys * Limits.DEFAULT.keyBytesMax());
+        if (query.deletes() || query.values()) {
+            return query.values() ? PAGE_BYTES_MAX : 0;
+        }
+        long keys = Math.min(limit + SPARE_KEYS, LocalScanHandler.LIMIT_MAX);
+        int longestKey = Limits.DEFAULT.keyBytesMax();
+        return primaries.format() >= Formats.SHORT_SCAN_PARTS
+                ? LocalKeyReader.keyBytesMax(keys) + longestKey
+                : Math.min(PAGE_BYTES_MAX, keys * longestKey);
     }
 
     private Comparator<byte[]> inOrder() {

@@ -68,7 +68,7 @@ public final class SlotTotals {
     private long pages;
     private long tombstones;
 
-    /** @param isPrimary whoever changes its answer for a slot must call {@link SlotCounts#leaveTotals} */
+    /** @param isPrimary whoever changes its result for a slot must call {@link SlotCounts#leaveTotals} */
     public SlotTotals(SlotTable slots, IntPredicate isPrimary) {
         this.slots = slots;
         this.isPrimary = isPrimary;
