@@ -122,7 +122,7 @@ public final class Formats {
     public static final int STORE_CAPACITY = 5;
 
     /** The first format whose members take one request for the keys of any split command in several slots. */
-    public static final int READS_PER_PRIMARY = 5;
+    public static final int COMMANDS_PER_PRIMARY = 5;
 
     /** The first format whose members keep an index of pending stream entries by their delivery time. */
     public static final int DELIVERY_INDEX = 5;

@@ -20,7 +20,7 @@ final class SlotFanOut {
 
         this.session = session;
         this.split = new SplitCommand(args, SplitCommand.slotsOf(0, args));
-        this.requests = IntStream.range(0, split.parts().size())
+        this.requests = IntStream.range(0, split.size())
                 .mapToObj(part -> split.requestOf(part, resp3))
                 .toList();
     }

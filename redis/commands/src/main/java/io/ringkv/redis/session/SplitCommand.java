@@ -6,7 +6,6 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.command.Args;
-import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.wire.RespCursor;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -21,33 +20,46 @@ import java.util.Objects;
 public final class SplitCommand {
     private static final int NONE = -1;
 
-    private final Declaration.Merge merge;
-    private final List<Args> parts = new ArrayList<>();
+    private final Args whole;
+    private final int[] destinationOfKey;
     private final int[] partOfKey;
-    private final int[] destinationOfPart;
 
-    /** @param destinationOfKey any numbers that are not negative; keys with the same one form a part */
-    public SplitCommand(Args args, int[] destinationOfKey) {
-        this.merge = Objects.requireNonNull(args.command().merge());
+    // The keys of each part are a linked list.
+    private final int[] firstKeyOfPart;
+    private final int[] nextKey;
+
+    private int size;
+
+    /** @param destinationOfKey slots, or other numbers in their range; keys with the same one form a part */
+    public SplitCommand(Args whole, int[] destinationOfKey) {
+        this.whole = whole;
+        this.destinationOfKey = destinationOfKey;
         this.partOfKey = new int[destinationOfKey.length];
-        this.destinationOfPart = new int[partOfKey.length];
-        int[] nextInPart = link(destinationOfKey);
-        Arrays.fill(partOfKey, NONE);
-        int step = args.command().keySpecs().get(0).positions().step();
-        for (int first = 0; first < partOfKey.length; first++) {
-            if (partOfKey[first] != NONE) {
-                continue;
+        this.firstKeyOfPart = new int[partOfKey.length];
+        this.nextKey = new int[partOfKey.length];
+        linkKeys();
+    }
+
+    /** Numbers the parts in the order of their first keys. A hash table has the last key of each destination. */
+    private void linkKeys() {
+        int[] lastKeys = new int[4 * Integer.highestOneBit(Math.min(nextKey.length, Slots.ALL))];
+        Arrays.fill(lastKeys, NONE);
+        for (int key = 0; key < nextKey.length; key++) {
+            int bucket = destinationOfKey[key] & lastKeys.length - 1;
+            while (lastKeys[bucket] != NONE
+                    && destinationOfKey[lastKeys[bucket]] != destinationOfKey[key]) {
+                bucket = bucket + 1 & lastKeys.length - 1;
             }
-            List<byte[]> words = new ArrayList<>(1 + step);
-            words.add(args.bytes(0));
-            for (int key = first; key != NONE; key = nextInPart[key]) {
-                partOfKey[key] = parts.size();
-                for (int i = 1; i <= step; i++) {
-                    words.add(args.bytes(key * step + i));
-                }
+            int previous = lastKeys[bucket];
+            if (previous == NONE) {
+                firstKeyOfPart[size] = key;
+                partOfKey[key] = size++;
+            } else {
+                nextKey[previous] = key;
+                partOfKey[key] = partOfKey[previous];
             }
-            destinationOfPart[parts.size()] = destinationOfKey[first];
-            parts.add(new Args(args.command(), words));
+            nextKey[key] = NONE;
+            lastKeys[bucket] = key;
         }
     }
 
@@ -61,28 +73,44 @@ public final class SplitCommand {
         return slots;
     }
 
-    /** Returns, for each key, the index of the next key with the same destination. */
-    private static int[] link(int[] destinations) {
-        long[] sorted = new long[destinations.length];
-        for (int key = 0; key < sorted.length; key++) {
-            sorted[key] = (long) destinations[key] << Integer.SIZE | key;
-        }
-        Arrays.sort(sorted);
-        int[] next = new int[sorted.length];
-        for (int i = 0; i < sorted.length; i++) {
-            boolean continues =
-                    i + 1 < sorted.length && (sorted[i] ^ sorted[i + 1]) >>> Integer.SIZE == 0;
-            next[(int) sorted[i]] = continues ? (int) sorted[i + 1] : NONE;
-        }
-        return next;
+    /** Returns the number of parts. */
+    public int size() {
+        return size;
     }
 
-    public List<Args> parts() {
-        return parts;
+    /** Returns one command for the keys of these parts, in their order. */
+    public Args commandOf(int... parts) {
+        int step = whole.command().keySpecs().get(0).positions().step();
+        int keys = 0;
+        for (int part : parts) {
+            keys += keyCountOf(part);
+        }
+        List<byte[]> words = new ArrayList<>(1 + keys * step);
+        words.add(whole.bytes(0));
+        for (int part : parts) {
+            for (int key = firstKeyOfPart[part]; key != NONE; key = nextKey[key]) {
+                for (int i = 1; i <= step; i++) {
+                    words.add(whole.bytes(key * step + i));
+                }
+            }
+        }
+        return new Args(whole.command(), words);
+    }
+
+    public int keyCountOf(int part) {
+        int count = 0;
+        for (int key = firstKeyOfPart[part]; key != NONE; key = nextKey[key]) {
+            count++;
+        }
+        return count;
+    }
+
+    public byte[] firstKeyOf(int part) {
+        return whole.keys().get(firstKeyOfPart[part]);
     }
 
     public int destinationOf(int part) {
-        return destinationOfPart[part];
+        return destinationOfKey[firstKeyOfPart[part]];
     }
 
     public int partOf(int key) {
@@ -91,12 +119,12 @@ public final class SplitCommand {
 
     /** Returns the request for a part that is in one slot. */
     public Request requestOf(int part, boolean resp3) {
-        return DataCommands.request(parts.get(part), resp3);
+        return DataCommands.request(commandOf(part), resp3);
     }
 
     /** @param replies a success for each part, in order */
     public void merge(List<Reply> replies, RespWriter out) {
-        switch (merge) {
+        switch (Objects.requireNonNull(whole.command().merge())) {
             case ALL_OK -> out.ok();
             case SUM -> out.integer(sum(replies));
             case ARRAY -> writeInKeyOrder(replies, out);

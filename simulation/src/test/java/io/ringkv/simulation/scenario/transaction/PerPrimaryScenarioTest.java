@@ -83,6 +83,75 @@ class PerPrimaryScenarioTest {
                 .containsExactly("20", "0");
     }
 
+    @ParameterizedTest
+    @CsvSource({"MSET, OK", "DEL, 0"})
+    void a_write_sends_one_request_to_each_other_primary(String command, String reply) {
+        long forwarded = script.stat(node, "forwarded");
+
+        assertThat(script.redis(node, command + " " + String.join(" ", script.keys("key", 60))))
+                .isEqualTo(reply);
+        assertThat(script.stat(node, "forwarded")).isEqualTo(forwarded + 2);
+    }
+
+    @Test
+    void a_delete_of_an_absent_key_is_not_repeated_after_a_later_write() {
+        RedisClient client = script.redis(node);
+        script.cutOneWay(cluster.nodeOfB, node);
+        client.send("DEL " + a + " " + b).send("SET " + b + " 2").send("GET " + b);
+        script.seconds(0.05);
+        script.cluster().kill(cluster.nodeOfB);
+
+        assertThat(awaitReplies(client, 3)).containsExactly("0", "OK", "2");
+    }
+
+    @Test
+    void a_delete_of_absent_keys_waits_for_a_majority() {
+        script.cut(node, cluster.nodeOfB);
+        script.cut(node, cluster.manager);
+        RedisClient client = script.redis(node).send("DEL " + String.join(" ", keysOf(node, 4)));
+        script.seconds(0.3);
+        assertThat(client.received()).isEmpty();
+
+        script.heal();
+        assertThat(awaitReplies(client, 1)).containsExactly("0");
+    }
+
+    @Test
+    void the_write_of_a_client_that_has_left_is_not_retried() {
+        script.cluster().pause(cluster.nodeOfB);
+        RedisClient client = script.redis(node).send("MSET " + a + " 1 " + b + " 1");
+        script.seconds(0.3);
+        client.close();
+        script.seconds(0.05);
+        script.cluster().kill(cluster.nodeOfB);
+
+        assertThat(script.redis(node, "MGET " + a + " " + b)).isEqualTo("[1, nil]");
+    }
+
+    @Test
+    void a_write_is_retried_once_behind_the_request_of_a_client_that_has_left() {
+        script.cluster().pause(cluster.nodeOfB);
+        List<String> keys = keysOf(cluster.nodeOfB, 6);
+        RedisClient leaving = script.redis(node);
+        keys.forEach(key -> leaving.send("GET " + key));
+        script.seconds(0.3);
+        RedisClient client = script.redis(node).send("DEL " + String.join(" ", keys));
+        leaving.close();
+        script.seconds(0.05);
+        script.cluster().kill(cluster.nodeOfB);
+
+        assertThat(awaitReplies(client, 1)).containsExactly("0");
+    }
+
+    @Test
+    void each_key_of_a_write_counts_as_a_request_in_flight() {
+        script.cluster().pause(cluster.nodeOfB);
+        script.redis(node).send("DEL " + String.join(" ", keysOf(cluster.nodeOfB, 20)));
+        script.seconds(0.05);
+
+        assertThat(script.cluster().core(node).backlog().openRequests()).isEqualTo(20);
+    }
+
     @Test
     void a_delete_keeps_its_count_through_a_failover() {
         RedisClient client = script.redis(node);

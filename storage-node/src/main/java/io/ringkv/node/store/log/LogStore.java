@@ -99,6 +99,11 @@ public final class LogStore implements KeyValueStore {
     }
 
     @Override
+    public void prefetch(int[] slots, byte[][] keys, int count) {
+        logState.prefetch.of(slots, keys, count);
+    }
+
+    @Override
     public StoreBatch newBatch() {
         return new LogBatch();
     }

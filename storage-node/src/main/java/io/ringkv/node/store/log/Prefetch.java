@@ -1,5 +1,6 @@
 package io.ringkv.node.store.log;
 
+import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.SlotIndex;
 import io.ringkv.node.store.log.segment.Records;
@@ -47,6 +48,22 @@ final class Prefetch {
             }
             record += Records.size(data, record);
         }
+        load(keys);
+        return record;
+    }
+
+    /** Prefetches for the data rows of the first keys. */
+    void of(int[] slotOfKey, byte[][] keys, int count) {
+        int covered = Math.min(count, RECORDS);
+        for (int i = 0; i < covered; i++) {
+            slots[i] = slotOfKey[i];
+            keyLengths[i] = keys[i].length;
+            hashes[i] = key.set(Records.number(RowSpace.DATA), slots[i], keys[i]).hash;
+        }
+        load(covered);
+    }
+
+    private void load(int keys) {
         for (int i = 0; i < keys; i++) {
             pages[i] = index.pageNumber(slots[i], hashes[i]);
         }
@@ -56,6 +73,5 @@ final class Prefetch {
         for (int i = 0; i < keys; i++) {
             sink += index.prefetchEntry(pages[i], hashes[i], keyLengths[i]);
         }
-        return record;
     }
 }

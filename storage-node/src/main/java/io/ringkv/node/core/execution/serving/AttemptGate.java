@@ -48,9 +48,11 @@ final class AttemptGate {
      */
     boolean mustReturn(Operation operation, long term) {
         Attempt attempt = operation.attempt();
-        if (attempt == null) {
-            return false;
-        }
+        return attempt != null && mustReturn(operation, attempt, operation.slot(), term);
+    }
+
+    /** For one slot of a write to several. */
+    boolean mustReturn(Operation operation, Attempt attempt, int slot, long term) {
         boolean isCurrent = attempt.term() == term && isConnected(operation);
         if (!isCurrent && rules.isEnabled(Rule.R5)
                 || isStopping && operation.localSender() == null) {
@@ -59,7 +61,7 @@ final class AttemptGate {
         if (returned.isEmpty()) {
             return false;
         }
-        Pipeline pipeline = new Pipeline(attempt, operation.slot());
+        Pipeline pipeline = new Pipeline(attempt, slot);
         if (!attempt.isPipelined()) {
             returned.remove(pipeline);
         }

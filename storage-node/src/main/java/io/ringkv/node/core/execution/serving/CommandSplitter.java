@@ -7,11 +7,8 @@ import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
-import io.ringkv.node.core.request.codec.RequestParser;
-import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.model.DataRequest;
-import io.ringkv.node.core.request.model.Origin;
 import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -19,13 +16,11 @@ import io.ringkv.node.core.request.upgrade.OlderPeers;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.session.LastCommits;
-import io.ringkv.redis.session.PerPrimaryRequests;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.session.SplitCommand;
 import io.ringkv.redis.wire.RespValue;
@@ -34,17 +29,16 @@ import io.ringkv.redis.wire.RespWriter;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Executes a small command such as {@code MGET} or {@code DEL} on several slots with one message for each primary, and merges the
+ * Executes a small command such as {@code MGET} or {@code DEL} on several slots with one request for each primary, and merges the
  * replies.
  */
 final class CommandSplitter {
-    private static final Route ROUTE = Route.DEFAULT.with(Route.Scope.PER_PRIMARY);
+    private static final int NO_PRIMARY = -1;
     private static final int BUFFER_BYTES_RETAINED = 64 << 10;
 
     private final String self;
@@ -53,6 +47,8 @@ final class CommandSplitter {
     private final Peers peers;
     private final HeldSlots held;
     private final Forwarder forwarder;
+    private final CombinedAttempts combined;
+    private final RequestAdmission admission;
     private final MultiSlotReader local;
     private final OperationReplies replies;
     private final LastCommits commits;
@@ -64,6 +60,8 @@ final class CommandSplitter {
             ClusterLinks cluster,
             HeldSlots held,
             Forwarder forwarder,
+            CombinedAttempts combined,
+            RequestAdmission admission,
             MultiSlotReader local,
             OperationReplies replies,
             LastCommits commits) {
@@ -74,38 +72,58 @@ final class CommandSplitter {
         this.peers = cluster.peers();
         this.held = held;
         this.forwarder = forwarder;
+        this.combined = combined;
+        this.admission = admission;
         this.local = local;
         this.replies = replies;
     }
 
-    static boolean isSplitWrite(DataRequest request) {
-        return request.isPerPrimary()
-                && request.action() instanceof CommandAction command
-                && command.writes()
-                && PerPrimaryRequests.accepts(command.args())
-                && request.isPlain()
-                && request.route().equals(ROUTE);
+    /**
+     * A slot that cannot be sent now gets a request of its own, which can wait.
+     *
+     * @param route takes the operations on single slots
+     */
+    void write(long now, Operation whole, Consumer<Operation> route) {
+        Args args = whole.command().args();
+        SplitCommand bySlot = new SplitCommand(args, SplitCommand.slotsOf(0, args));
+        SplitWrite write = new SplitWrite(
+                whole,
+                bySlot,
+                new PartReplies(
+                        bySlot.size(),
+                        replies,
+                        all -> replies.complete(whole, outcomeOfWrite(bySlot, all))));
+        List<String> primaries = new ArrayList<>();
+        int[] destinations = new int[bySlot.size()];
+        for (int part = 0; part < destinations.length; part++) {
+            destinations[part] = primaryOf(write.slotOf(part), whole, primaries);
+        }
+        for (int i = 0; i < primaries.size(); i++) {
+            Peer primary = primaries.get(i).equals(self) ? null : peers.of(primaries.get(i));
+            combined.send(now, write, indexesOf(i, destinations), primary, route);
+        }
+        for (int part : indexesOf(NO_PRIMARY, destinations)) {
+            Operation alone = admission.admit(
+                    now,
+                    whole.connection(),
+                    whole.sequence(),
+                    write.requestOf(part),
+                    null,
+                    write.replies().receiver(part));
+            if (alone != null) {
+                route.accept(alone);
+            }
+        }
     }
 
-    /**
-     * A write has an operation for each slot, because a failover may give each slot another primary, where it is retried.
-     *
-     * @param route takes each of them, with the action for its reply
-     */
-    void write(
-            DataRequest request,
-            Consumer<Reply> onReply,
-            BiConsumer<DataRequest, Consumer<Reply>> route) {
-        Args args = ((CommandAction) request.action()).args();
-        SplitCommand split = new SplitCommand(args, SplitCommand.slotsOf(0, args));
-        Parts parts = new Parts(split, all -> onReply.accept(outcomeOfWrite(split, all)));
-        for (int i = 0; i < split.parts().size(); i++) {
-            Request part = split.requestOf(i, false);
-            Action action = part.verb() == Verb.CALL
-                    ? RequestParser.commandOf(part)
-                    : RequestParser.verbOf(part);
-            route.accept(new DataRequest(action, Route.DEFAULT, Origin.DEFAULT), parts.receiver(i));
+    private static int[] indexesOf(int value, int[] values) {
+        int[] indexes = new int[values.length];
+        int count = 0;
+        for (int i = 0; i < values.length; i++) {
+            indexes[count] = i;
+            count += values[i] == value ? 1 : 0;
         }
+        return Arrays.copyOf(indexes, count);
     }
 
     /** An ordinary error promises that nothing was applied. {@code WAIT} reports the fewest acknowledgements of any part. */
@@ -163,23 +181,23 @@ final class CommandSplitter {
         for (int key = 0; key < knownBefore.length; key++) {
             knownBefore[key] = commits.of(slots[key]);
         }
-        Parts parts = new Parts(
-                split,
+        PartReplies parts = new PartReplies(
+                split.size(),
+                replies,
                 all -> replies.complete(operation, outcomeOfRead(split, all, slots, knownBefore)));
         Route route = mayBeTorn ? whole.route().withLastCommit() : whole.route();
         for (int i = 0; i < primaries.size(); i++) {
-            Args part = split.parts().get(i);
+            Args part = split.commandOf(i);
             String primary = primaries.get(split.destinationOf(i));
             if (primary.equals(self)) {
                 local.read(now, operation, part, mayBeTorn, parts.receiver(i));
             } else {
                 forwarder.sendOnce(
-                        now,
-                        operation,
                         new DataRequest(
                                 new CommandAction(part, operation.command().resp3()),
                                 route,
                                 whole.origin()),
+                        operation.headerAt(now, views, null),
                         peers.of(primary),
                         new ReplyOrLoss(parts.receiver(i), Reply.conflict()));
             }
@@ -191,43 +209,54 @@ final class CommandSplitter {
             Operation read, int[] slots, List<String> primaries) {
         int[] destinations = new int[slots.length];
         for (int key = 0; key < slots.length; key++) {
-            Assignment assignment = views.accepting() ? views.view().assignment(slots[key]) : null;
-            if (assignment == null
-                    || held.isHeld(slots[key])
-                    || forwarder.mayBeOvertaken(slots[key], read.connection())) {
+            destinations[key] = primaryOf(slots[key], read, primaries);
+            if (destinations[key] == NO_PRIMARY) {
                 return null;
-            }
-            destinations[key] = primaries.indexOf(assignment.primary());
-            if (destinations[key] < 0) {
-                if (!canSendTo(assignment.primary(), read)) {
-                    return null;
-                }
-                destinations[key] = primaries.size();
-                primaries.add(assignment.primary());
             }
         }
         return new SplitCommand(read.command().args(), destinations);
     }
 
-    private boolean canSendTo(String primary, Operation read) {
-        Peer peer = peers.get(primary);
-        return primary.equals(self)
-                || peer != null
-                        && peer.ready()
-                        && olderPeers.supportPerPrimary(read.command().args());
+    /** Returns the index of the slot's primary in the list, to which it may be added; {@link #NO_PRIMARY} if the slot needs a request of its own. */
+    private int primaryOf(int slot, Operation whole, List<String> primaries) {
+        Assignment assignment = views.accepting() ? views.view().assignment(slot) : null;
+        if (assignment == null
+                || held.isHeld(slot)
+                || forwarder.mayBeOvertaken(slot, whole.connection())
+                || combined.isInFlight(slot, whole.connection())) {
+            return NO_PRIMARY;
+        }
+        int index = primaries.indexOf(assignment.primary());
+        if (index >= 0) {
+            return index;
+        }
+        if (!canSendTo(assignment, whole.command().args())) {
+            return NO_PRIMARY;
+        }
+        primaries.add(assignment.primary());
+        return primaries.size() - 1;
+    }
+
+    private boolean canSendTo(Assignment assignment, Args command) {
+        if (!assignment.primary().equals(self)) {
+            return peers.servingPrimaryOf(assignment) != null
+                    && olderPeers.supportPerPrimary(command);
+        }
+        // Without replicas, single slots bypass the reply cache, which is faster for an MSET.
+        boolean gains = assignment.voters().size() > 1
+                || command.command().merge() == Declaration.Merge.SUM;
+        return !command.writes() || gains && olderPeers.supportPerPrimary(command);
     }
 
     private Reply outcomeOfRead(
             SplitCommand split, List<Reply> parts, int[] slots, @Nullable Version[] knownBefore) {
         boolean conflicts = false;
         int[] checked = new int[parts.size()];
-        for (int key = 0; key < knownBefore.length; key++) {
+        for (int key = knownBefore.length - 1; key >= 0; key--) {
             int part = split.partOf(key);
             byte[] block = parts.get(part).block();
-            Version reported = block == null
-                    ? null
-                    : MultiSlotReader.lastCommitIn(
-                            block, split.parts().get(part).count() - 1, checked[part]++);
+            Version reported =
+                    block == null ? null : MultiSlotReader.lastCommitIn(block, checked[part]++);
             if (reported != null && !reported.equals(knownBefore[key])) {
                 commits.learn(slots[key], reported);
                 conflicts = true;
@@ -250,29 +279,5 @@ final class CommandSplitter {
         Reply reply = Reply.ok().withBlock(ByteBufUtil.getBytes(merged));
         merged.capacity(Math.min(merged.capacity(), BUFFER_BYTES_RETAINED));
         return reply;
-    }
-
-    /** Collects the replies to the parts of one command. */
-    private final class Parts {
-        private final List<Reply> received;
-        private final Consumer<List<Reply>> onAll;
-        private int awaited;
-
-        Parts(SplitCommand split, Consumer<List<Reply>> onAll) {
-            this.awaited = split.parts().size();
-            this.received = new ArrayList<>(Collections.nCopies(awaited, Reply.ok()));
-            this.onAll = onAll;
-        }
-
-        Consumer<Reply> receiver(int part) {
-            return reply -> {
-                received.set(part, reply);
-                replies.hold(reply);
-                if (--awaited == 0) {
-                    received.forEach(replies::release);
-                    onAll.accept(received);
-                }
-            };
-        }
     }
 }

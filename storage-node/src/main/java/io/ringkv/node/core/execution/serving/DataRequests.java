@@ -38,7 +38,7 @@ public final class DataRequests implements LongOperations.Listener {
     private final DurableView views;
     private final Peers peers;
     private final RequestAdmission admission;
-    private final OperationReplies replies;
+
     private final PrefetchBatch arrivals;
     private final HeldSlots held;
     private final Forwarder forwarder;
@@ -46,6 +46,7 @@ public final class DataRequests implements LongOperations.Listener {
     private final PrimaryExecutor executor;
     private final ReplicaReads replicaReads;
     private final CommandSplitter splitter;
+    private final CombinedAttempts combined;
     private final Redirects redirects;
     private final WaitTimeouts waitTimeouts;
     private final LoadMeter load;
@@ -63,13 +64,13 @@ public final class DataRequests implements LongOperations.Listener {
             LocalSlots storage,
             ClusterLinks cluster,
             RequestAdmission admission,
-            OperationReplies replies,
             HeldSlots held,
             Forwarder forwarder,
             OrderedRequests ordered,
             PrimaryExecutor executor,
             ReplicaReads replicaReads,
             CommandSplitter splitter,
+            CombinedAttempts combined,
             Redirects redirects,
             WaitTimeouts waitTimeouts,
             LoadMeter load) {
@@ -78,7 +79,7 @@ public final class DataRequests implements LongOperations.Listener {
         this.views = cluster.views();
         this.peers = cluster.peers();
         this.admission = admission;
-        this.replies = replies;
+
         this.arrivals = new PrefetchBatch(roles, storage.rows());
         this.held = held;
         this.forwarder = forwarder;
@@ -86,6 +87,7 @@ public final class DataRequests implements LongOperations.Listener {
         this.executor = executor;
         this.replicaReads = replicaReads;
         this.splitter = splitter;
+        this.combined = combined;
         this.redirects = redirects;
         this.waitTimeouts = waitTimeouts;
         this.load = load;
@@ -103,14 +105,9 @@ public final class DataRequests implements LongOperations.Listener {
             long sequence,
             DataRequest received,
             @Nullable Forwarded forwarded) {
-        if (forwarded == null && CommandSplitter.isSplitWrite(received)) {
-            splitter.write(
-                    received,
-                    reply -> replies.send(connection, sequence, reply),
-                    (part, onReply) -> arrive(
-                            now, admission.admit(now, connection, sequence, part, null, onReply)));
-        } else {
-            arrive(now, admission.admit(now, connection, sequence, received, forwarded, null));
+        Operation operation = admission.admit(now, connection, sequence, received, forwarded, null);
+        if (operation != null) {
+            arrive(now, operation);
         }
     }
 
@@ -129,11 +126,7 @@ public final class DataRequests implements LongOperations.Listener {
         }
     }
 
-    /** @param operation null if it was refused */
-    private void arrive(long now, @Nullable Operation operation) {
-        if (operation == null) {
-            return;
-        }
+    private void arrive(long now, Operation operation) {
         DataRequest request = operation.request();
         if (request.isCrossSlot() && !request.isOrdered()) {
             routeArrivals(now);
@@ -141,9 +134,11 @@ public final class DataRequests implements LongOperations.Listener {
             return;
         }
         if (request.isPerPrimary()) {
-            routeArrivals(now);
-            splitter.read(now, operation);
+            split(now, operation);
             return;
+        }
+        if (!operation.isForwarded()) {
+            combined.handOver(operation.slot(), operation.connection());
         }
         // Only simple requests are batched. Others may take long or get an immediate reply, which
         // their connection must know before it reads more requests.
@@ -153,6 +148,19 @@ public final class DataRequests implements LongOperations.Listener {
                         : operation.verb() == Verb.GET || operation.verb() == Verb.PUT);
         if (!arrivals.add(operation) || !canBatch) {
             routeArrivals(now);
+        }
+    }
+
+    private void split(long now, Operation operation) {
+        if (operation.isWrite() && operation.isForwarded()) {
+            combined.serve(operation, part -> arrive(now, part));
+            return;
+        }
+        routeArrivals(now);
+        if (operation.isWrite()) {
+            splitter.write(now, operation, part -> arrive(now, part));
+        } else {
+            splitter.read(now, operation);
         }
     }
 
@@ -325,6 +333,7 @@ public final class DataRequests implements LongOperations.Listener {
      */
     public void abandon(long connection) {
         ordered.abandon(connection);
+        combined.handOverAll(connection);
         forwarder.abandon(connection);
         held.remove(connection).forEach(operation -> waitTimeouts.fail(lastRetryAt, operation));
     }

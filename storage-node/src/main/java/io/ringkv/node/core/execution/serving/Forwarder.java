@@ -121,35 +121,49 @@ final class Forwarder {
 
     void send(long now, Operation received, Assignment assignment, Peer primary) {
         Operation operation = needsStoredId(received) ? withStoredId(now, received) : received;
-        send(now, operation, assignment, primary, forwardsOf(operation, assignment));
+        send(now, operation, assignment, primary, forwardsOf(operation, assignment.term()));
     }
 
     void send(
             long now, Operation operation, Assignment assignment, Peer primary, Forwards forwards) {
         remoteCount++;
         replies.traces().forwarded(operation, primary.id());
-        Sent sent = begin(now, operation, assignment, primary, forwards);
+        Sent sent = begin(now, operation, assignment.term(), primary, forwards);
         frames.send(primary, operation.request(), sent.header(), sent);
     }
 
-    /** Sends a part of a read, and does not retry it. */
-    void sendOnce(
-            long now, Operation read, DataRequest part, Peer primary, Peer.ReplyHandler handler) {
+    /** Sends a part of a split command, and does not retry it. */
+    void sendOnce(DataRequest part, Forwarded header, Peer primary, Peer.ReplyHandler handler) {
         remoteCount++;
-        frames.send(primary, part, read.headerAt(now, views, null), handler);
+        frames.send(primary, part, header, handler);
+    }
+
+    /**
+     * Takes over an attempt that is in flight, as the only one of its client for its slot. Returns the handler for its reply.
+     *
+     * @param primary null for this node
+     */
+    Peer.ReplyHandler adopt(Operation operation, long term, @Nullable Peer primary) {
+        Forwards forwards = forwardsOf(operation, term);
+        // The requests of other clients have not waited for this one.
+        forwards.isClosed |= forwards.term != term || awaitsTransaction(operation.slot());
+        if (forwards.isClosed && !forwards.hasInFlight()) {
+            returned.remove(forwards);
+        }
+        return begin(operation.arrivedAt(), operation, term, primary, forwards);
     }
 
     /** Returns the operation that this node must execute as the primary. */
     Operation sendLocally(long now, Operation operation, Assignment assignment) {
         boolean canFailOver = assignment.voters().size() > 1 && reliesOnThisNode(operation);
-        if (operation.retry() == null && !canFailOver) {
+        if (operation.retry() == null && !canFailOver && !followsOthers(operation)) {
             return operation;
         }
-        return sendLocally(now, operation, assignment, forwardsOf(operation, assignment));
+        return sendLocally(now, operation, assignment, forwardsOf(operation, assignment.term()));
     }
 
     Operation sendLocally(long now, Operation operation, Assignment assignment, Forwards forwards) {
-        Sent sent = begin(now, operation, assignment, null, forwards);
+        Sent sent = begin(now, operation, assignment.term(), null, forwards);
         return operation.sentBy(sent, sent.header());
     }
 
@@ -172,11 +186,12 @@ final class Forwarder {
 
     /** Pipelined writes get no stored id, since only the last one could be repeated in order. */
     private boolean needsStoredId(Operation operation) {
-        if (!olderPeers.needStoredId(operation.request())) {
-            return false;
-        }
+        return olderPeers.needStoredId(operation.request()) && !followsOthers(operation);
+    }
+
+    private boolean followsOthers(Operation operation) {
         Forwards forwards = inFlightOf(operation.slot());
-        return forwards == null || !forwards.hasRequestsOf(operation.connection());
+        return forwards != null && forwards.hasRequestsOf(operation.connection());
     }
 
     private Operation withStoredId(long now, Operation operation) {
@@ -249,11 +264,10 @@ final class Forwarder {
         slotsInFlight.clear(forwards.slot);
     }
 
-    private Forwards forwardsOf(Operation operation, Assignment assignment) {
+    private Forwards forwardsOf(Operation operation, long term) {
         Forwards forwards = inFlightOf(operation.slot());
         if (forwards == null) {
-            forwards = new Forwards(
-                    operation.slot(), assignment.term(), operation.connection(), onSlotReturned);
+            forwards = new Forwards(operation.slot(), term, operation.connection(), onSlotReturned);
             bySlot[operation.slot()] = forwards;
             slotsInFlight.set(operation.slot());
         }
@@ -262,11 +276,7 @@ final class Forwarder {
 
     /** @param primary null for this node */
     private Sent begin(
-            long now,
-            Operation operation,
-            Assignment assignment,
-            @Nullable Peer primary,
-            Forwards forwards) {
+            long now, Operation operation, long term, @Nullable Peer primary, Forwards forwards) {
         Forwards.Pipeline pipeline = forwards.openPipeline(operation.connection());
         RetryState state = operation.retry();
         if (state == null) {
@@ -274,7 +284,7 @@ final class Forwarder {
                     ? numbers.next(pipeline.newestNumbered)
                     : RetryState.withoutId();
         }
-        Sent sent = new Sent(now, operation, state, forwards, pipeline, assignment.term(), primary);
+        Sent sent = new Sent(now, operation, state, forwards, pipeline, term, primary);
         if (state.number() != 0) {
             if (pipeline.newestInFlight instanceof Sent previous) {
                 previous.successor = sent;

@@ -5,23 +5,20 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.peer.DurableView;
-import io.ringkv.node.core.cluster.peer.Peer;
+import io.ringkv.node.core.execution.read.KeyPrefetch;
+import io.ringkv.node.core.execution.read.KeyPrefetch.Use;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
-import io.ringkv.node.core.execution.write.Committer;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
-import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
-import io.ringkv.protocol.view.Assignment;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.wire.RespWriter;
@@ -54,7 +51,7 @@ final class MultiSlotReader {
 
     private final DurableView views;
     private final RoleTable roles;
-    private final Rows rows;
+    private final KeyPrefetch prefetch;
     private final HeldSlots held;
     private final PrimaryExecutor executor;
     private final ReadConfirmation confirmation;
@@ -62,10 +59,6 @@ final class MultiSlotReader {
     private final LoadMeter load;
     private final RespWriter writer = new RespWriter();
     private final ByteBuf block = Unpooled.buffer();
-
-    /** Keeps the JIT compiler from eliminating the prefetch reads. */
-    @SuppressWarnings("UnusedVariable")
-    private long prefetchSink;
 
     MultiSlotReader(
             DurableView views,
@@ -77,7 +70,7 @@ final class MultiSlotReader {
             LoadMeter load) {
         this.views = views;
         this.roles = storage.roles();
-        this.rows = storage.rows();
+        this.prefetch = new KeyPrefetch(roles, storage.rows());
         this.held = held;
         this.executor = executor;
         this.confirmation = confirmation;
@@ -85,9 +78,9 @@ final class MultiSlotReader {
         this.load = load;
     }
 
-    /** Returns the commit that a reply to this many keys names for one of them. */
-    static Version lastCommitIn(byte[] block, int keys, int index) {
-        int at = block.length - (keys - index) * COMMIT_BYTES;
+    /** Returns the commit that a reply names for one of its keys, counted from the last one. */
+    static Version lastCommitIn(byte[] block, int index) {
+        int at = block.length - (index + 1) * COMMIT_BYTES;
         return new Version(Bytes.getLong(block, at), Bytes.getLong(block, at + Long.BYTES));
     }
 
@@ -99,16 +92,22 @@ final class MultiSlotReader {
             Consumer<Reply> onReply) {
         List<SlotKey> keys = new ArrayList<>(part.count());
         for (byte[] key : part.keys()) {
-            keys.add(SlotKey.of(operation.request().database(), key));
+            SlotKey next = SlotKey.of(operation.request().database(), key);
+            keys.add(next);
+            prefetch.add(next.slot(), next.key(), Use.READ);
         }
-        prefetch(keys);
-        List<PrimaryRole> serving = rolesOf(now, operation, keys);
+        prefetch.run();
+        List<PrimaryRole> serving = rolesOf(keys);
         if (serving.size() < keys.size()) {
             onReply.accept(Reply.conflict());
             return;
         }
 
-        Batch batch = new Batch(now, operation, withCommits, onReply);
+        // The sender's epoch confirms only what held before the read. A transaction may since have
+        // committed in a new term of one slot, and the old term of another. Only its commits would
+        // show that.
+        MultiSlotConfirmation confirmed = new MultiSlotConfirmation(
+                views, confirmation, operation, withCommits && operation.isConfirmedBySender());
         boolean returnsValues = part.command().merge() == Declaration.Merge.ARRAY;
         boolean touches = operation.touchesKeys();
         long found = 0;
@@ -122,12 +121,12 @@ final class MultiSlotReader {
             Row row = executor.readRow(now, role, keys.get(i).key(), touches);
             bytes += row == null ? 0 : row.length();
             if (bytes > ROW_BYTES_MAX || returnsValues && !tryWriteValue(row)) {
-                batch.reply(Reply.conflict());
+                onReply.accept(Reply.conflict());
                 return;
             }
             found += row != null && row.holdsKey() ? 1 : 0;
             load.countRequests(role.slotNumber(), 1);
-            batch.await(role, Committer.sequenceToAwait(role, row));
+            confirmed.await(role, row);
         }
         if (!returnsValues) {
             writer.integer(found);
@@ -136,17 +135,19 @@ final class MultiSlotReader {
             Version commit = serving.get(i).lastCommit();
             block.writeLong(commit.term()).writeLong(commit.sequence());
         }
-        batch.hold(Reply.ok().withBlock(ByteBufUtil.getBytes(block)));
+        replyWhen(confirmed, Reply.ok().withBlock(ByteBufUtil.getBytes(block)), onReply);
     }
 
-    private void prefetch(List<SlotKey> keys) {
-        for (SlotKey key : keys) {
-            PrimaryRole role = roles.of(key.slot());
-            prefetchSink += role == null ? 0 : role.prefetch() + rows.prefetchBucket(key.key());
+    private void replyWhen(MultiSlotConfirmation confirmed, Reply values, Consumer<Reply> onReply) {
+        if (!replies.canHold(values.blockBytes())) {
+            onReply.accept(Reply.conflict());
+            return;
         }
-        for (SlotKey key : keys) {
-            prefetchSink += rows.prefetchRow(key.key());
-        }
+        replies.hold(values);
+        confirmed.then(outcome -> {
+            replies.release(values);
+            onReply.accept(outcome.isOk() ? values : outcome);
+        });
     }
 
     private boolean tryWriteValue(@Nullable Row row) {
@@ -161,98 +162,19 @@ final class MultiSlotReader {
     }
 
     /** Stops at the first key that cannot be read now. */
-    private List<PrimaryRole> rolesOf(long now, Operation operation, List<SlotKey> keys) {
+    private List<PrimaryRole> rolesOf(List<SlotKey> keys) {
         List<PrimaryRole> serving = new ArrayList<>(keys.size());
         for (SlotKey key : keys) {
             PrimaryRole role = roles.of(key.slot());
             if (role == null
                     || !views.accepting()
                     || held.isHeld(key.slot())
-                    || executor.mustWait(now, operation, role)
+                    || !executor.isOpen(role)
                     || PageKeys.isReserved(key.key().bytes())) {
                 break;
             }
             serving.add(role);
         }
         return serving;
-    }
-
-    /** A reply that waits for read confirmations. Within one view, one of them covers all slots with the same assignment. */
-    private final class Batch implements Peer.ReplyHandler {
-        private final long epoch = views.epoch();
-        private final List<Assignment> assignments = new ArrayList<>(1);
-        private final Operation part;
-        private final Consumer<Reply> onReply;
-        private @Nullable Reply values;
-        private @Nullable Reply failure;
-
-        /** The confirmations, and the reading itself. */
-        private int awaited = 1;
-
-        Batch(long now, Operation operation, boolean withCommits, Consumer<Reply> onReply) {
-            // The sender's epoch confirms only what held before the read. A transaction may since
-            // have committed in a new term
-            // of one slot, and the old term of another. Only its commits would show that.
-            boolean confirms = withCommits && operation.isConfirmedBySender();
-            this.part = operation.sentBy(
-                    this,
-                    new Forwarded(
-                            operation.epoch(),
-                            operation.deadline() - now,
-                            operation.queueNanos(),
-                            0,
-                            null,
-                            confirms));
-            this.onReply = onReply;
-        }
-
-        void await(PrimaryRole role, long sequence) {
-            if (isNew(role.assignment()) || sequence > role.committed()) {
-                awaited++;
-                confirmation.add(part, role, sequence, Reply.ok());
-            }
-        }
-
-        @SuppressWarnings("ReferenceEquality") // All slots of an assignment share the object.
-        private boolean isNew(Assignment assignment) {
-            for (int i = 0; i < assignments.size(); i++) {
-                if (assignments.get(i) == assignment) {
-                    return false;
-                }
-            }
-            return assignments.add(assignment);
-        }
-
-        void hold(Reply read) {
-            if (replies.canHold(read.blockBytes())) {
-                values = read;
-                replies.hold(read);
-            }
-            reply(values == null ? Reply.conflict() : read);
-        }
-
-        @Override
-        public void reply(Reply reply) {
-            failure = failure == null && !reply.isOk() ? reply : failure;
-            if (--awaited > 0) {
-                return;
-            }
-            if (values != null) {
-                replies.release(values);
-            }
-            onReply.accept(outcome());
-        }
-
-        private Reply outcome() {
-            if (epoch != views.epoch() || values == null) {
-                return Reply.conflict();
-            }
-            return failure == null ? values : failure;
-        }
-
-        @Override
-        public void lost() {
-            reply(Reply.conflict());
-        }
     }
 }

@@ -1,7 +1,8 @@
 package io.ringkv.node.core.execution.serving;
 
+import io.ringkv.node.core.execution.read.KeyPrefetch;
+import io.ringkv.node.core.execution.read.KeyPrefetch.Use;
 import io.ringkv.node.core.execution.write.WriteGroups;
-import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.Rows;
@@ -12,9 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
 /**
- * Batches the requests of one event loop turn, to prefetch their data into the CPU cache together. Served one by one,
- * each request has several cache misses, which are half the cost of a GET. In the short loops here no read depends on
- * the one before, so the misses overlap. To the rest of the node, the requests have merely arrived later in the turn.
+ * Batches the requests of one event loop turn, to prefetch their data into the CPU cache together.
+ * To the rest of the node, the requests have merely arrived later in the turn.
  */
 final class PrefetchBatch {
     private static final int BATCH_MAX = 32;
@@ -22,8 +22,7 @@ final class PrefetchBatch {
     /** Writes to one collection share more of its pages in a larger group. */
     private static final int GROUP_MAX = 256;
 
-    private final RoleTable roles;
-    private final Rows rows;
+    private final KeyPrefetch prefetch;
     private final List<Operation> batch = new ArrayList<>(BATCH_MAX);
 
     /** The slot of the last batch if that was one group, and so has fitted into one time slice; else -1. */
@@ -31,13 +30,8 @@ final class PrefetchBatch {
 
     private int groupMax;
 
-    /** Accumulates the results of prefetches, so that the JIT compiler does not eliminate the reads. */
-    @SuppressWarnings("UnusedVariable")
-    private long prefetchSink;
-
     PrefetchBatch(RoleTable roles, Rows rows) {
-        this.roles = roles;
-        this.rows = rows;
+        this.prefetch = new KeyPrefetch(roles, rows);
     }
 
     /** Adds an operation. Returns whether the batch has space for another one. */
@@ -78,20 +72,15 @@ final class PrefetchBatch {
     }
 
     private void prefetch() {
-        long read = 0;
         for (int i = 0; i < batch.size(); i++) {
             Operation operation = batch.get(i);
-            PrimaryRole role = roles.of(operation.slot());
-            read += role == null ? 0 : role.prefetch() + rows.prefetchBucket(operation.key());
-        }
-        for (int i = 0; i < batch.size(); i++) {
-            Operation operation = batch.get(i);
-            PrimaryRole role = roles.of(operation.slot());
-            if (role != null) {
-                read += rows.prefetchRow(operation.key());
-                read += operation.isWrite() ? role.prefetchForWrite() : 0;
+            if (i == 0 || operation.key().hash() != batch.get(i - 1).key().hash()) {
+                prefetch.add(
+                        operation.slot(),
+                        operation.key(),
+                        operation.isWrite() ? Use.WRITE_AND_REPLY : Use.READ);
             }
         }
-        prefetchSink += read;
+        prefetch.run();
     }
 }

@@ -64,12 +64,14 @@ final class PrimaryExecutor {
         return role.holdsRequests() || writes.isLocked(role);
     }
 
+    /** Whether a read would be executed at once. */
+    boolean isOpen(PrimaryRole role) {
+        return role.serves() && !isLocked(role) && !role.awaitsTransaction();
+    }
+
     boolean mustWait(long now, Operation operation, PrimaryRole role) {
-        return !role.serves()
-                || role.holdsRequests()
+        return !isOpen(role)
                 || AttemptGate.mustAwaitActiveTerm(operation, role)
-                || writes.isLocked(role)
-                || role.awaitsTransaction()
                 || operation.isWrite()
                         && (writesHeld
                                 || awaitsReplicas(now, operation, role)

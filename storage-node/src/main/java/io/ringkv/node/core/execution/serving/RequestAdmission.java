@@ -39,6 +39,8 @@ final class RequestAdmission {
             ErrorCode.BAD_ARGUMENT,
             "--per-primary is only for a small MGET, MSET, EXISTS, TOUCH, DEL or UNLINK without other options; nothing was applied");
 
+    private static final Route SPLIT_WRITE = Route.DEFAULT.with(Route.Scope.PER_PRIMARY);
+
     private final NodeConfig config;
     private final DurableView views;
     private final OlderPeers olderPeers;
@@ -80,7 +82,7 @@ final class RequestAdmission {
             replies.send(connection, sequence, e.reply());
             return null;
         }
-        if (request.isPerPrimary() && !isPerPrimaryRead(request, forwarded != null)) {
+        if (request.isPerPrimary() && !maySplit(request, forwarded)) {
             replies.send(connection, sequence, NOT_PER_PRIMARY);
             return null;
         }
@@ -150,15 +152,25 @@ final class RequestAdmission {
         if (PageKeys.isReserved(request.action().key()) || namesReservedKey(request.action())) {
             return RESERVED_KEY;
         }
-        return olderPeers.support(request) ? null : OperationReplies.UNSUPPORTED_FORMAT;
+        // Older members get a split write slot by slot, and those requests are checked.
+        boolean isSplitWrite = request.isPerPrimary() && request.action().writes();
+        return isSplitWrite || olderPeers.support(request)
+                ? null
+                : OperationReplies.UNSUPPORTED_FORMAT;
     }
 
-    private static boolean isPerPrimaryRead(DataRequest request, boolean isForwarded) {
-        return request.action() instanceof CommandAction command
-                && PerPrimaryRequests.accepts(command.args())
-                && !command.writes()
-                && request.isPlain()
-                && (isForwarded || !request.route().reportsLastCommit());
+    private static boolean maySplit(DataRequest request, @Nullable Forwarded forwarded) {
+        if (!(request.action() instanceof CommandAction command)
+                || !PerPrimaryRequests.accepts(command.args())
+                || !request.isPlain()) {
+            return false;
+        }
+        if (forwarded != null) {
+            return !command.writes() || forwarded.attempt() != null;
+        }
+        return command.writes()
+                ? request.route().equals(SPLIT_WRITE)
+                : !request.route().reportsLastCommit();
     }
 
     /** Returns the error for a request that needs a newer format than the cluster has enabled; otherwise null. */

@@ -100,6 +100,12 @@ public final class RequestPath implements StatsSource {
                 storage.rows(), storage.accessTimes(), views, writes, localReads, gate);
         MultiSlotReader multiSlotReader =
                 new MultiSlotReader(views, storage, held, executor, reads, replies, load);
+        CombinedAttempts combined = new CombinedAttempts(
+                views,
+                forwarder,
+                numbers,
+                new MultiSlotWriter(views, storage, held, executor, gate, reads, replies, load),
+                replies);
         ordered = new OrderedRequests(
                 config,
                 cluster,
@@ -112,7 +118,6 @@ public final class RequestPath implements StatsSource {
                 storage,
                 cluster,
                 admission,
-                replies,
                 held,
                 forwarder,
                 ordered,
@@ -123,9 +128,12 @@ public final class RequestPath implements StatsSource {
                         cluster,
                         held,
                         forwarder,
+                        combined,
+                        admission,
                         multiSlotReader,
                         replies,
                         lastCommits),
+                combined,
                 redirects,
                 new WaitTimeouts(views, storage.roles(), writes, intents, reads, replies),
                 load);

@@ -6,6 +6,8 @@ import io.ringkv.node.core.execution.buffer.NewestRows;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.buffer.SlotLogPosition;
+import io.ringkv.node.core.execution.read.KeyPrefetch;
+import io.ringkv.node.core.execution.read.KeyPrefetch.Use;
 import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.execution.script.TimeSliceBudget;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -21,6 +23,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.command.KeyUsage;
 import io.ringkv.script.StoppedException;
 
@@ -38,20 +41,17 @@ public final class GroupEvaluator {
     private static final int STEPS_PER_ROW = 6;
 
     private static final int BYTES_PER_STEP = 256;
-    private static final int PREFETCHED_KEYS = 128;
+
     private static final Row ABSENT = Row.tombstone(0, new byte[0], Version.NONE, null);
 
     private final RoleTable roles;
     private final Rows rows;
+    private final KeyPrefetch prefetch;
     private final AccessTimes accessTimes;
     private final Audience audience;
     private final CommandEngine engine;
     private final Predicate<PrimaryRole> isLocked;
     private Consumer<Boolean> onRead = exists -> {};
-
-    /** Keeps the JIT compiler from eliminating the prefetch reads. */
-    @SuppressWarnings("UnusedVariable")
-    private long prefetchSink;
 
     GroupEvaluator(
             RoleTable roles,
@@ -62,6 +62,7 @@ public final class GroupEvaluator {
             Predicate<PrimaryRole> isLocked) {
         this.roles = roles;
         this.rows = rows;
+        this.prefetch = new KeyPrefetch(roles, rows);
         this.accessTimes = accessTimes;
         this.audience = audience;
         this.engine = engine;
@@ -105,28 +106,16 @@ public final class GroupEvaluator {
                 first, new OtherSlots(now, operation, first), isExhausted, operation.seed());
     }
 
-    /** Each key costs several misses of the CPU cache, which overlap in these short loops. */
     private void prefetch(CommandAction command) {
         List<byte[]> names = command.keys();
-        Key[] keys = new Key[Math.min(PREFETCHED_KEYS, names.size())];
-        int[] slots = new int[keys.length];
-        for (int i = 0; i < keys.length; i++) {
-            slots[i] = Slots.of(names.get(i));
-            keys[i] = new Key(slots[i], names.get(i));
+        // A delete often finds nothing to write.
+        boolean writes =
+                command.writes() && command.args().command().merge() != Declaration.Merge.SUM;
+        for (int i = 0; i < Math.min(KeyPrefetch.KEYS_MAX, names.size()); i++) {
+            int slot = Slots.of(names.get(i));
+            prefetch.add(slot, new Key(slot, names.get(i)), writes ? Use.WRITE : Use.READ);
         }
-        long read = 0;
-        for (int i = 0; i < keys.length; i++) {
-            PrimaryRole role = roles.of(slots[i]);
-            read += role == null ? 0 : role.prefetch() + rows.prefetchBucket(keys[i]);
-        }
-        for (int i = 0; i < keys.length && command.writes(); i++) {
-            PrimaryRole role = roles.of(slots[i]);
-            read += role == null ? 0 : role.slot().prefetch();
-        }
-        for (Key key : keys) {
-            read += rows.prefetchRow(key);
-        }
-        prefetchSink += read;
+        prefetch.run();
     }
 
     private static boolean crossesSlots(Operation operation, GroupStore store) {
@@ -231,6 +220,11 @@ public final class GroupEvaluator {
 
         private NewestRows rowsOf(int slot) {
             return new NewestRows() {
+                @Override
+                public boolean readsCache() {
+                    return true;
+                }
+
                 @Override
                 public @Nullable Row find(Key key) {
                     return key.equals(lastKey) ? lastRow : charged(rows.find(slot, key));

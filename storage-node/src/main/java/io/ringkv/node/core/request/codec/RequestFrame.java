@@ -35,7 +35,8 @@ import java.util.Objects;
  *
  * <pre>
  *   frame:   epoch 8 | first id 8 | requests
- *   request: route 4 | timeout ms 4 | queue ms 4 | [client 8] | [{@link Attempt} 41] | [predecessor 8] | [origin] | {@linkplain ActionCodec action}
+ *   request: route 4 | timeout ms 4 | queue ms 4 | [client 8] | [{@link Attempt} 41] | [predecessor 8] | [terms] | [origin] | {@linkplain ActionCodec action}
+ *   terms:   count 4 | 8 for each
  *   route:   flags 1 | database 1 | level 1 | scope 1
  *   origin:  flags 1 | [request id 24 | settled 8] | [waiter 8 | ticket 8 | since] | trace | writer 8
  * </pre>
@@ -69,6 +70,7 @@ public record RequestFrame(long firstId, List<Entry> entries, long size) impleme
     private static final int HAS_ATTEMPT = 8 << 24;
     private static final int HAS_ORIGIN = 16 << 24;
     private static final int IS_ORDERED = 32 << 24;
+    private static final int HAS_TERMS = 64 << 24;
 
     // Flags of an origin
     private static final int HAS_ID = 1;
@@ -112,6 +114,7 @@ public record RequestFrame(long firstId, List<Entry> entries, long size) impleme
                 | flag(header.client() != 0, HAS_CLIENT)
                 | flag(attempt != null, HAS_ATTEMPT)
                 | flag(route.isOrdered(), IS_ORDERED)
+                | flag(header.terms().length > 0, HAS_TERMS)
                 | flag(!request.origin().isDefault(), HAS_ORIGIN);
         out.writeInt(flags
                 | route.database() << 16
@@ -126,6 +129,9 @@ public record RequestFrame(long firstId, List<Entry> entries, long size) impleme
         }
         if (route.isOrdered()) {
             out.writeLong(header.predecessor());
+        }
+        if (isSet(flags, HAS_TERMS)) {
+            WireFields.writeLongs(header.terms(), out);
         }
         if (isSet(flags, HAS_ORIGIN)) {
             writeOrigin(request.origin(), out);
@@ -151,7 +157,8 @@ public record RequestFrame(long firstId, List<Entry> entries, long size) impleme
                     isSet(route, HAS_CLIENT) ? in.readLong() : 0,
                     isSet(route, HAS_ATTEMPT) ? Attempt.read(in) : null,
                     isSet(route, CONFIRMS),
-                    isSet(route, IS_ORDERED) ? in.readLong() : 0);
+                    isSet(route, IS_ORDERED) ? in.readLong() : 0,
+                    isSet(route, HAS_TERMS) ? WireFields.readLongs(in) : Forwarded.NO_TERMS);
             Origin origin = isSet(route, HAS_ORIGIN) ? readOrigin(in) : Origin.DEFAULT;
             entries.add(new Entry(
                     new DataRequest(actions.read(in, permissions), routeOf(route), origin),

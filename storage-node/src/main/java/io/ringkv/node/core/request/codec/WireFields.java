@@ -67,6 +67,21 @@ final class WireFields {
         return words;
     }
 
+    static void writeLongs(long[] numbers, ByteBuf out) {
+        out.writeInt(numbers.length);
+        for (long number : numbers) {
+            out.writeLong(number);
+        }
+    }
+
+    static long[] readLongs(ByteBuf in) {
+        long[] numbers = new long[readCount(in)];
+        for (int i = 0; i < numbers.length; i++) {
+            numbers[i] = in.readLong();
+        }
+        return numbers;
+    }
+
     /** Reads a number of elements, which cannot exceed the number of fields that may still follow. */
     static int readCount(ByteBuf in) {
         return Objects.checkIndex(in.readInt(), in.readableBytes() / Integer.BYTES + 1);

@@ -131,7 +131,7 @@ public final class FrameSender implements Peers.Listener {
             bytes += size;
             weight += action instanceof ScriptAction || action instanceof BatchAction
                     ? LONG_REQUEST_WEIGHT
-                    : 1;
+                    : Math.max(1, header.terms().length);
             if (bytes >= RequestFrame.FULL_BYTES || weight >= REQUESTS_MAX) {
                 flush();
             }

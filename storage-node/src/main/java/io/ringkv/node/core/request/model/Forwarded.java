@@ -5,6 +5,8 @@ import io.ringkv.node.core.request.retry.Attempt;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Objects;
+
 /**
  * What a node adds to each attempt at a request that it forwards.
  *
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempt null unless the request uses the reply cache
  * @param confirms whether the sender's node had promised no later epoch when it forwarded the request
  * @param predecessor the number of the attempt in flight that an ordered request must follow; otherwise 0
+ * @param terms for a write to several slots, the term of each; otherwise empty
  */
 public record Forwarded(
         long epoch,
@@ -22,7 +25,11 @@ public record Forwarded(
         long client,
         @Nullable Attempt attempt,
         boolean confirms,
-        long predecessor) {
+        long predecessor,
+        long[] terms) {
+
+    public static final long[] NO_TERMS = {};
+
     public Forwarded(
             long epoch,
             long timeoutNanos,
@@ -30,11 +37,35 @@ public record Forwarded(
             long client,
             @Nullable Attempt attempt,
             boolean confirms) {
-        this(epoch, timeoutNanos, queueNanos, client, attempt, confirms, 0);
+        this(epoch, timeoutNanos, queueNanos, client, attempt, confirms, 0, NO_TERMS);
     }
 
     public Forwarded after(long number) {
-        return new Forwarded(epoch, timeoutNanos, queueNanos, client, attempt, confirms, number);
+        return new Forwarded(
+                epoch, timeoutNanos, queueNanos, client, attempt, confirms, number, terms);
+    }
+
+    public Forwarded withTerms(long[] ofSlots) {
+        return new Forwarded(
+                epoch, timeoutNanos, queueNanos, client, attempt, confirms, predecessor, ofSlots);
+    }
+
+    /** Returns the header for one slot of a write to several, whose attempts have consecutive numbers. */
+    public Forwarded ofSlot(int index) {
+        Attempt first = Objects.requireNonNull(attempt);
+        return new Forwarded(
+                epoch,
+                timeoutNanos,
+                queueNanos,
+                client,
+                new Attempt(
+                        first.session(),
+                        first.number() + index,
+                        first.client(),
+                        terms[index],
+                        0,
+                        false),
+                confirms);
     }
 
     public int timeoutMs() {

@@ -65,6 +65,10 @@ public final class OperationReplies {
     private static final int SMALL_REPLY_BYTES = 256;
     private static final int WORD_BYTES = 24;
 
+    /** Takes the reply to a part of a split command, which has been admitted as a whole. */
+    @FunctionalInterface
+    public interface OfPart extends Consumer<Reply> {}
+
     private record Address(
             long connection,
             long sequence,
@@ -118,12 +122,13 @@ public final class OperationReplies {
 
     /** Counts a new operation. Returns false if there is no memory for it, in which case it has been refused. */
     public boolean tryAdmit(Operation operation) {
-        long bytes = bytesOf(operation.action());
+        int weight = weightOf(operation);
+        long bytes = bytesOf(operation.action(), weight);
         Reply refusal = operation.isForwarded()
                 ? null
                 : messageLimit.get().refusalOf(operation.action().bytes());
         refusal = refusal != null || requestMemory.admits(bytes) ? refusal : requestMemory.refuse();
-        inFlight++;
+        inFlight += weight;
         requestMemory.add(bytes);
         traces.received(operation);
         if (refusal != null) {
@@ -132,8 +137,20 @@ public final class OperationReplies {
         return refusal == null;
     }
 
-    private static long bytesOf(Action action) {
-        return REQUEST_BYTES + action.bytes() + WORD_BYTES * action.wordCount();
+    /** A split write is admitted with room for its parts, which cannot be refused once they have been sent. */
+    private static int weightOf(Operation operation) {
+        if (operation.onReply() instanceof OfPart) {
+            return 0;
+        }
+        return operation.request().isPerPrimary() && operation.isWrite()
+                ? operation.action().keyCount()
+                : 1;
+    }
+
+    private static long bytesOf(Action action, long weight) {
+        return weight == 0
+                ? 0
+                : weight * REQUEST_BYTES + action.bytes() + WORD_BYTES * action.wordCount();
     }
 
     private static long bytesOf(Reply reply) {
@@ -217,8 +234,9 @@ public final class OperationReplies {
             sender.reply(reply);
             return;
         }
-        inFlight--;
-        requestMemory.release(bytesOf(operation.action()));
+        int weight = weightOf(operation);
+        inFlight -= weight;
+        requestMemory.release(bytesOf(operation.action(), weight));
         InvariantViolation.require(inFlight >= 0, "every operation is answered once");
         RetryState retry = operation.retry();
         Reply result = retry == null ? reply : retry.finishWith(reply);

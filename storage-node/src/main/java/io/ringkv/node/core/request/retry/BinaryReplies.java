@@ -18,6 +18,8 @@ import io.ringkv.redis.session.LastCommits;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -165,6 +167,23 @@ public final class BinaryReplies {
         reply = version == null ? reply : reply.with("v", version);
         reply = lastCommit == null ? reply : reply.with(LAST_COMMIT, lastCommit);
         return acks == null ? reply : reply.with("acks", acks);
+    }
+
+    /** Returns the replies in a block; none if it is missing or malformed. */
+    public List<Reply> readAll(byte @Nullable [] block) {
+        List<Reply> replies = new ArrayList<>();
+        try {
+            for (ByteBuf in = block == null ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(block);
+                    in.isReadable(); ) {
+                replies.add(read(in));
+            }
+        } catch (ProtocolException
+                | IllegalArgumentException
+                | IndexOutOfBoundsException malformed) {
+            text = null;
+            return List.of();
+        }
+        return replies;
     }
 
     public static void writeField(byte[] bytes, ByteBuf out) {

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.request.retry;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.storage.slot.Slot;
@@ -64,6 +65,9 @@ public final class ReplyCache {
 
     private @Nullable SessionReplies lastUsed;
 
+    /** For each slot, a number that all its valid entries have. Raising it invalidates them without a search. */
+    private final int[] generations = new int[Slots.ALL];
+
     /** The logged replies by state, so that copying many slots one by one scans the cache once. Null if outdated. */
     private @Nullable Map<Long, List<CachedReply>> index;
 
@@ -74,7 +78,7 @@ public final class ReplyCache {
     }
 
     private long stateOf(int slot) {
-        return (long) slots.get(slot).repliesGeneration() << Integer.SIZE | slot;
+        return (long) generations[slot] << Integer.SIZE | slot;
     }
 
     private static int slotOf(long state) {
@@ -271,7 +275,7 @@ public final class ReplyCache {
     }
 
     private void replace(Slot slot, long since, List<CachedReply> replies) {
-        slot.invalidateReplies();
+        generations[slot.number()]++;
         slot.repliesSince(since);
         replies.forEach(cached -> add(slot.number(), cached));
     }

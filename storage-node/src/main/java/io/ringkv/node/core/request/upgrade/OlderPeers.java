@@ -51,11 +51,11 @@ public final class OlderPeers {
         return format() >= Formats.PINNED_SCRIPTS;
     }
 
-    public boolean supportPerPrimary(Args read) {
+    public boolean supportPerPrimary(Args command) {
         return format()
-                >= (read.name().equals("mget")
+                >= (command.name().equals("mget")
                         ? Formats.MGET_PER_PRIMARY
-                        : Formats.READS_PER_PRIMARY);
+                        : Formats.COMMANDS_PER_PRIMARY);
     }
 
     public boolean supportRegions() {

@@ -79,6 +79,10 @@ final class RowCache {
     private long regrowAt = Long.MIN_VALUE;
     private boolean mayGrow = true;
 
+    /** Keeps the JIT compiler from eliminating the prefetch reads. */
+    @SuppressWarnings("UnusedVariable")
+    private int prefetchSink;
+
     /** The upper half of a key's hash, followed by the row's position plus one; 0 for a free bucket. */
     private long[] index = new long[PROBES];
 
@@ -129,20 +133,21 @@ final class RowCache {
         return index[bucket(key.hash(), 0)];
     }
 
-    /** Loads the first cache lines of the key's probable row into the CPU cache. */
-    int prefetchRow(Key key) {
+    /** Loads the first cache lines of the key's probable row into the CPU cache. Returns false if it has none. */
+    boolean prefetchRow(Key key) {
         for (int i = 0; i < PROBES; i++) {
             long entry = index[bucket(key.hash(), i)];
             if (entry != 0 && entry >>> 32 == key.hash() >>> 32) {
                 byte[] block = blocks[position(entry) / blockBytes];
                 int at = position(entry) % blockBytes;
                 int last = blockBytes - 1;
-                return block[at]
+                prefetchSink += block[at]
                         + block[Math.min(at + CACHE_LINE_BYTES, last)]
                         + block[Math.min(at + 2 * CACHE_LINE_BYTES, last)];
+                return true;
             }
         }
-        return 0;
+        return false;
     }
 
     /** Replaces the row of this key. A row longer than a block is not kept. */

@@ -165,9 +165,14 @@ public final class Rows {
         return cache.prefetchBucket(key);
     }
 
-    /** Loads the key's cached row into the CPU cache. The result is meaningless. */
-    public long prefetchRow(Key key) {
+    /** Loads the key's cached row into the CPU cache. Returns false if it has none. */
+    public boolean prefetchRow(Key key) {
         return cache.prefetchRow(key);
+    }
+
+    /** See {@link KeyValueStore#prefetch}. */
+    public void prefetchStored(int[] slots, byte[][] keys, int count) {
+        store.prefetch(slots, keys, count);
     }
 
     private @Nullable Row stored(int slot, Key key) {

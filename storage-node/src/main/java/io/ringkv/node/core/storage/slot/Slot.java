@@ -42,7 +42,7 @@ public final class Slot {
     private byte @Nullable [] transferredThrough;
     private boolean installing;
     private long repliesSince = NO_REPLIES;
-    private int repliesGeneration;
+
     private boolean suspect;
     private boolean staysSuspect;
     private boolean hasRefusedWrites;
@@ -104,16 +104,6 @@ public final class Slot {
 
     public void repliesSince(long term) {
         repliesSince = term;
-    }
-
-    /** Returns a number that all valid entries of the reply cache for this slot have. */
-    public int repliesGeneration() {
-        return repliesGeneration;
-    }
-
-    /** Invalidates the cached replies without a search for them. */
-    public void invalidateReplies() {
-        repliesGeneration++;
     }
 
     public void watch(SlotWatcher watcher) {
@@ -397,12 +387,7 @@ public final class Slot {
 
     /** Loads the fields that a write changes into the CPU cache. The result is meaningless. */
     public long prefetch() {
-        return number
-                + newestChange
-                + digest
-                + repliesGeneration
-                + counts.keys()
-                + watermarks.floorMs();
+        return number + newestChange + digest + counts.keys() + watermarks.floorMs();
     }
 
     public SlotReport report() {

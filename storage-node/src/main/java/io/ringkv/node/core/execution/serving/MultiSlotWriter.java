@@ -1,0 +1,146 @@
+package io.ringkv.node.core.execution.serving;
+
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
+import io.ringkv.node.core.execution.read.KeyPrefetch;
+import io.ringkv.node.core.execution.read.KeyPrefetch.Use;
+import io.ringkv.node.core.execution.read.ReadConfirmation;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.model.Forwarded;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.request.retry.Attempt;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Declaration;
+import io.ringkv.redis.session.SplitCommand;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * Executes a {@linkplain CombinedAttempts combined attempt} on its primary. Each slot has its own log, and so gets its own
+ * operation. Slots that have nothing to delete are only read, and share their read confirmations.
+ */
+final class MultiSlotWriter {
+    private static final Reply NOTHING_DELETED =
+            Reply.ok().withBlock(":0\r\n".getBytes(StandardCharsets.US_ASCII));
+    private static final Reply RETURNED =
+            Reply.error(ErrorCode.NOT_PRIMARY, "the view has changed; nothing was applied");
+
+    private final DurableView views;
+    private final LocalSlots storage;
+    private final HeldSlots held;
+    private final PrimaryExecutor executor;
+    private final AttemptGate gate;
+    private final ReadConfirmation confirmation;
+    private final OperationReplies replies;
+    private final LoadMeter load;
+    private final KeyPrefetch prefetch;
+
+    MultiSlotWriter(
+            DurableView views,
+            LocalSlots storage,
+            HeldSlots held,
+            PrimaryExecutor executor,
+            AttemptGate gate,
+            ReadConfirmation confirmation,
+            OperationReplies replies,
+            LoadMeter load) {
+        this.views = views;
+        this.storage = storage;
+        this.held = held;
+        this.executor = executor;
+        this.gate = gate;
+        this.confirmation = confirmation;
+        this.replies = replies;
+        this.load = load;
+        this.prefetch = new KeyPrefetch(storage.roles(), storage.rows());
+    }
+
+    /**
+     * @param route takes the operation of each slot
+     * @param onReplies gets a reply for each slot; none if the attempt is malformed
+     */
+    void write(Operation attempt, Consumer<Operation> route, Consumer<List<Reply>> onReplies) {
+        Args args = attempt.command().args();
+        SplitCommand bySlot = new SplitCommand(args, SplitCommand.slotsOf(0, args));
+        SplitWrite write =
+                new SplitWrite(attempt, bySlot, new PartReplies(bySlot.size(), replies, onReplies));
+        Forwarded header = Objects.requireNonNull(attempt.forwarded());
+        if (header.terms().length != bySlot.size()) {
+            onReplies.accept(List.of());
+            return;
+        }
+        BitSet absent = args.command().merge() == Declaration.Merge.SUM
+                ? replyForAbsentKeys(write, header)
+                : new BitSet(0);
+        for (int part = absent.nextClearBit(0);
+                part < bySlot.size();
+                part = absent.nextClearBit(part + 1)) {
+            Forwarded ofSlot = header.ofSlot(part);
+            Operation operation = write.operationOf(part, ofSlot);
+            route.accept(
+                    attempt.localSender() == null
+                            ? operation
+                            : operation.sentBy(
+                                    new ReplyOrLoss(write.replies().receiver(part), RETURNED),
+                                    ofSlot));
+        }
+    }
+
+    /** Returns the parts of a delete that need no operation. */
+    private BitSet replyForAbsentKeys(SplitWrite delete, Forwarded header) {
+        Key[] keys = new Key[delete.bySlot().size()];
+        for (int part = 0; part < keys.length; part++) {
+            keys[part] = delete.firstKeyOf(part);
+            prefetch.add(delete.slotOf(part), keys[part], Use.READ);
+        }
+        prefetch.run();
+        MultiSlotConfirmation confirmed =
+                new MultiSlotConfirmation(views, confirmation, delete.whole(), header.confirms());
+        BitSet absent = new BitSet(keys.length);
+        for (int part = 0; part < keys.length; part++) {
+            int slot = delete.slotOf(part);
+            Attempt attempt = Objects.requireNonNull(header.ofSlot(part).attempt());
+            PrimaryRole role = openRole(delete.whole(), attempt, slot);
+            if (role == null || delete.bySlot().keyCountOf(part) > 1) {
+                continue;
+            }
+            Row row = storage.rows().find(slot, keys[part]);
+            if (row == null || row.isTombstone()) {
+                absent.set(part);
+                load.countRequests(slot, 1);
+                storage.cache().addUnlogged(attempt, slot, NOTHING_DELETED);
+                confirmed.await(role, row);
+            }
+        }
+        confirmed.then(outcome -> {
+            Reply reply = outcome.isOk() ? NOTHING_DELETED : outcome.isError() ? outcome : RETURNED;
+            for (int part = absent.nextSetBit(0); part >= 0; part = absent.nextSetBit(part + 1)) {
+                delete.replies().add(part, reply);
+            }
+        });
+        return absent;
+    }
+
+    /** Returns null unless the attempt may read the slot now. */
+    private @Nullable PrimaryRole openRole(Operation whole, Attempt attempt, int slot) {
+        PrimaryRole role = storage.roles().of(slot);
+        return role != null
+                        && views.accepting()
+                        && !held.isHeld(slot)
+                        && executor.isOpen(role)
+                        && !gate.mustReturn(whole, attempt, slot, role.term())
+                ? role
+                : null;
+    }
+}
