@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
-import { HOST, ringkvCluster, ringkvStandalone, valkeyServers } from "./servers.mjs";
+import { HOST, ringkvQuickstart, ringkvStandalone, valkeyServers } from "./servers.mjs";
 
 const [SMALL, LARGE] = [10, 20_000];
 const EVERYDAY = "everyday";
@@ -124,7 +124,7 @@ function print({ name, size, text, rates, cpus, ratio }) {
   console.log(`| ${[name, size, `\`${text.slice(0, 60)}\``, both(rates, 0), both(cpus, 1), ratio?.toPrecision(2) ?? ""].join(" | ")} |`);
 }
 
-const servers = options.nodes ? (await ringkvCluster()).servers : [await ringkvStandalone()];
+const servers = options.nodes ? await ringkvQuickstart() : [await ringkvStandalone()];
 const ringkv = new Target(servers.at(-1).port, servers);
 const peers = await valkeyServers(options.nodes ? 3 : 1);
 const valkey = new Target(peers[0].port, peers);

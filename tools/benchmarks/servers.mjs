@@ -1,7 +1,7 @@
 // Starts and stops the servers of the benchmarks in JavaScript. Their data and logs go to the directory $WORK.
-import { execFile, spawn } from "node:child_process";
+import { execFile, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, openSync, readFileSync } from "node:fs";
+import { existsSync, mkdirSync, openSync, readdirSync, readFileSync } from "node:fs";
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
@@ -12,6 +12,7 @@ export const HOST = "127.0.0.1";
 const RINGKV_PORT = Number(process.env.BASE_PORT ?? 5700);
 const VALKEY_PORT = Number(process.env.REDIS_PORT ?? 6390);
 export const PORTS = [RINGKV_PORT, VALKEY_PORT].flatMap((first) => Array.from({ length: 6 }, (_, i) => first + i));
+const KV = `${process.env.RINGKV_HOME ?? "."}/bin/kv`;
 const WAIT_MS = 300_000;
 
 const running = new Set();
@@ -54,21 +55,35 @@ export class Server {
     await once(this.child, "exit");
   }
 
-  /** The time that its threads have run, in microseconds, with a resolution of 10 ms. */
   cpu() {
-    const fields = readFileSync(`/proc/${this.child.pid}/stat`, "utf8").split(") ").pop().split(" ");
-    return (Number(fields[11]) + Number(fields[12])) * 10_000;
+    return cpuOf(this.child.pid);
   }
 }
 
+/** The time that the threads of a process have run, in microseconds, with a resolution of 10 ms. */
+function cpuOf(pid) {
+  const fields = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ").pop().split(" ");
+  return (Number(fields[11]) + Number(fields[12])) * 10_000;
+}
+
 function kv(role, name, port, ...more) {
-  return new Server(name, port, [`${process.env.RINGKV_HOME ?? "."}/bin/kv`, role, "--port", port, "--data-dir", `${WORK}/${name}`, ...more]);
+  return new Server(name, port, [KV, role, "--port", port, "--data-dir", `${WORK}/${name}`, ...more]);
 }
 
 /** Sends a line of the text protocol, by default to the coordinator of the cluster. */
 export const ask = (line, port = RINGKV_PORT) => text(connect(port, HOST).end(`${line}\n`));
 
 const serves = (server) => cli(server.port, "-n", 1, "SET", "ready", "yes").then((reply) => reply === "OK");
+
+/** Starts the quickstart's coordinator and three nodes, which have JVM options of their own, and returns them in that order. */
+export async function ringkvQuickstart() {
+  const dir = `${WORK}/quickstart`;
+  process.on("exit", () => execFileSync(KV, ["quickstart", "stop", "--dir", dir]));
+  await run(KV, "quickstart", "start", "--dir", dir, "--base-port", RINGKV_PORT);
+  const files = readdirSync(dir).sort().map((name) => `${dir}/${name}/process`).filter(existsSync);
+  const pids = files.map((file) => readFileSync(file, "utf8").match(/^pid=(\d+)/m)[1]);
+  return pids.map((pid, i) => ({ port: RINGKV_PORT + i, cpu: () => cpuOf(pid) }));
+}
 
 export async function ringkvStandalone(...options) {
   const server = kv("server", "s1", RINGKV_PORT, ...options);
