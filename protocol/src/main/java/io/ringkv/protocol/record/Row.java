@@ -18,7 +18,7 @@ import java.util.zip.CRC32C;
  */
 public final class Row {
     private static final int FIXED_BYTES = 18;
-    private static final int CHECKSUM_BYTES = 4;
+
     private static final int HAS_EXPIRY = 1;
     private static final int HAS_REQUEST_ID = 2;
     private static final int HAS_PAGES = 4;
@@ -40,6 +40,12 @@ public final class Row {
     private static final byte BLOOM = 13;
     private static final byte KIND_MAX = BLOOM;
     private static final byte[] EMPTY = new byte[0];
+
+    /** The number of bytes before the content of a {@linkplain #page page}. */
+    public static final int PAGE_HEADER_BYTES = FIXED_BYTES;
+
+    /** The number of bytes after the value. */
+    public static final int CHECKSUM_BYTES = 4;
 
     /** The expiry of a key that does not expire. */
     public static final long NEVER = 0;
@@ -119,12 +125,22 @@ public final class Row {
         return build(slot, key, version, PAGE, null, NEVER, content);
     }
 
+    /** Like {@link #page}, but takes over an array that has the content between spaces for the header and the checksum. */
+    public static Row pageInPlace(int slot, byte[] key, Version version, byte[] bytes) {
+        bytes[16] = PAGE;
+        bytes[17] = 0;
+        return sealedAt(slot, key, version, bytes);
+    }
+
     /** Returns a copy of this row at another position of the slot's log. */
     public Row withVersion(int slot, byte[] key, Version version) {
-        byte[] copy = bytes.clone();
-        Bytes.putLong(copy, 0, version.term());
-        Bytes.putLong(copy, 8, version.sequence());
-        return new Row(copy).sealed(slot, key);
+        return sealedAt(slot, key, version, bytes.clone());
+    }
+
+    private static Row sealedAt(int slot, byte[] key, Version version, byte[] bytes) {
+        Bytes.putLong(bytes, 0, version.term());
+        Bytes.putLong(bytes, 8, version.sequence());
+        return new Row(bytes).sealed(slot, key);
     }
 
     /** The record of a delete. */
@@ -480,6 +496,12 @@ public final class Row {
             decoded = known;
         }
         return type.cast(known);
+    }
+
+    /** Returns the result of an earlier call of {@link #decoded} for this type, or null. */
+    public <T> @Nullable T decodedIfKnown(Class<T> type) {
+        Object known = decoded;
+        return type.isInstance(known) ? type.cast(known) : null;
     }
 
     /** Returns where the value starts in {@link #bytes}. */

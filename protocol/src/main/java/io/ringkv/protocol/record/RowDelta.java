@@ -20,12 +20,16 @@ public final class RowDelta {
 
     private RowDelta() {}
 
+    public static byte @Nullable [] between(byte[] before, byte[] after) {
+        return between(before, before.length, after);
+    }
+
     /**
      * Returns null if the delta would be longer than half of the new row. Unchanged bytes are found only at the same
      * distance from the start or from the end, which covers any changes in place plus one insertion or removal.
      */
-    public static byte @Nullable [] between(byte[] before, byte[] after) {
-        if (Math.max(before.length, after.length) > ROW_BYTES_MAX) {
+    public static byte @Nullable [] between(byte[] before, int beforeLength, byte[] after) {
+        if (Math.max(beforeLength, after.length) > ROW_BYTES_MAX) {
             return null;
         }
         byte[] delta = new byte[after.length / 2];
@@ -34,12 +38,12 @@ public final class RowDelta {
         int match = 0;
         do {
             int from = match;
-            int copied = commonLength(before, from, after, at);
+            int copied = commonLength(before, beforeLength, from, after, at);
             int literal = at + copied;
             int limit = Math.min(after.length, literal + delta.length - end - STEP_BYTES);
             match = NO_MATCH;
             for (at = literal; at < limit; at++) {
-                match = matchOf(before, after, at);
+                match = matchOf(before, beforeLength, after, at);
                 if (match != NO_MATCH) {
                     break;
                 }
@@ -57,24 +61,23 @@ public final class RowDelta {
         return Arrays.copyOf(delta, end);
     }
 
-    private static int commonLength(byte[] before, int from, byte[] after, int at) {
-        int length = Arrays.mismatch(before, from, before.length, after, at, after.length);
+    private static int commonLength(
+            byte[] before, int beforeLength, int from, byte[] after, int at) {
+        int length = Arrays.mismatch(before, from, beforeLength, after, at, after.length);
         return length < 0 ? after.length - at : length;
     }
 
     /** Returns the offset of the next eight bytes in the old row. Fewer would not pay for a step. */
-    private static int matchOf(byte[] before, byte[] after, int at) {
+    private static int matchOf(byte[] before, int beforeLength, byte[] after, int at) {
         if (at + Long.BYTES > after.length) {
             return NO_MATCH;
         }
         long next = Bytes.getLong(after, at);
-        int shifted = at + before.length - after.length;
+        int shifted = at + beforeLength - after.length;
         if (shifted >= 0 && Bytes.getLong(before, shifted) == next) {
             return shifted;
         }
-        return at + Long.BYTES <= before.length && Bytes.getLong(before, at) == next
-                ? at
-                : NO_MATCH;
+        return at + Long.BYTES <= beforeLength && Bytes.getLong(before, at) == next ? at : NO_MATCH;
     }
 
     /** Returns the new row; null if the delta is malformed, or refers to bytes that the old row does not have. */

@@ -212,10 +212,10 @@ final class MapKeyStore implements KeyStore {
     }
 
     @Override
-    public void write(PageId id, byte[] content) {
+    public void write(PageId id, Page page) {
         changes++;
         pagesWritten++;
-        pages.put(id, content);
+        pages.put(id, page.encode());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.ringkv.redis.tree;
 
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +20,15 @@ import java.util.List;
  * Leaves have level 0. In an inner page, a key is a lower bound for the keys of a child, and a value is
  * {@code number of elements 4 | page id}. The first key of an inner page is not used.
  */
-public final class Page {
+public final class Page implements PageContent {
     static final byte[] EMPTY = {};
 
     private static final int SPARE_BYTES = 64;
+    private static final int SPARE_ENTRIES = 4;
+
+    /** The count of a child, the reference to it, and what remains of it once it is evicted. */
+    private static final int CHILD_BYTES = 32;
+
     private static final int SPARE_BYTES_MAX = 256;
     private static final int ENTRY_BYTES_EXPECTED = 12;
     private static final int ENTRIES_EXPECTED_MAX = 128;
@@ -39,7 +45,7 @@ public final class Page {
 
     private final int level;
 
-    /** The page may be a part of this array, such as the value of a row. */
+    /** The page is a part of this array. A changed page leaves space for the header and the checksum of its row. */
     private byte[] bytes;
 
     /** Where each entry starts, and where the last one ends. */
@@ -50,11 +56,12 @@ public final class Page {
     /** In an inner page, the number of elements below each entry; null until they are needed after a change. */
     private int @Nullable [] counts;
 
-    /** In an inner page as it is stored, the children that have been found in the cache. All copies share the array. */
-    private @Nullable PageRef @Nullable [] cachedChildren;
+    /** In an inner page, the children that have been found in the cache. All copies with the same children share the array. */
+    private @Nullable CachedPage @Nullable [] cachedChildren;
 
-    /** Null unless this is a copy of a row's page. */
-    private @Nullable PageRef origin;
+    /** Null unless this is a cached page, or a copy that has kept its id. */
+    @Nullable
+    CachedPage origin;
 
     /** Whether the arrays belong to someone else, and must be copied before the first change. */
     private boolean isShared = true;
@@ -95,37 +102,93 @@ public final class Page {
         size = original.size;
         counts = original.counts;
         cachedChildren = original.cachedChildren;
+        origin = original.origin;
+    }
+
+    @Override
+    public Page copy() {
+        isShared = true;
+        return new Page(this);
     }
 
     /** Returns null unless the row holds a page. Each row is decoded only once. */
     public static @Nullable Page of(@Nullable Row row) {
-        if (row == null || !row.isPage()) {
-            return null;
-        }
-        PageRef ref = PageRef.of(row);
-        Page copy = new Page(ref.decode(row));
-        copy.origin = ref;
-        return copy;
+        return row == null || !row.isPage()
+                ? null
+                : new Page(row.decoded(Page.class, Page::decode));
+    }
+
+    static Page decode(Row row) {
+        return decode(row.bytes(), row.valueOffset(), row.valueOffset() + row.valueBytes());
     }
 
     /** Returns a page for many readers, which must not change it. */
     static Page decode(byte[] content, int from, int to) {
         Page page = new Page(content, from, to);
-        page.cachedChildren = page.isLeaf() ? null : new PageRef[page.size];
+        page.cachedChildren = page.isLeaf() ? null : new CachedPage[page.size];
         return page;
     }
 
     /** Returns the newest stored version of a child, which must not be changed; null if it has to be looked up. */
     @Nullable
     Page cachedChild(int index) {
-        PageRef ref = cachedChildren == null ? null : cachedChildren[index];
-        return ref == null ? null : ref.current();
+        CachedPage child = cachedChildren == null ? null : cachedChildren[index];
+        return child == null ? null : child.current();
     }
 
     void rememberChild(int index, Page child) {
-        if (cachedChildren != null && child.origin != null && child.origin.isCached()) {
+        if (cachedChildren != null) {
             cachedChildren[index] = child.origin;
         }
+    }
+
+    /** Returns the stored version of this page; null unless it was read from a cache, and is still there. */
+    public @Nullable CachedPage cachedOriginal() {
+        return origin == null || origin.current() == null ? null : origin;
+    }
+
+    /** Becomes a copy of a row's page, in the arrays that it has if those fit. */
+    void overwriteWith(Page newer) {
+        int length = newer.rowLength();
+        if (isShared || length > bytes.length || length + 4 * SPARE_BYTES_MAX < bytes.length) {
+            bytes = new byte[length + SPARE_BYTES_MAX / 2];
+        }
+        if (isShared || newer.size >= offsets.length) {
+            offsets = new int[newer.size + 2 * SPARE_ENTRIES];
+        }
+        isShared = false;
+        size = newer.size;
+        System.arraycopy(newer.bytes, 0, bytes, 0, length);
+        System.arraycopy(newer.offsets, 0, offsets, 0, size + 1);
+        if (!isLeaf()) {
+            counts = newer.counts();
+            cachedChildren =
+                    newer.cachedChildren == cachedChildren ? cachedChildren : new CachedPage[size];
+        }
+    }
+
+    byte[] bytes() {
+        return bytes;
+    }
+
+    int rowLength() {
+        return Row.PAGE_HEADER_BYTES + length() + Row.CHECKSUM_BYTES;
+    }
+
+    long memoryBytes() {
+        return bytes.length
+                + (long) Integer.BYTES * offsets.length
+                + (isLeaf() ? 0L : (long) CHILD_BYTES * size);
+    }
+
+    /** The row takes over the page's array, and keeps the page as its decoded form. */
+    @Override
+    public Row toRow(int slot, byte[] key, Version version) {
+        prepareChange();
+        bytes = bytes.length == rowLength() ? bytes : Arrays.copyOf(bytes, rowLength());
+        Row row = Row.pageInPlace(slot, key, version, bytes);
+        Page unused = row.decoded(Page.class, any -> copy());
+        return row;
     }
 
     /** Returns the pages that a stored page refers to; none for a leaf. */
@@ -154,8 +217,8 @@ public final class Page {
         return size;
     }
 
-    /** Returns the number of stored bytes. */
-    int length() {
+    @Override
+    public int length() {
         return lengthBefore(size);
     }
 
@@ -307,7 +370,7 @@ public final class Page {
             child.encode(value, Integer.BYTES);
             setValue(index, value);
         }
-        prepareChange(0);
+        prepareChange();
         Bytes.putInt(bytes, valueAt(index), (int) count);
         if (counts != null) {
             counts[index] = (int) count;
@@ -343,7 +406,7 @@ public final class Page {
         right.append(this, index, EMPTY);
         remove(index, size);
         if (bytes.length > length() + 16 * SPARE_BYTES) {
-            bytes = Arrays.copyOf(bytes, length() + SPARE_BYTES);
+            bytes = Arrays.copyOf(bytes, rowLength());
         }
         return right;
     }
@@ -364,7 +427,7 @@ public final class Page {
         }
     }
 
-    byte[] encode() {
+    public byte[] encode() {
         return Arrays.copyOfRange(bytes, start(), offsets[size]);
     }
 
@@ -392,10 +455,10 @@ public final class Page {
     /** Replaces entries by a gap for new ones, and returns where the gap starts. */
     private int resize(int from, int to, int entries, int gapBytes) {
         int shift = offsets[from] + gapBytes - offsets[to];
-        prepareChange(shift);
         counts = null;
+        cachedChildren = null;
+        moveEntries(from, to, shift);
         int start = offsets[from];
-        System.arraycopy(bytes, offsets[to], bytes, start + gapBytes, length() - offsets[to]);
         int newSize = size - (to - from) + entries;
         growOffsets(newSize);
         System.arraycopy(offsets, to, offsets, from + entries, size - to + 1);
@@ -407,22 +470,46 @@ public final class Page {
         return start;
     }
 
-    /** Gives the page arrays of its own, in which it starts at 0 and can grow by this much. */
-    private void prepareChange(int growth) {
-        int start = start();
-        if (isShared || length() + growth > bytes.length) {
-            int spare = Math.max(SPARE_BYTES, isShared ? 0 : Math.min(length(), SPARE_BYTES_MAX));
-            bytes = Arrays.copyOfRange(bytes, start, offsets[size] + Math.max(0, growth) + spare);
-        }
+    private void prepareChange() {
         if (isShared) {
-            offsets = Arrays.copyOf(offsets, size + 2);
-            for (int i = 0; i <= size; i++) {
-                offsets[i] -= start;
-            }
-            counts = counts == null ? null : counts.clone();
-            cachedChildren = null;
-            isShared = false;
+            moveEntries(size, size, 0);
         }
+    }
+
+    /** Keeps the bytes before one entry, and shifts those from another one on. Afterwards the page has arrays of its own. */
+    private void moveEntries(int keptEnd, int firstMoved, int shift) {
+        byte[] old = bytes;
+        if (isShared || rowLength() + shift > bytes.length) {
+            bytes = new byte[rowLength() + shift + spareBytes()];
+            System.arraycopy(old, start(), bytes, Row.PAGE_HEADER_BYTES, lengthBefore(keptEnd));
+        }
+        System.arraycopy(
+                old,
+                offsets[firstMoved],
+                bytes,
+                Row.PAGE_HEADER_BYTES + lengthBefore(firstMoved) + shift,
+                offsets[size] - offsets[firstMoved]);
+        ownOffsets();
+    }
+
+    /** Most pages are changed once, and then become a row of exactly their length. */
+    private int spareBytes() {
+        return isShared && id != null
+                ? 0
+                : Math.max(SPARE_BYTES, isShared ? 0 : Math.min(length(), SPARE_BYTES_MAX));
+    }
+
+    private void ownOffsets() {
+        if (!isShared) {
+            return;
+        }
+        int shift = Row.PAGE_HEADER_BYTES - start();
+        offsets = Arrays.copyOf(offsets, size + 2);
+        for (int i = 0; shift != 0 && i <= size; i++) {
+            offsets[i] += shift;
+        }
+        counts = counts == null ? null : counts.clone();
+        isShared = false;
     }
 
     private void growOffsets(int entries) {

@@ -97,15 +97,22 @@ public final class PageBuffer {
 
     /** Returns a child that the caller must not change, because other operations may share it. */
     Page read(Page parent, int index) {
-        if (!changed.isEmpty() || !reader.readsCache()) {
+        if (!reader.readsCache()) {
             return load(parent.childId(index));
         }
-        Page child = parent.cachedChild(index);
+        Page child = changed.isEmpty() ? null : loaded(parent.childId(index));
+        child = child == null ? parent.cachedChild(index) : child;
         if (child == null) {
             child = load(parent.childId(index));
             parent.rememberChild(index, child);
         }
         return child;
+    }
+
+    /** Returns the buffer's copy of a shared page that {@link #read} has returned. */
+    Page copyOf(PageId id, Page shared) {
+        Page own = loaded(id);
+        return own == null ? cache(id, new Page(shared)) : own;
     }
 
     /** Loads pages that will be needed in this order. None of them may be loaded yet. */
@@ -143,8 +150,10 @@ public final class PageBuffer {
             page.id = id;
         }
         // The table may have dropped this page since it was read, and have another copy by now.
-        table.remove(id);
-        table.add(page);
+        if (!page.equals(table.get(id))) {
+            table.remove(id);
+            table.add(page);
+        }
         page.isChanged = true;
         changed.add(page);
         return id;
@@ -158,6 +167,7 @@ public final class PageBuffer {
             page.isChanged = false;
             freed.add(id);
             page.id = null;
+            page.origin = null;
         }
     }
 
@@ -174,7 +184,8 @@ public final class PageBuffer {
         for (Page page = changed.poll(); page != null; page = changed.poll()) {
             if (page.isChanged) {
                 page.isChanged = false;
-                store().write(Objects.requireNonNull(page.id), page.encode());
+                page.next = null;
+                store().write(Objects.requireNonNull(page.id), page);
             }
         }
         freed.forEach(store()::free);

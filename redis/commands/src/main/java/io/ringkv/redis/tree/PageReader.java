@@ -13,7 +13,7 @@ public interface PageReader {
     @Nullable
     Page read(PageId id);
 
-    /** Whether the pages come from one {@linkplain PageRef cache}, without changes on top, and no other thread uses that cache meanwhile. */
+    /** Whether the pages come from one {@linkplain CachedPage cache}, without changes on top, and no other thread uses that cache meanwhile. */
     default boolean readsCache() {
         return false;
     }

@@ -10,7 +10,8 @@ public interface PageStore extends PageReader {
     /** Whether a changed page keeps its id. If not, it is written under a new one (copy-on-write). */
     boolean mayOverwrite(PageId id);
 
-    void write(PageId id, byte[] content);
+    /** The caller must not change the page afterwards. */
+    void write(PageId id, Page page);
 
     /** Deletes a page that was read, and none of the pages that it refers to. */
     void free(PageId id);

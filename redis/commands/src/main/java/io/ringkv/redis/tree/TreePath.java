@@ -94,7 +94,8 @@ final class TreePath {
     TreePath writable(PageBuffer buffer) {
         for (int level = pages.length - 2; level >= 0; level--) {
             if (pages[level].id == null) {
-                pages[level] = buffer.load(pages[level + 1].childId(indexes[level + 1]));
+                pages[level] =
+                        buffer.copyOf(pages[level + 1].childId(indexes[level + 1]), pages[level]);
             }
         }
         return this;

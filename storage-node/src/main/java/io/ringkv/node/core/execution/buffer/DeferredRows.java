@@ -8,6 +8,7 @@ import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.tree.PageContent;
 import io.ringkv.redis.tree.PageId;
 
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,7 @@ public record DeferredRows(PageId last, int pages) {
                 page.writeInt(next.row().bytes().length).writeBytes(next.row().bytes());
             }
             id = into.allocate();
-            into.write(id, ByteBufUtil.getBytes(page));
+            into.put(id, new PageContent.Encoded(ByteBufUtil.getBytes(page)));
             page.clear();
             count++;
         } while (all.hasNext());
@@ -75,7 +76,7 @@ public record DeferredRows(PageId last, int pages) {
                 .putInt(pages)
                 .put(last.encode())
                 .array();
-        return new PageWrite(keyOf(slot), null, pages == 0 ? null : value);
+        return PageWrite.of(keyOf(slot), null, pages == 0 ? null : value);
     }
 
     /** Adds the changes that replace the last page by its rows. */

@@ -106,8 +106,8 @@ public abstract class MultiSlotStore implements OperationStore {
     }
 
     @Override
-    public void write(PageId id, byte[] content) {
-        first.write(id, content);
+    public void write(PageId id, Page page) {
+        first.write(id, page);
     }
 
     @Override

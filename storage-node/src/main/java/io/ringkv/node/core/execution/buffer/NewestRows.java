@@ -3,6 +3,7 @@ package io.ringkv.node.core.execution.buffer;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.command.KeyUsage;
+import io.ringkv.redis.tree.Page;
 import io.ringkv.redis.tree.PageReader;
 import io.ringkv.script.StoppedException;
 
@@ -19,6 +20,11 @@ public interface NewestRows {
     /** Returns the newest row of a key, which may be a tombstone; null if the key has none. */
     @Nullable
     Row find(Key key);
+
+    /** See {@link PageReader#read}. */
+    default @Nullable Page readPage(Key key) {
+        return Page.of(find(key));
+    }
 
     /** See {@link PageReader#readsCache}. */
     default boolean readsCache() {

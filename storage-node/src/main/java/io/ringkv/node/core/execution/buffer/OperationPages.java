@@ -2,7 +2,9 @@ package io.ringkv.node.core.execution.buffer;
 
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.tree.CachedPage;
 import io.ringkv.redis.tree.Page;
+import io.ringkv.redis.tree.PageContent;
 import io.ringkv.redis.tree.PageId;
 
 import org.jspecify.annotations.Nullable;
@@ -94,23 +96,24 @@ public final class OperationPages {
     }
 
     boolean readsCache() {
-        return written.isEmpty() && rows.readsCache();
+        return written.isEmpty() && overwritableBytes <= 0 && rows.readsCache();
     }
 
     @Nullable
     Page read(PageId id) {
         PageWrite own = written.get(id);
         if (own != null && own.content() != null) {
-            return new Page(own.content());
+            return own.content().copy();
+        }
+        if (overwritableBytes <= 0) {
+            return rows.readPage(key(id));
         }
         Row row = rows.find(key(id));
         if (row == null || !row.isPage()) {
             return null;
         }
-        if (overwritableBytes > 0) {
-            overwritableBytes -= PAGE_OVERHEAD_BYTES + row.length();
-            read.put(id, row.withoutValue());
-        }
+        overwritableBytes -= PAGE_OVERHEAD_BYTES + row.length();
+        read.put(id, row.withoutValue());
         return Page.of(row);
     }
 
@@ -140,7 +143,13 @@ public final class OperationPages {
         return !copiesOnWrite || isOwn(id) || read.containsKey(id);
     }
 
-    void write(PageId id, byte @Nullable [] content) {
+    void write(PageId id, Page page) {
+        // Only a time slice bounds the memory of decoded pages.
+        put(id, copiesOnWrite ? new PageContent.Encoded(page.encode()) : page);
+    }
+
+    /** @param content null to delete the page */
+    void put(PageId id, @Nullable PageContent content) {
         Key key = key(id);
         PageWrite old = written.get(id);
         if (content == null && isOwn(id)) {
@@ -148,24 +157,31 @@ public final class OperationPages {
         } else {
             written.put(
                     id,
-                    new PageWrite(key, old == null ? replacedRow(id, key) : old.before(), content));
+                    new PageWrite(
+                            key,
+                            old == null ? replacedRow(id, key, content) : old.before(),
+                            content));
         }
         int growth = lengthOf(content) - lengthOf(old == null ? null : old.content());
         bytes += growth;
         overwrittenBytes += copiesOnWrite && !isOwn(id) ? growth : 0;
     }
 
-    private @Nullable Row replacedRow(PageId id, Key key) {
-        return copiesOnWrite || isOwn(id) ? read.get(id) : rows.findWithoutValue(key);
+    private @Nullable Row replacedRow(PageId id, Key key, @Nullable PageContent content) {
+        if (copiesOnWrite || isOwn(id)) {
+            return read.get(id);
+        }
+        CachedPage cached = content instanceof Page page ? page.cachedOriginal() : null;
+        return cached == null ? rows.findWithoutValue(key) : cached.rowWithoutValue();
     }
 
-    private static int lengthOf(byte @Nullable [] content) {
-        return content == null ? 0 : content.length;
+    private static int lengthOf(@Nullable PageContent content) {
+        return content == null ? 0 : content.length();
     }
 
     void free(PageId id) {
         if (mayOverwrite(id)) {
-            write(id, null);
+            put(id, null);
         } else {
             garbage.add(new GarbageList.Item(GarbageList.Kind.PAGE, id));
         }

@@ -4,6 +4,7 @@ import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.tree.PageContent;
 import io.ringkv.redis.tree.PageId;
 
 import org.jspecify.annotations.Nullable;
@@ -17,10 +18,17 @@ import java.util.Map;
  * @param before the row that is replaced, possibly without its value; null if there is none
  * @param content null to delete the row
  */
-public record PageWrite(Key key, @Nullable Row before, byte @Nullable [] content) {
+public record PageWrite(
+        Key key, @Nullable Row before, @Nullable PageContent content) {
+    /** @param content null to delete the row */
+    public static PageWrite of(Key key, @Nullable Row before, byte @Nullable [] content) {
+        return new PageWrite(
+                key, before, content == null ? null : new PageContent.Encoded(content));
+    }
+
     /** Returns the write of a new garbage list. */
     public static PageWrite ofGarbage(int slot, PageId id, List<GarbageList.Item> items) {
-        return new PageWrite(
+        return of(
                 new Key(slot, PageKeys.garbageList(slot, id.encode())),
                 null,
                 GarbageList.encode(items));
@@ -29,11 +37,11 @@ public record PageWrite(Key key, @Nullable Row before, byte @Nullable [] content
     public Row toRow(int slot, Version version) {
         return content == null
                 ? Row.tombstone(slot, key.bytes(), version, null)
-                : Row.page(slot, key.bytes(), version, content);
+                : content.toRow(slot, key.bytes(), version);
     }
 
     public int bytes() {
-        return key.bytes().length + (content == null ? 0 : content.length);
+        return key.bytes().length + (content == null ? 0 : content.length());
     }
 
     /** Adds the row to changes that get their versions later. */

@@ -245,9 +245,9 @@ public final class RowKeyStore implements OperationStore {
     }
 
     @Override
-    public void write(PageId id, byte[] content) {
-        spend(content.length / BYTES_PER_STEP);
-        rows.pages().write(id, content);
+    public void write(PageId id, Page page) {
+        spend(page.length() / BYTES_PER_STEP);
+        rows.pages().write(id, page);
     }
 
     @Override

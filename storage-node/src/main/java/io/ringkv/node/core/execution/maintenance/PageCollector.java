@@ -158,7 +158,7 @@ final class PageCollector extends SlotJob<PageCollector.Task> {
         }
         freed += deletes.size();
         deletes.add(
-                new PageWrite(listKey, list, items.isEmpty() ? null : GarbageList.encode(items)));
+                PageWrite.of(listKey, list, items.isEmpty() ? null : GarbageList.encode(items)));
         writes.log.appendPages(role, deletes);
         pace.awaitReplicas(role);
         if (!items.isEmpty()) {

@@ -103,15 +103,11 @@ public final class CommandRunner {
             }
         }
         long nowMs = clock.millis(now);
-        NewestRows newest = new NewestRows() {
-            @Override
-            public boolean readsCache() {
-                return true;
-            }
+        NewestRows newest = new LocalRows(rows, operation.slot()) {
 
             @Override
             public @Nullable Row find(Key key) {
-                return key.equals(operation.key()) ? first : rows.find(operation.slot(), key);
+                return key.equals(operation.key()) ? first : super.find(key);
             }
 
             @Override
@@ -186,7 +182,7 @@ public final class CommandRunner {
     }
 
     private OperationRows newRows(SlotLogPosition position, long nowMs) {
-        return newRows(key -> rows.find(position.slot(), key), position, nowMs);
+        return newRows(new LocalRows(rows, position.slot()), position, nowMs);
     }
 
     private OperationRows newRows(NewestRows newest, SlotLogPosition position, long nowMs) {

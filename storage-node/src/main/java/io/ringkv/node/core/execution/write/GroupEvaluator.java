@@ -25,6 +25,7 @@ import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.command.KeyUsage;
+import io.ringkv.redis.tree.Page;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
@@ -196,11 +197,14 @@ public final class GroupEvaluator {
 
         /** Each buffer bounds only its own rows. */
         private @Nullable Row charged(@Nullable Row row) {
+            charge(row == null ? 0 : row.bytes().length);
+            return row;
+        }
+
+        private void charge(long bytes) {
             boolean isFree = storeReads == rows.storeReads() && freeRows-- > 0;
             storeReads = rows.storeReads();
-            first.spend((isFree ? 0 : STEPS_PER_ROW)
-                    + (row == null ? 0L : row.bytes().length / BYTES_PER_STEP));
-            return row;
+            first.spend((isFree ? 0 : STEPS_PER_ROW) + bytes / BYTES_PER_STEP);
         }
 
         @Override
@@ -219,10 +223,12 @@ public final class GroupEvaluator {
         }
 
         private NewestRows rowsOf(int slot) {
-            return new NewestRows() {
+            return new LocalRows(rows, slot) {
                 @Override
-                public boolean readsCache() {
-                    return true;
+                public @Nullable Page readPage(Key key) {
+                    Page page = super.readPage(key);
+                    charge(page == null ? 0 : page.length());
+                    return page;
                 }
 
                 @Override

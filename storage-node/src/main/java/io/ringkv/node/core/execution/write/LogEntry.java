@@ -41,8 +41,8 @@ final class LogEntry implements ReplyCache.Replicated {
     private Map<Integer, List<CachedReply>> repliesOfOtherSlots = Collections.emptyMap();
     private int bytes;
 
-    /** Saves hashing the key of a single record again. */
-    private @Nullable Key lastKey;
+    /** The keys of the records, which saves hashing them again. */
+    private final List<Key> keys = new ArrayList<>(2);
 
     /** @param carriesReplacedBytes false while a member of format 1 could not read the length of a replaced row */
     LogEntry(PrimaryRole role, RequestIds requestIds, boolean carriesReplacedBytes) {
@@ -90,9 +90,7 @@ final class LogEntry implements ReplyCache.Replicated {
     }
 
     Key keyOf(int index) {
-        return index == records.size() - 1 && lastKey != null
-                ? lastKey
-                : new Key(role.slotNumber(), records.get(index).key());
+        return keys.get(index);
     }
 
     /** Takes the next position of the log, for the row that is added next. */
@@ -162,7 +160,7 @@ final class LogEntry implements ReplyCache.Replicated {
     }
 
     private void add(Key key, @Nullable Row previous, Row row, @Nullable StoredRequestId storedId) {
-        lastKey = key;
+        keys.add(key);
         records.add(new ReplicatedRecord(
                 role.slotNumber(),
                 role.term(),

@@ -32,6 +32,11 @@ final class DeltaIndex {
 
     /** Returns the key's bucket, or {@link #NO_BUCKET}. */
     int find(Key key) {
+        return find(key, DeltaBlocks.NONE);
+    }
+
+    /** @param knownEntry an entry that has this key, and so need not be read */
+    int find(Key key, long knownEntry) {
         int found = NO_BUCKET;
         for (int way = 0; way < WAYS && table.length > 0; way++) {
             int bucket = bucket(key.hash(), way);
@@ -40,11 +45,20 @@ final class DeltaIndex {
             }
             if (newest(bucket) == DeltaBlocks.NONE) {
                 found = bucket;
-            } else if (blocks.hasKey(newest(bucket), key.bytes())) {
+            } else if (newest(bucket) == knownEntry || blocks.hasKey(newest(bucket), key.bytes())) {
                 return bucket;
             }
         }
         return found;
+    }
+
+    boolean has(long hash) {
+        for (int way = 0; way < WAYS && table.length > 0; way++) {
+            if (table[bucket(hash, way)] == hash) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns {@link #NO_BUCKET} if all buckets that the key could take have chains. */

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.storage.rows;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.storage.rows.HotRows.HotPage;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
@@ -17,7 +18,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
 
 /**
@@ -71,7 +72,7 @@ final class DeltaLog {
     /** The log may begin in the middle of a chain, but then it also has that chain's end. */
     private void replay(long entry) {
         Key key = blocks.key(entry);
-        int bucket = findOrAdd(key);
+        int bucket = findOrAdd(key, DeltaBlocks.NONE);
         while (bucket == DeltaIndex.NO_BUCKET && blocks.hasDelta(entry)) {
             index.grow();
             bucket = index.add(key.hash());
@@ -83,8 +84,8 @@ final class DeltaLog {
         }
     }
 
-    private int findOrAdd(Key key) {
-        int bucket = index.find(key);
+    private int findOrAdd(Key key, long knownEntry) {
+        int bucket = index.find(key, knownEntry);
         return bucket == DeltaIndex.NO_BUCKET ? index.add(key.hash()) : bucket;
     }
 
@@ -110,7 +111,7 @@ final class DeltaLog {
         if (bytesMax == 0 || row.length() < Math.min(ROW_BYTES_MIN, bytesMax / 32)) {
             return false;
         }
-        boolean isKnown = index.find(key) != DeltaIndex.NO_BUCKET;
+        boolean isKnown = index.has(key.hash());
         if (!isKnown) {
             index.add(key.hash());
         }
@@ -119,12 +120,18 @@ final class DeltaLog {
 
     /** Returns false if the whole row must be written instead. */
     boolean tryAppend(StoreBatch batch, int slot, Key key, Row row, byte[] delta) {
-        int bucket = isFull ? DeltaIndex.NO_BUCKET : findOrAdd(key);
+        HotPage page = HotPage.originalOf(row);
+        int bucket = isFull
+                ? DeltaIndex.NO_BUCKET
+                : findOrAdd(key, page == null ? DeltaBlocks.NONE : page.newestDelta);
         int size = DeltaBlocks.HEADER_BYTES + key.bytes().length + delta.length;
         if (bucket == DeltaIndex.NO_BUCKET || index.chainBytes(bucket) + size > row.length()) {
             return false;
         }
         extendChain(bucket, blocks.append(batch, slot, key.bytes(), delta));
+        if (page != null) {
+            page.newestDelta = index.newest(bucket);
+        }
         deltasWritten++;
         return true;
     }
@@ -179,7 +186,7 @@ final class DeltaLog {
      *
      * @param cached returns the current row of a key, or null
      */
-    void shrink(StoreBatch batch, Function<Key, @Nullable Row> cached) {
+    void shrink(StoreBatch batch, BiFunction<Integer, Key, @Nullable Row> cached) {
         blocks.dropOldest(batch, entry -> {
             if (blocks.hasDelta(entry) && blocks.previous(entry) == DeltaBlocks.NONE) {
                 writeBackIfFirst(batch, entry, cached);
@@ -188,7 +195,7 @@ final class DeltaLog {
     }
 
     private void writeBackIfFirst(
-            StoreBatch batch, long entry, Function<Key, @Nullable Row> cached) {
+            StoreBatch batch, long entry, BiFunction<Integer, Key, @Nullable Row> cached) {
         Key key = blocks.key(entry);
         long first = index.newest(index.find(key));
         while (first > entry && blocks.previous(first) != DeltaBlocks.NONE) {
@@ -198,7 +205,7 @@ final class DeltaLog {
             return;
         }
         int slot = blocks.slot(entry);
-        Row known = cached.apply(key);
+        Row known = cached.apply(slot, key);
         byte[] row = known == null ? read(slot, key) : known.bytes();
         if (row != null) {
             batch.put(RowSpace.DATA, slot, key.bytes(), row);

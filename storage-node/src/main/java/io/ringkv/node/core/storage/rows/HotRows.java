@@ -6,11 +6,13 @@ import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.redis.tree.PageRef;
+import io.ringkv.redis.tree.CachedPage;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.BitSet;
+import java.util.Objects;
+import java.util.function.BiConsumer;
 
 /**
  * Keeps pages, heads and long values as objects, so that a read neither copies nor {@linkplain Row#decoded decodes} them again.
@@ -24,15 +26,38 @@ final class HotRows {
     /** A full cache admits one of this many misses. Hot rows get in soon, whereas a scan leaves little old garbage. */
     private static final int MISSES_PER_ADMISSION = 61;
 
+    /** A page of this cache. It is not in the row cache too, so a write has only one copy to update. */
+    static final class HotPage extends CachedPage {
+        /** The address of its newest entry in the delta log, if that is known. */
+        long newestDelta = DeltaBlocks.NONE;
+
+        private HotPage(Row row) {
+            super(row);
+        }
+
+        /** See {@link CachedPage#replacedBy}. */
+        static @Nullable HotPage originalOf(Row row) {
+            return replacedBy(row) instanceof HotPage page ? page : null;
+        }
+    }
+
+    /** It has either a row or a page. */
     private record Entry(
             Key key,
-            Row row,
-            @Nullable PageRef page,
-            @Nullable Entry next) {}
+            @Nullable Row row,
+            @Nullable HotPage page,
+            @Nullable Entry next) {
+        long bytes() {
+            return page == null
+                    ? bytesOf(key, Objects.requireNonNull(row))
+                    : ENTRY_BYTES + key.bytes().length + page.memoryBytes();
+        }
+    }
 
     private final long bytesMax;
     private final MemoryAccount account;
     private final Reservation memory;
+    private final BiConsumer<Key, Row> onPageEvicted;
 
     /** A hash map would make two virtual calls for each lookup. Its size is a power of two. */
     private @Nullable Entry[] table = new Entry[16];
@@ -46,7 +71,8 @@ final class HotRows {
     private long capacity;
     private long misses;
 
-    HotRows(long bytesMax, MemoryAccount account) {
+    HotRows(long bytesMax, MemoryAccount account, BiConsumer<Key, Row> onPageEvicted) {
+        this.onPageEvicted = onPageEvicted;
         this.bytesMax = bytesMax;
         this.memory = account.reservation(Purpose.ROW_CACHE);
         this.account = account;
@@ -55,11 +81,22 @@ final class HotRows {
 
     @Nullable
     Row find(int slot, Key key) {
+        Entry entry = entryOf(slot, key);
+        return entry == null ? null : entry.page == null ? entry.row : entry.page.row();
+    }
+
+    @Nullable
+    HotPage findPage(int slot, Key key) {
+        Entry entry = entryOf(slot, key);
+        return entry == null ? null : entry.page;
+    }
+
+    private @Nullable Entry entryOf(int slot, Key key) {
         for (Entry entry = slots.get(slot) ? table[bucketOf(key)] : null;
                 entry != null;
                 entry = entry.next) {
             if (entry.key.equals(key)) {
-                return entry.row;
+                return entry;
             }
         }
         return null;
@@ -75,27 +112,54 @@ final class HotRows {
      * @param keepsFlatValue false if the reader copies the whole value anyway
      */
     void offer(int slot, Key key, Row row, boolean keepsFlatValue) {
-        if (!isOfTree(row) && !(keepsFlatValue && row.length() >= FLAT_BYTES_MIN)) {
-            return;
+        boolean isWanted = isLargeHead(row)
+                || keepsFlatValue && row.length() >= FLAT_BYTES_MIN && !row.isPage();
+        if (isWanted && admits(bytesOf(key, row))) {
+            add(slot, key, row, null);
         }
-        long bytes = bytesOf(key, row);
+    }
+
+    /** Like {@link #offer}, for a page of a tree. Returns null if it is not kept. */
+    @Nullable
+    HotPage offerPage(int slot, Key key, Row row) {
+        if (!admits(bytesOf(key, row))) {
+            return null;
+        }
+        HotPage page = new HotPage(row);
+        add(slot, key, null, page);
+        return page;
+    }
+
+    /** Replaces a page by its next version. If that is larger, the cache may exceed its capacity until it is {@linkplain #resize resized}. */
+    void update(HotPage page, Row row) {
+        long before = page.memoryBytes();
+        page.update(row);
+        if (page.memoryBytes() != before) {
+            memory.resize(memory.bytes() + page.memoryBytes() - before);
+        }
+    }
+
+    private boolean admits(long bytes) {
         if (!fits(bytes) && bytes <= capacity / 4 && ++misses % MISSES_PER_ADMISSION == 0) {
             while (!fits(bytes)) {
                 evictNext();
             }
         }
-        if (fits(bytes)) {
-            memory.add(bytes);
-            slots.set(slot);
-            link(key, row, row.isPage() ? PageRef.ofCached(row) : null);
-            if (++count > table.length / 2) {
-                grow();
-            }
+        return fits(bytes);
+    }
+
+    private void add(int slot, Key key, @Nullable Row row, @Nullable HotPage page) {
+        slots.set(slot);
+        memory.add(link(key, row, page).bytes());
+        if (++count > table.length / 2) {
+            grow();
         }
     }
 
-    private void link(Key key, Row row, @Nullable PageRef page) {
-        table[bucketOf(key)] = new Entry(key, row, page, table[bucketOf(key)]);
+    private Entry link(Key key, @Nullable Row row, @Nullable HotPage page) {
+        Entry entry = new Entry(key, row, page, table[bucketOf(key)]);
+        table[bucketOf(key)] = entry;
+        return entry;
     }
 
     private void grow() {
@@ -108,9 +172,8 @@ final class HotRows {
         }
     }
 
-    private static boolean isOfTree(Row row) {
-        return row.isPage()
-                || row.hasPages()
+    private static boolean isLargeHead(Row row) {
+        return row.hasPages()
                 || row.length() >= HEAD_BYTES_MIN
                         && row.holdsCollection()
                         && row.type() != ValueType.JSON;
@@ -125,9 +188,9 @@ final class HotRows {
         return memory.bytes() + bytes <= capacity;
     }
 
-    /** Call this method whenever the key's row changes. */
+    /** Call this method whenever the key's row changes, unless it is {@linkplain #update updated}. */
     void remove(int slot, Key key) {
-        if (find(slot, key) != null) {
+        if (entryOf(slot, key) != null) {
             unlink(key);
         }
     }
@@ -137,10 +200,10 @@ final class HotRows {
         table[bucketOf(key)] = null;
         for (Entry entry = first; entry != null; entry = entry.next) {
             if (entry.key.equals(key)) {
-                memory.release(bytesOf(key, entry.row));
+                memory.release(entry.bytes());
                 count--;
                 if (entry.page != null) {
-                    entry.page.invalidate();
+                    entry.page.drop();
                 }
             } else {
                 link(entry.key, entry.row, entry.page);
@@ -161,6 +224,9 @@ final class HotRows {
         nextVictim = nextVictim + 1 & table.length - 1;
         Entry victim = table[nextVictim];
         if (victim != null) {
+            if (victim.page != null) {
+                onPageEvicted.accept(victim.key, victim.page.row());
+            }
             unlink(victim.key);
         }
     }

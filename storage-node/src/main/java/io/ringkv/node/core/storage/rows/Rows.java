@@ -1,6 +1,7 @@
 package io.ringkv.node.core.storage.rows;
 
 import io.ringkv.node.core.config.InvariantViolation;
+import io.ringkv.node.core.storage.rows.HotRows.HotPage;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;
@@ -16,6 +17,7 @@ import io.ringkv.protocol.record.RowDelta;
 import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.redis.tree.Page;
 
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +89,8 @@ public final class Rows {
         // A memory store needs no row cache, but its pages must be decoded too.
         this.hot = new HotRows(
                 cacheBytesMax == 0 ? HOT_BYTES_MAX : Math.min(HOT_BYTES_MAX, cacheBytesMax / 3),
-                memory);
+                memory,
+                cache::put);
         this.deltas = new DeltaLog(store, deltaBytesMax, memory);
     }
 
@@ -122,6 +125,20 @@ public final class Rows {
     public @Nullable Row find(int slot, Key key, boolean readsInPlace) {
         Row row = hot.find(slot, key);
         return visible(slot, key, row != null ? row : load(slot, key, readsInPlace));
+    }
+
+    /** Returns a page of a tree, which is valid until the next write; null if there is none. */
+    public @Nullable Page readPage(int slot, Key key) {
+        HotPage page = hot.findPage(slot, key);
+        if (page == null) {
+            Row row = load(slot, key, false);
+            page = row == null || !row.isPage() ? null : hot.offerPage(slot, key, row);
+            if (page == null) {
+                return Page.of(row);
+            }
+            cache.remove(key);
+        }
+        return page.copy();
     }
 
     private @Nullable Row load(int slot, Key key, boolean readsInPlace) {
@@ -230,13 +247,29 @@ public final class Rows {
     /** Writes a row as primary. It goes into the cache, because reads are likely to follow. */
     public void put(int slot, Key key, Row row) {
         write(slot, key, row);
-        addToCache(slot, key, row);
+        cacheWritten(slot, key, row);
+    }
+
+    private void cacheWritten(int slot, Key key, Row row) {
+        HotPage page = HotPage.originalOf(row);
+        if (page == null) {
+            hot.remove(slot, key);
+            addToCache(slot, key, row);
+        } else {
+            hot.update(page, row);
+        }
     }
 
     /** Returns the delta from the key's current row; null unless that is a hot page or head, and changes little. */
     public byte @Nullable [] deltaTo(int slot, Key key, Row row) {
-        Row current =
-                isPageOrHead(row) && deltas.recordWrite(key, row) ? inMemory(slot, key) : null;
+        if (!isPageOrHead(row) || !deltas.recordWrite(key, row)) {
+            return null;
+        }
+        HotPage page = HotPage.originalOf(row);
+        if (page != null) {
+            return page.deltaTo(row);
+        }
+        Row current = inMemory(slot, key);
         return current != null && isPageOrHead(current)
                 ? RowDelta.between(current.bytes(), row.bytes())
                 : null;
@@ -259,13 +292,12 @@ public final class Rows {
     public void change(int slot, Key key, Row row, byte[] delta) {
         if (deltas.tryAppend(batch, slot, key, row, delta)) {
             writtenThisTurn.add(key, row);
-            hot.remove(slot, key);
             bytesOfChangedRows += row.length();
             ticksSinceDelta = 0;
         } else {
             write(slot, key, row);
         }
-        addToCache(slot, key, row);
+        cacheWritten(slot, key, row);
     }
 
     /** Returns how many rows this process has stored as deltas. */
@@ -276,6 +308,7 @@ public final class Rows {
     /** Writes a row of another primary. It goes into the cache only if the older row is there. */
     public void apply(int slot, Key key, Row row) {
         write(slot, key, row);
+        hot.remove(slot, key);
         if (cachedSlots.get(slot)) {
             cache.replace(key, row);
         }
@@ -284,7 +317,6 @@ public final class Rows {
     private void write(int slot, Key key, Row row) {
         deltas.endChain(batch, slot, key);
         batch.put(RowSpace.DATA, slot, key.bytes(), row.bytes());
-        hot.remove(slot, key);
         writtenThisTurn.add(key, row);
     }
 
@@ -428,7 +460,7 @@ public final class Rows {
     }
 
     private void shrinkDeltaLog() {
-        deltas.shrink(batch, cache::find);
+        deltas.shrink(batch, this::inMemory);
         writeBatch();
     }
 

@@ -8,7 +8,6 @@ import io.ringkv.node.core.service.transaction.wire.LockReply;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
-import io.ringkv.redis.tree.PageRef;
 
 import org.jspecify.annotations.Nullable;
 
@@ -99,10 +98,7 @@ final class LockedSlot {
 
     void addFetched(Key key, @Nullable Row row) {
         fetched.put(key, row);
-        if (row != null && row.isPage()) {
-            // The lock keeps the page current for as long as the batch has it.
-            PageRef.ofCached(row);
-        }
+
         wanted.remove(key);
         if (row != null && (row.hasPages() || row.isPage())) {
             newParents.add(row);

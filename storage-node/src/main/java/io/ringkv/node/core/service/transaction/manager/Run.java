@@ -14,6 +14,8 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.request.ScanRequest;
+import io.ringkv.redis.tree.CachedPage;
+import io.ringkv.redis.tree.Page;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
@@ -173,6 +175,15 @@ abstract class Run implements ExecutionBudget {
             @Override
             public @Nullable Row find(Key key) {
                 return Run.this.find(slot, key);
+            }
+
+            /** The lock keeps a fetched page current for as long as the batch has it. */
+            @Override
+            public @Nullable Page readPage(Key key) {
+                Row row = find(key);
+                return row != null && row.isPage() && readsCache()
+                        ? row.decoded(CachedPage.class, CachedPage::new).copy()
+                        : Page.of(row);
             }
 
             @Override

@@ -104,7 +104,7 @@ public final class SlotLocks {
     void writeIntent(SlotLock lock, byte[] intent) {
         int slot = lock.role.slotNumber();
         SlotChanges changes = new SlotChanges();
-        new PageWrite(lock.intentKey(lock.intents), null, intent).addTo(slot, changes.rows());
+        PageWrite.of(lock.intentKey(lock.intents), null, intent).addTo(slot, changes.rows());
         requests.writes.internal.write(lock.role, changes);
         countIntent(lock);
     }

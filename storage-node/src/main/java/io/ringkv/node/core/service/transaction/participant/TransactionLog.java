@@ -158,7 +158,7 @@ public final class TransactionLog {
 
     /** @param content null to delete the row */
     private static void put(SlotChanges changes, Key key, byte @Nullable [] content) {
-        new PageWrite(key, null, content).addTo(Slots.TRANSACTION_LOG, changes.rows());
+        PageWrite.of(key, null, content).addTo(Slots.TRANSACTION_LOG, changes.rows());
     }
 
     private @Nullable ByteBuf read(Key key) {
