@@ -18,7 +18,6 @@ import java.util.zip.CRC32C;
  */
 public final class Row {
     private static final int FIXED_BYTES = 18;
-
     private static final int HAS_EXPIRY = 1;
     private static final int HAS_REQUEST_ID = 2;
     private static final int HAS_PAGES = 4;
@@ -486,8 +485,8 @@ public final class Row {
     }
 
     /**
-     * Returns what a function derives from this row, and keeps the result with it. That must be immutable, because operations
-     * and threads share a row.
+     * Returns what a function derives from this row, and keeps the result with it. That must not be changed while other
+     * operations or threads may share the row.
      */
     public <T, E extends Exception> T decoded(Class<T> type, Decoder<T, E> decoder) throws E {
         Object known = decoded;

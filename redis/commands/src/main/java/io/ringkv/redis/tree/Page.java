@@ -94,7 +94,7 @@ public final class Page implements PageContent {
         counts = isLeaf() ? null : counts();
     }
 
-    /** Makes a copy that shares its arrays until it is changed. The original must not change any more. */
+    /** Makes a copy that shares its arrays until it is changed. Until then, it is valid only while the original is unchanged. */
     Page(Page original) {
         level = original.level;
         bytes = original.bytes;

@@ -171,7 +171,9 @@ public final class OperationPages {
         if (copiesOnWrite || isOwn(id)) {
             return read.get(id);
         }
-        CachedPage cached = content instanceof Page page ? page.cachedOriginal() : null;
+        // Otherwise an earlier transaction of the batch may have replaced the cached page.
+        CachedPage cached =
+                content instanceof Page page && rows.readsCache() ? page.cachedOriginal() : null;
         return cached == null ? rows.findWithoutValue(key) : cached.rowWithoutValue();
     }
 

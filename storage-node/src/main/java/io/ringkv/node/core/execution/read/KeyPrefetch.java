@@ -5,6 +5,7 @@ import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 
+import java.util.Arrays;
 import java.util.Objects;
 
 /**
@@ -69,6 +70,8 @@ public final class KeyPrefetch {
             rows.prefetchStored(slots, uncached, missed);
         }
         sink += read;
+        Arrays.fill(keys, 0, count, null);
+        Arrays.fill(uncached, 0, missed, null);
         count = 0;
     }
 

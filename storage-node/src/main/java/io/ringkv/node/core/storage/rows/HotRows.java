@@ -130,13 +130,21 @@ final class HotRows {
         return page;
     }
 
-    /** Replaces a page by its next version. If that is larger, the cache may exceed its capacity until it is {@linkplain #resize resized}. */
-    void update(HotPage page, Row row) {
+    /**
+     * Replaces the page from which the row was made. Returns false if there is none, or the row is too long. Pages that grow may
+     * exceed the capacity until the next {@link #resize}.
+     */
+    boolean tryUpdate(Row row) {
+        HotPage page = HotPage.originalOf(row);
+        if (page == null || row.length() > capacity / 8) {
+            return false;
+        }
         long before = page.memoryBytes();
         page.update(row);
         if (page.memoryBytes() != before) {
             memory.resize(memory.bytes() + page.memoryBytes() - before);
         }
+        return true;
     }
 
     private boolean admits(long bytes) {
@@ -188,7 +196,7 @@ final class HotRows {
         return memory.bytes() + bytes <= capacity;
     }
 
-    /** Call this method whenever the key's row changes, unless it is {@linkplain #update updated}. */
+    /** Call this method whenever the key's row changes, unless it is {@linkplain #tryUpdate updated}. */
     void remove(int slot, Key key) {
         if (entryOf(slot, key) != null) {
             unlink(key);

@@ -137,6 +137,8 @@ public final class Rows {
                 return Page.of(row);
             }
             cache.remove(key);
+            // The page returns to the row cache when it is evicted.
+            cachedSlots.set(slot);
         }
         return page.copy();
     }
@@ -251,12 +253,9 @@ public final class Rows {
     }
 
     private void cacheWritten(int slot, Key key, Row row) {
-        HotPage page = HotPage.originalOf(row);
-        if (page == null) {
+        if (!hot.tryUpdate(row)) {
             hot.remove(slot, key);
             addToCache(slot, key, row);
-        } else {
-            hot.update(page, row);
         }
     }
 

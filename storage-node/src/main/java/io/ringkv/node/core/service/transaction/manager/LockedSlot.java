@@ -98,7 +98,6 @@ final class LockedSlot {
 
     void addFetched(Key key, @Nullable Row row) {
         fetched.put(key, row);
-
         wanted.remove(key);
         if (row != null && (row.hasPages() || row.isPage())) {
             newParents.add(row);
