@@ -119,6 +119,28 @@ class CollectionsTest {
                 .contains("at most 1024 bytes");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "SUNIONSTORE r few many some, 5003",
+        "SDIFFSTORE r many some, 3000",
+        "SINTERSTORE r many some, 2000"
+    })
+    void a_large_stored_set_finds_each_of_its_members(String command, int size)
+            throws RespException {
+        fill("SADD many", "member:#", 5_000);
+        fill("SADD some", "member:#", 2_000);
+        run("SADD few a b c member:7");
+
+        assertThat(run(command).text()).isEqualTo(Integer.toString(size));
+
+        List<String> members =
+                run("SMEMBERS r").elements().stream().map(RespValue::text).toList();
+        assertThat(Set.copyOf(members)).hasSize(size);
+        assertThat(run("SMISMEMBER r " + String.join(" ", members)).elements())
+                .extracting(RespValue::text)
+                .containsOnly("1");
+    }
+
     @Test
     void a_queue_does_not_grow() throws RespException {
         fill("LPUSH queue", "job:#", 2_000);

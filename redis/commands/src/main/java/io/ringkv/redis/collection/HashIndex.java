@@ -8,6 +8,8 @@ import io.ringkv.redis.tree.Tree;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
@@ -17,6 +19,8 @@ import java.util.zip.CRC32C;
  * changes between two calls. Collisions cost nothing, because the rest of the key tells the entries apart.
  */
 record HashIndex(Tree tree) {
+    private static final int APPENDED_BYTES_MAX = 16 << 10;
+
     byte @Nullable [] get(byte[] key) {
         return tree.get(withHash(key));
     }
@@ -34,6 +38,35 @@ record HashIndex(Tree tree) {
         List<Entry> hashed = new ArrayList<>();
         entries.forEach(entry -> hashed.add(new Entry(withHash(entry.key()), entry.value())));
         tree.load(hashed);
+    }
+
+    /** Adds entries to an index that is not empty. Those that arrive in the order of an index are appended a page at a time. */
+    void addAll(Iterator<Entry> entries) {
+        List<Entry> ascending = new ArrayList<>();
+        byte[] last = tree.at(tree.size() - 1).key();
+        long bytes = 0;
+        while (entries.hasNext()) {
+            Entry entry = entries.next();
+            byte[] key = withHash(entry.key());
+            if (Arrays.compareUnsigned(key, last) > 0) {
+                ascending.add(new Entry(key, entry.value()));
+                bytes += key.length + entry.value().length;
+                last = key;
+                if (bytes >= APPENDED_BYTES_MAX) {
+                    append(ascending);
+                    bytes = 0;
+                }
+            } else {
+                append(ascending);
+                tree.put(key, entry.value());
+            }
+        }
+        append(ascending);
+    }
+
+    private void append(List<Entry> entries) {
+        tree.insertAll(tree.size(), entries);
+        entries.clear();
     }
 
     long rank(byte[] key) {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -112,8 +113,18 @@ public final class HashValue {
         return isNew;
     }
 
-    /** Adds a member that the set does not have. */
-    public void addNew(byte[] member) {
+    /** Adds distinct members that the set does not have. That is fastest in the order of another large set. */
+    public void addAllNew(Iterable<Entry> members) {
+        Iterator<Entry> rest = members.iterator();
+        while (isSmall() && rest.hasNext()) {
+            addNew(rest.next().key());
+        }
+        if (!isSmall()) {
+            index.addAll(rest);
+        }
+    }
+
+    private void addNew(byte[] member) {
         if (isSmall()) {
             small.insertAt(small.size(), member, Entry.empty());
             indexIfLarge();

@@ -6,6 +6,7 @@ import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.Tree;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /** A list: a tree without keys. Indexes start at 0 and must be within the list. */
 public final class ListValue {
@@ -50,6 +51,16 @@ public final class ListValue {
     /** Like {@link #range}, without copying the elements. They are valid until the list changes. */
     public Iterable<ByteBuffer> rangeInPlace(long from, long to, boolean backwards) {
         return tree.range(from, to, backwards, EntryReader.VALUE_IN_PLACE);
+    }
+
+    /** Like {@link #range}, but returns for each element only whether it equals this one. */
+    public Iterable<Boolean> matches(long from, long to, boolean backwards, byte[] element) {
+        return tree.range(
+                from,
+                to,
+                backwards,
+                (page, keyFrom, keyTo, valueFrom, valueTo) ->
+                        Arrays.equals(page, valueFrom, valueTo, element, 0, element.length));
     }
 
     /** The end is exclusive. */

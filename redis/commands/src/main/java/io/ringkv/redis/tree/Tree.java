@@ -67,8 +67,7 @@ public final class Tree {
         long samples = Math.min(size, SAMPLES_MAX);
         long bytes = 0;
         for (int i = 0; i < samples; i++) {
-            Page leaf = TreePath.toRank(pages, root, (2L * i + 1) * size / (2 * samples), 0)
-                    .leaf();
+            Page leaf = find((2L * i + 1) * size / (2 * samples), 0).leaf();
             bytes += size * leaf.length() / leaf.size();
         }
         return samples == 0 ? 0 : bytes / samples;
@@ -91,6 +90,11 @@ public final class Tree {
     private TreePath find(byte[] key) {
         pages.spend(stepsOf(key));
         return TreePath.toKey(pages, root, key);
+    }
+
+    /** See {@link TreePath#toRank}. */
+    private TreePath find(long rank, long ahead) {
+        return TreePath.toRank(pages, root, size, rank, ahead);
     }
 
     /** A long key is copied, hashed, and compared several times. */
@@ -123,7 +127,7 @@ public final class Tree {
     }
 
     public <T> T at(long rank, EntryReader<T> reader) {
-        TreePath path = TreePath.toRank(pages, root, rank, 0);
+        TreePath path = find(rank, 0);
         return read(path.leaf(), path.index(), reader);
     }
 
@@ -171,17 +175,27 @@ public final class Tree {
             Page page = leaf;
             if (page == null || index < 0 || index >= page.size()) {
                 if (path == null || !path.tryNextLeaf(pages, step * remaining)) {
-                    path = TreePath.toRank(pages, root, rank, step * remaining);
+                    path = find(rank, step * remaining);
                 }
                 page = path.leaf();
                 leaf = page;
                 index = path.index();
+                spendOn(page);
             }
-            T entry = read(page, index, reader);
+            T entry = page.read(index, reader);
             index += step;
             rank += step;
             remaining--;
             return entry;
+        }
+
+        /** Accounts for all entries that may be read from this leaf. */
+        private void spendOn(Page page) {
+            int count = (int) Math.min(remaining, step > 0 ? page.size() - index : index + 1);
+            int first = step > 0 ? index : index + 1 - count;
+            pages.spend((long) count
+                    + (page.lengthBefore(first + count) - page.lengthBefore(first))
+                            / BYTES_PER_STEP);
         }
     }
 
@@ -212,7 +226,7 @@ public final class Tree {
 
     /** Only for a tree that is not ordered by key. */
     public void insertAt(long rank, byte[] key, byte[] value) {
-        insert(TreePath.toRank(pages, root, rank, 0), key, value);
+        insert(find(rank, 0), key, value);
     }
 
     /**
@@ -248,7 +262,7 @@ public final class Tree {
     /** Between two leaves, a duplicate must join one that has its key, or it could be on the wrong side of their separator. */
     private TreePath placeOf(long rank, byte[] key) {
         for (long neighbour = Math.max(0, rank - 1); neighbour <= rank; neighbour++) {
-            TreePath path = TreePath.toRank(pages, root, neighbour, 0);
+            TreePath path = find(neighbour, 0);
             if (path.isAt(key)) {
                 path.indexes[0] += (int) (rank - neighbour);
                 return path;
@@ -258,7 +272,7 @@ public final class Tree {
     }
 
     public void setValueAt(long rank, byte[] value) {
-        setValue(TreePath.toRank(pages, root, rank, 0), value);
+        setValue(find(rank, 0), value);
     }
 
     private void insert(TreePath path, byte[] key, byte[] value) {
@@ -284,7 +298,7 @@ public final class Tree {
     public void removeRange(long from, long to) {
         long remaining = to - from;
         while (remaining > 0) {
-            TreePath path = TreePath.toRank(pages, root, from, 0).writable(pages);
+            TreePath path = find(from, 0).writable(pages);
             int level = 0;
             // Climbs as long as the whole page is to be removed.
             while (level < root.level()
@@ -418,10 +432,11 @@ public final class Tree {
     }
 
     private void copyChildren(Page page, PageBuffer target) {
+        long count = page.count();
         long rank = 0;
         for (int i = 0; !page.isLeaf() && i < page.size(); i++) {
             Page original = page.level() == 1
-                    ? TreePath.toRank(pages, page, rank, Long.MAX_VALUE).leaf()
+                    ? TreePath.toRank(pages, page, count, rank, Long.MAX_VALUE).leaf()
                     : pages.load(page.childId(i));
             Page copy = new Page(original.encode());
             target.reserve(copy.length());

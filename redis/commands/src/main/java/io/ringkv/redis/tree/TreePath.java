@@ -33,17 +33,25 @@ final class TreePath {
     /**
      * Finds a position, which may be the end of the tree.
      *
+     * @param size the number of elements below the root
      * @param ahead how many elements will be read from there on; negative if backwards
      */
-    static TreePath toRank(PageBuffer buffer, Page root, long rank, long ahead) {
+    static TreePath toRank(PageBuffer buffer, Page root, long size, long rank, long ahead) {
         TreePath path = new TreePath(buffer, root);
         long rest = rank;
+        long total = size;
         for (int level = root.level(); level > 0; level--) {
             Page page = path.pages[level];
-            int index = 0;
+            // Queues and logs change at their ends, so the search starts at the nearer one.
+            int index = rest < total / 2 ? 0 : page.size() - 1;
+            rest -= index == 0 ? 0 : total - page.childCount(index);
+            while (rest < 0) {
+                rest += page.childCount(--index);
+            }
             while (index < page.size() - 1 && rest >= page.childCount(index)) {
                 rest -= page.childCount(index++);
             }
+            total = page.childCount(index);
             path.descend(buffer, level, index, ahead);
         }
         path.indexes[0] = (int) rest;

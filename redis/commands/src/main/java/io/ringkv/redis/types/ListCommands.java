@@ -20,7 +20,6 @@ import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -205,9 +204,8 @@ public final class ListCommands {
             List<Long> indexes = new ArrayList<>();
             long index = backwards ? list.size() - 1 : 0;
             long matches = 0;
-            ByteBuffer expected = ByteBuffer.wrap(wanted);
-            for (ByteBuffer element : list.rangeInPlace(range.from(), range.to(), backwards)) {
-                if (element.equals(expected) && ++matches >= Math.abs(rank)) {
+            for (boolean isMatch : list.matches(range.from(), range.to(), backwards, wanted)) {
+                if (isMatch && ++matches >= Math.abs(rank)) {
                     keys.reserve(BYTES_PER_INDEX);
                     indexes.add(index);
                     if (indexes.size() == count) {

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -262,7 +263,7 @@ public final class SetCommands {
     }
 
     private static BiConsumer<List<HashValue>, HashValue> copy(Selection selection) {
-        return (sets, result) -> selection.of(sets).forEach(entry -> result.addNew(entry.key()));
+        return (sets, result) -> result.addAllNew(selection.of(sets));
     }
 
     private static void sunion(Args args, Keyspace keys, RespWriter out) throws RespException {
@@ -285,6 +286,10 @@ public final class SetCommands {
     }
 
     private static void unite(List<HashValue> sets, HashValue result) {
+        // Only a small result keeps the order of its sources.
+        HashValue largest = Collections.max(sets, Comparator.comparingLong(HashValue::size));
+        result.addAllNew(
+                sets.remove(largest.isSmall() ? 0 : sets.indexOf(largest)).entries());
         for (HashValue set : sets) {
             set.entries().forEach(entry -> result.put(entry.key(), Entry.empty()));
         }
