@@ -9,14 +9,22 @@ import java.util.Arrays;
  * The others have so few that searching an array costs less than a map.
  */
 final class Options {
-    static final Options NONE = new Options(new Option[0], new String[0]);
+    static final Options NONE = new Options(new Option[0], new String[0], 0);
 
     private final Option[] options;
     private final @Nullable String[] values;
 
-    private Options(Option[] options, @Nullable String[] values) {
+    /** Has the {@linkplain #bitOf bit} of each option, so that few lookups of absent ones need a search. */
+    private final long filter;
+
+    private Options(Option[] options, @Nullable String[] values, long filter) {
         this.options = options;
         this.values = values;
+        this.filter = filter;
+    }
+
+    private static long bitOf(Option option) {
+        return 1L << option.ordinal() % Long.SIZE;
     }
 
     int size() {
@@ -34,7 +42,7 @@ final class Options {
     }
 
     int indexOf(Option option) {
-        for (int i = 0; i < options.length; i++) {
+        for (int i = 0; (filter & bitOf(option)) != 0 && i < options.length; i++) {
             if (options[i] == option) {
                 return i;
             }
@@ -51,11 +59,16 @@ final class Options {
     Options with(Option option, @Nullable String value) {
         int i = indexOf(option);
         int length = i < 0 ? options.length + 1 : options.length;
-        Option[] names = Arrays.copyOf(options, length);
-        @Nullable String[] changed = Arrays.copyOf(values, length);
+        // Unless it is inlined, Arrays.copyOf allocates such arrays by reflection.
+        Option[] names = new Option[length];
+        @Nullable String[] changed = new String[length];
+        for (int j = 0; j < options.length; j++) {
+            names[j] = options[j];
+            changed[j] = values[j];
+        }
         names[i < 0 ? length - 1 : i] = option;
         changed[i < 0 ? length - 1 : i] = value;
-        return new Options(names, changed);
+        return new Options(names, changed, filter | bitOf(option));
     }
 
     Options without(Option option) {

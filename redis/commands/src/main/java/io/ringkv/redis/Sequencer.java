@@ -62,7 +62,8 @@ public final class Sequencer {
      */
     public boolean tryAdmit(
             ScriptKeys scripts, Request request, boolean othersInFlight, boolean isStrict) {
-        if (othersInFlight && isStrictDestination() && isIndependent(request)) {
+        if (othersInFlight
+                && (isStrictDestination() ? isIndependent(request) : isReportAfterCount(request))) {
             return true;
         }
         boolean isOrdered = isStrict
@@ -105,6 +106,11 @@ public final class Sequencer {
         return request.verb() == Verb.TRACK
                 || request.verb() == Verb.SCRIPT
                 || request.verb() == Verb.PING;
+    }
+
+    /** An {@code INFO} consists of the node's reports and a count of the keys, none of which changes anything. */
+    private boolean isReportAfterCount(Request request) {
+        return verb == Verb.COUNT && (request.verb() == Verb.INFO || request.verb() == Verb.STATS);
     }
 
     private boolean mayJoin(Destination next, Request request) {

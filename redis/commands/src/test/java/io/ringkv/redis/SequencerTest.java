@@ -38,6 +38,16 @@ class SequencerTest {
     }
 
     @Test
+    void the_reports_of_an_info_follow_a_count_at_once_but_wait_for_a_flush() {
+        assertThat(tryAdmit(Request.of(Verb.COUNT), false, false)).isTrue();
+        assertThat(tryAdmit(Request.of(Verb.STATS), true, false)).isTrue();
+        assertThat(tryAdmit(PUT, true, false)).isFalse();
+
+        assertThat(tryAdmit(Request.of(Verb.DELETE_ALL), false, false)).isTrue();
+        assertThat(tryAdmit(Request.of(Verb.STATS), true, false)).isFalse();
+    }
+
+    @Test
     void list_users_waits_for_set_user() {
         Request change = Request.builder(Verb.SET_USER).argument("a").build();
         assertThat(tryAdmit(change, false, false)).isTrue();

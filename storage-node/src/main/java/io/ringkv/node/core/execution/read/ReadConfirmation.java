@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
@@ -191,6 +192,19 @@ public final class ReadConfirmation {
     public long requestRound(long now) {
         requestConfirmation();
         return rounds.next(now);
+    }
+
+    /** Like {@link #requestRound(long)}, but asks only a majority of each role's replica set. */
+    public long requestRound(long now, Collection<PrimaryRole> roles) {
+        for (PrimaryRole role : roles) {
+            rounds.scheduleMajority(now, role);
+        }
+        return rounds.next(now);
+    }
+
+    /** Call this in each turn while a requested round is not confirmed, so that the other replicas are asked too. */
+    public void stillPending(long now, long round) {
+        rounds.stillPending(now, round);
     }
 
     /** Whether a majority has confirmed the role's term in this round, or a later one. Leases do not count. */

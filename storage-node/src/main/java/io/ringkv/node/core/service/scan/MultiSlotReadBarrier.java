@@ -107,8 +107,12 @@ public final class MultiSlotReadBarrier {
 
     /** Passes the reply to the callback once it is confirmed. */
     public void add(long now, long deadline, Reply reply, Consumer<Reply> onReply) {
-        HeldReply held =
-                new HeldReply(reply, onReply, views.epoch(), reads.requestRound(now), deadline);
+        HeldReply held = new HeldReply(
+                reply,
+                onReply,
+                views.epoch(),
+                reads.requestRound(now, rolePerReplicaSet.values()),
+                deadline);
         for (PrimaryRole role : table.uncommitted()) {
             held.writes.add(LogEnd.of(role));
         }
@@ -138,9 +142,7 @@ public final class MultiSlotReadBarrier {
         while (!held.writes.isEmpty() && held.writes.element().isCommitted()) {
             held.writes.remove();
         }
-        if (held.writes.isEmpty()
-                && rolePerReplicaSet.values().stream()
-                        .allMatch(role -> reads.isConfirmed(held.round, role))) {
+        if (isConfirmed(now, held.round) && held.writes.isEmpty()) {
             return held.reply;
         }
         return now < held.deadline
@@ -148,5 +150,15 @@ public final class MultiSlotReadBarrier {
                 : Reply.error(
                         ErrorCode.UNAVAILABLE,
                         "too few replicas confirmed the keys in time; see the nodes with: kv status");
+    }
+
+    private boolean isConfirmed(long now, long round) {
+        for (PrimaryRole role : rolePerReplicaSet.values()) {
+            if (!reads.isConfirmed(round, role)) {
+                reads.stillPending(now, round);
+                return false;
+            }
+        }
+        return true;
     }
 }

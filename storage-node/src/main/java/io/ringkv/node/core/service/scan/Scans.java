@@ -16,6 +16,7 @@ import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.KeyLists;
 import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
@@ -113,7 +114,9 @@ public final class Scans {
     }
 
     private void start(long now, long connection, ScanRequest request, Consumer<Reply> respond) {
-        Reply formatError = requests.formatError(request.toBuilder().build());
+        Reply formatError = primaries.format() >= Formats.NEWEST
+                ? null
+                : requests.formatError(request.toBuilder().build());
         if (formatError != null) {
             respond.accept(formatError);
             return;
@@ -206,7 +209,6 @@ public final class Scans {
     }
 
     public void tick(long now) {
-
         for (int i = 0; i < pending.size(); i++) {
             ScatterGatherRequest request = pending.get(i).request;
             request.tick(
@@ -264,7 +266,6 @@ public final class Scans {
 
     /** Whether a round can start immediately. */
     public boolean hasPendingWork() {
-
         return syncWaits.hasPendingWork()
                 || !pending.isEmpty()
                         && IntStream.range(0, pending.size()).anyMatch(this::mayStartRound);

@@ -143,9 +143,11 @@ final class ScatterGatherScan extends ScatterGatherRequest {
             return page(null);
         }
         progressed = true;
-        List<PartialScan> parts = replies.stream().map(PartialScan::of).toList();
+        List<PartialScan> parts = new ArrayList<>(replies.size());
         byte[] through = null;
-        for (PartialScan part : parts) {
+        for (Reply reply : replies) {
+            PartialScan part = PartialScan.of(reply);
+            parts.add(part);
             byte[] end = part.lastScannedKey();
             if (end != null && (through == null || inOrder().compare(end, through) < 0)) {
                 through = end;

@@ -16,7 +16,8 @@ import java.util.List;
 
 /** Which replicas a primary sends a CONFIRM to for its reads. */
 class ConfirmRoundsTest {
-    private final ScriptedNode node = ScriptedPrimary.create().node;
+    private final ScriptedPrimary primary = ScriptedPrimary.create();
+    private final ScriptedNode node = primary.node;
 
     /** Lets both replicas reply to a heartbeat, the second one later. */
     private void confirmInOrder(String fast, String slow) {
@@ -80,5 +81,18 @@ class ConfirmRoundsTest {
         }
 
         assertThat(confirmCount("n3") - before).isBetween(2, 4);
+    }
+
+    @Test
+    void a_scan_asks_the_slower_replica_only_once_the_faster_one_is_late() {
+        confirmInOrder("n2", "n3");
+
+        assertThat(recipientsDuring(() -> primary.send("SCAN --forwarded --epoch=5")))
+                .containsExactly("n2");
+        assertThat(recipientsDuring(() -> node.seconds(0.05))).contains("n3");
+        assertThat(node.clientReplies()).isEmpty();
+
+        node.confirms("n3");
+        assertThat(node.lastClientReply().isOk()).isTrue();
     }
 }

@@ -162,6 +162,16 @@ class LocalScanHandlerTest {
     }
 
     @Test
+    void a_sample_can_leave_out_its_key() {
+        primary.execute("PUT --ttl=60s" + KEY + " v");
+
+        Reply count = primary.execute("COUNT --sample --no-key --forwarded --epoch=5");
+
+        assertThat(count.block()).isNull();
+        assertThat(count.longField("expires", 0)).isEqualTo(1);
+    }
+
+    @Test
     void samples_and_numeric_cursors_skip_pages() {
         for (int i = 0; i < 100; i++) {
             primary.execute("CALL RPUSH" + KEY + (" " + "e".repeat(1_000)).repeat(7));
