@@ -1,12 +1,13 @@
 package io.ringkv.node.store.log;
 
 import io.ringkv.node.store.log.index.KeyRef;
-import io.ringkv.node.store.log.segment.LogFile;
 import io.ringkv.node.store.log.segment.Records;
 import io.ringkv.node.store.log.segment.RowLocation;
 import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.Segments;
 import io.ringkv.node.store.log.segment.StoreGuard;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,11 +18,18 @@ import java.util.zip.CRC32C;
 final class RowReader {
     private static final int BUFFER_BYTES = 64 << 10;
 
+    /** A record that starts at most this far after the buffered bytes counts as a sequential read. */
+    private static final int GAP_BYTES_MAX = 2 << 10;
+
     private final Segments segments;
     private final StoreGuard guard;
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
     private final byte[] reusedArray = new byte[BUFFER_BYTES];
     private final CRC32C crc = new CRC32C();
+
+    // Where the bytes in the buffer are from. The valid part of a segment never changes.
+    private @Nullable Segment bufferedSegment;
+    private long bufferedFrom;
 
     RowReader(Segments segments, StoreGuard guard) {
         this.segments = segments;
@@ -42,7 +50,7 @@ final class RowReader {
         byte[] data = size <= BUFFER_BYTES ? reusedArray : new byte[size];
         int read;
         try {
-            read = read(segment.file, RowLocation.offset(location), data, size);
+            read = read(segment, RowLocation.offset(location), data, size);
         } catch (IOException e) {
             throw guard.failed("read from the store", e);
         }
@@ -53,20 +61,52 @@ final class RowReader {
         return data;
     }
 
-    /** Returns the number of bytes read, since the rounded size may reach beyond the end of the file. */
-    private int read(LogFile file, long at, byte[] into, int size) throws IOException {
+    /** Returns the number of bytes read, since the rounded size may reach beyond the end of the segment. */
+    private int read(Segment segment, long at, byte[] into, int size) throws IOException {
         int read = 0;
         while (read < size) {
-            buffer.clear().limit(Math.min(BUFFER_BYTES, size - read));
-            file.read(buffer, at + read);
-            int part = buffer.flip().limit();
-            buffer.get(into, read, part);
+            int wanted = Math.min(BUFFER_BYTES, size - read);
+            int offset = fill(segment, at + read, wanted);
+            int part = Math.min(wanted, buffer.limit() - offset);
+            buffer.get(offset, into, read, part);
             read += part;
             if (part < BUFFER_BYTES) {
                 return read;
             }
         }
         return read;
+    }
+
+    /**
+     * Returns where the buffer has these bytes. Pages and tombstones are often read in the order in which they were written, so
+     * each sequential read takes twice as much as the last one.
+     */
+    private int fill(Segment segment, long at, int size) throws IOException {
+        long offset = segment.equals(bufferedSegment) ? at - bufferedFrom : -1;
+        if (offset >= 0 && offset + size <= buffer.limit()) {
+            return (int) offset;
+        }
+        boolean isSequential = offset >= 0 && offset <= buffer.limit() + GAP_BYTES_MAX;
+        long length = isSequential ? Math.min(BUFFER_BYTES, size + 2 * buffer.limit()) : size;
+        bufferedSegment = null;
+        try {
+            readIntoBuffer(segment, at, length);
+        } catch (IOException e) {
+            if (length == size) {
+                throw e;
+            }
+            // An unreadable sector with only dead rows must not fail the store.
+            readIntoBuffer(segment, at, size);
+        }
+        return 0;
+    }
+
+    private void readIntoBuffer(Segment segment, long at, long length) throws IOException {
+        segment.file.read(
+                buffer.clear().limit((int) Math.max(0, Math.min(length, segment.length - at))), at);
+        buffer.flip();
+        bufferedSegment = segment;
+        bufferedFrom = at;
     }
 
     private static boolean isPutOf(byte[] data, KeyRef key) {

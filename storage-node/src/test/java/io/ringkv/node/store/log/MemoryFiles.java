@@ -19,6 +19,12 @@ import java.util.TreeMap;
 final class MemoryFiles implements LogFiles {
     private static final int PAGE_BYTES = 512;
 
+    int reads;
+    long bytesRead;
+
+    /** A read of any file fails if it includes this position. */
+    long unreadableAt = -1;
+
     /** A file's content in the page cache, and its content that is durable on disk. */
     private static final class MemoryFileContent {
         private byte[] written = {};
@@ -151,9 +157,14 @@ final class MemoryFiles implements LogFiles {
         }
 
         @Override
-        public void read(ByteBuffer into, long at) {
+        public void read(ByteBuffer into, long at) throws IOException {
+            if (at <= unreadableAt && unreadableAt < at + into.remaining()) {
+                throw new IOException("Input/output error");
+            }
             int there = (int) Math.max(0, Math.min(into.remaining(), content.written.length - at));
             into.put(content.written, (int) Math.min(at, content.written.length), there);
+            reads++;
+            bytesRead += there;
         }
 
         @Override
