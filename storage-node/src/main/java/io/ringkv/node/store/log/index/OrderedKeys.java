@@ -70,7 +70,7 @@ public final class OrderedKeys {
                 leaf.insert(-1 - at, slot, key, 0, length);
                 return;
             }
-            if (leaf.wouldFit(length)) {
+            if (isWorthCompacting(length)) {
                 rewrite(found, leaf.size());
             } else if (leaf.size() < KeyLeaf.BYTES_MAX
                     && (leaf.count() < KEYS_MIN || length > leaf.size() / KEYS_MIN)) {
@@ -79,6 +79,11 @@ public final class OrderedKeys {
                 split(found, -1 - at);
             }
         }
+    }
+
+    /** A full leaf would otherwise be copied each time that one of its keys is deleted and set again. */
+    private boolean isWorthCompacting(int keyLength) {
+        return leaf.wouldFit(keyLength + (leaf.count() < KEYS_MIN ? 0 : leaf.size() / 8));
     }
 
     public void remove(byte[] bytes, int from, int length) {
