@@ -51,7 +51,7 @@ public final class CommandRunner {
     private final AccessTimes accessTimes;
     private final GroupEvaluator group;
     private final BulkWrites bulkWrites = new BulkWrites();
-    private WaiterGate waiterGate = (now, attempt, role) -> WaiterGate.Admission.RUN;
+    private WaiterGate waiterGate = WaiterGate.OPEN;
     private BiConsumer<Operation, PrimaryRole> onLeftSlot = (operation, role) -> {};
     private BiConsumer<Operation, Route.Scope> onLeftGroup = (operation, scope) -> {};
 
@@ -104,7 +104,6 @@ public final class CommandRunner {
         }
         long nowMs = clock.millis(now);
         NewestRows newest = new LocalRows(rows, operation.slot()) {
-
             @Override
             public @Nullable Row find(Key key) {
                 return key.equals(operation.key()) ? first : super.find(key);
@@ -161,6 +160,10 @@ public final class CommandRunner {
 
     public void admitWaitersWith(WaiterGate gate) {
         waiterGate = gate;
+    }
+
+    WaiterGate waiterGate() {
+        return waiterGate;
     }
 
     StringLimits stringLimits() {

@@ -11,6 +11,7 @@ import io.ringkv.node.core.replication.primary.LogEnd;
 import io.ringkv.node.core.replication.primary.PendingWrite;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.model.Condition;
+import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.request.pending.Operation;
@@ -93,6 +94,15 @@ public final class Committer {
         return messages.keyEvents().isEmpty()
                 && log.acceptsCollections()
                 && admission.admitsAnyWrite(now, role);
+    }
+
+    /** Whether a group may store the result of this write, after as many others. */
+    boolean admitsIdInGroup(long now, Operation write, PrimaryRole role, int earlier) {
+        RequestId id = Objects.requireNonNull(write.request().id());
+        return admission.hasSpaceForIds(role, earlier + 1)
+                && requestIds.refusal(write.request(), role.slot().watermarks().floorMs()) == null
+                && requestIds.validateNew(now, id) == null
+                && requestIds.find(role.slot(), write.key(), null, id) == null;
     }
 
     /** Returns false if the write has got its reply, because its request id is invalid or has been used. */
@@ -464,7 +474,8 @@ public final class Committer {
         internal.countExpirations(rows);
         others.forEach(other -> internal.countExpirations(other.rows()));
         boolean writesOthers = SlotBuffer.isAnyWritten(others);
-        if (rows.count() == 0 && !writesOthers) {
+        boolean hasIds = writes.get(0).request().id() != null;
+        if (rows.count() == 0 && !writesOthers && !hasIds) {
             LogEnd read = finishReads(new LogEnd(role, rows.highestSequenceRead()), others);
             for (int i = 0; i < results.size(); i++) {
                 reads.add(writes.get(i), read.role(), read.sequence(), results.get(i));
@@ -473,7 +484,9 @@ public final class Committer {
         }
         LogEntry entry = log.newEntry(role);
         entry.addAll(rows.written(), rows.takePages());
-        if (rows.count() == 0) {
+        if (hasIds) {
+            addResults(entry, writes, results);
+        } else if (rows.count() == 0) {
             entry.addNote(writes.get(0).key(), null);
         }
         Version last = role.newest();
@@ -484,6 +497,18 @@ public final class Committer {
             log.atomically(() -> appendToGroup(writes.get(0), entry, rows, others));
         } else {
             log.append(entry);
+        }
+    }
+
+    private static void addResults(LogEntry entry, List<Operation> writes, List<Reply> results) {
+        for (int i = 0; i < results.size(); i++) {
+            DataRequest request = writes.get(i).request();
+            entry.addResult(
+                    writes.get(i).key(),
+                    Objects.requireNonNull(request.id()),
+                    RequestResult.REPLIED,
+                    StoredReply.encode(request, results.get(i)));
+            entry.releaseAcknowledgedIds();
         }
     }
 

@@ -108,7 +108,11 @@ public final class WriteAdmission {
     }
 
     public boolean hasSpaceForIds(PrimaryRole role) {
-        return role.slot().requestIds() < bounds.slotRequestIdsMax();
+        return hasSpaceForIds(role, 1);
+    }
+
+    boolean hasSpaceForIds(PrimaryRole role, int count) {
+        return role.slot().requestIds() + count <= bounds.slotRequestIdsMax();
     }
 
     /** Whether a majority can be reached and keeps up. */

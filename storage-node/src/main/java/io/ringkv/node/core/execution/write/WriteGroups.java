@@ -7,23 +7,30 @@ import io.ringkv.node.core.execution.script.TimeSliceBudget;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.record.RequestId;
 import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.wire.RespValue;
 import io.ringkv.script.StoppedException;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * Executes consecutive Redis writes to one slot, or to the same two keys of the consistency group, as a single
  * operation, so that a row or page that several of them change is stored and replicated once. Each gets its own reply when
  * the whole group is committed. An evaluation has no effects, so a group in which a command fails or takes long is
  * evaluated again, up to that command.
+ *
+ * <p>The attempts of blocked clients form groups too, as long as each finds data and no other client waits for its keys.
  */
 public final class WriteGroups {
     /** A group ends once its replies and the new rows of its keys have this size. Its time slice bounds its pages. */
@@ -63,8 +70,15 @@ public final class WriteGroups {
                 || !command.writes()
                 || command.keyCount() > KEYS_MAX
                 || request.isOrdered() != first.request().isOrdered()
+                || request.isOfWaiter() != first.request().isOfWaiter()
                 || request.isCrossSlot() != first.request().isCrossSlot()) {
             return false;
+        }
+        if (request.isOfWaiter()) {
+            return !request.isCrossSlot()
+                    && command.isIn(first.slot())
+                    && next.level() == Level.QUORUM
+                    && request.id() != null;
         }
         return request.isCrossSlot()
                 ? request.isOrdered()
@@ -83,7 +97,10 @@ public final class WriteGroups {
 
     /** Executes the first of these operations, and returns how many; 0 if the first one has to run alone. */
     public int execute(long now, List<Operation> operations, PrimaryRole role) {
-        if (!committer.admitsGroup(now, role) || commands.isKnownToBeLong(now, operations.get(0))) {
+        IntPredicate mayJoin = index -> mayJoin(now, operations, index, role);
+        if (!committer.admitsGroup(now, role)
+                || commands.isKnownToBeLong(now, operations.get(0))
+                || !mayJoin.test(0)) {
             return 0;
         }
         OperationRows rows = commands.peek(now, role);
@@ -94,7 +111,7 @@ public final class WriteGroups {
         GroupStore ofPair = first.request().isCrossSlot()
                 ? consistencyGroup.newStore(now, first, ofSlot, budget::isExhausted)
                 : null;
-        if (!evaluate(operations, ofPair == null ? ofSlot : ofPair, budget, replies)) {
+        if (!evaluate(operations, mayJoin, ofPair == null ? ofSlot : ofPair, budget, replies)) {
             return replies.size() < 2
                     ? 0
                     : execute(now, operations.subList(0, replies.size()), role);
@@ -112,14 +129,32 @@ public final class WriteGroups {
         return replies.size();
     }
 
+    /** An attempt that has run before must get its stored reply, which it does when it runs alone. */
+    private boolean mayJoin(long now, List<Operation> operations, int index, PrimaryRole role) {
+        Operation next = operations.get(index);
+        RequestId id = next.request().id();
+        if (id == null) {
+            return true;
+        }
+        for (int i = 0; i < index; i++) {
+            if (id.equals(operations.get(i).request().id())) {
+                return false;
+            }
+        }
+        return commands.waiterGate().isUncontended(next)
+                && committer.admitsIdInGroup(now, next, role, index);
+    }
+
     /** Adds the replies to as many operations as fit into a group. Returns false if the one after these has failed. */
     private boolean evaluate(
             List<Operation> operations,
+            IntPredicate mayJoin,
             OperationStore store,
             TimeSliceBudget budget,
             List<Reply> replies) {
         Keyspace keys = Keyspace.forGroup(store);
         boolean isCrossSlot = operations.get(0).request().isCrossSlot();
+        boolean areAttempts = operations.get(0).request().isOfWaiter();
         long replyBytes = 0;
         try {
             // Each slot may get cached replies, so it must not be busy, even if it is only read.
@@ -127,13 +162,14 @@ public final class WriteGroups {
             for (boolean isLast = false; !isLast; ) {
                 CommandAction command = operations.get(replies.size()).command();
                 byte[] reply = commands.engine().callInGroup(command, store, keys);
-                if (reply == null) {
+                if (reply == null || areAttempts && mustRunAlone(reply)) {
                     return false;
                 }
                 replyBytes += reply.length;
                 isLast = replies.size() + 1 == operations.size()
                         || budget.isHalfUsed()
-                        || replyBytes + store.size().bytesProduced() > BYTES_MAX;
+                        || replyBytes + store.size().bytesProduced() > BYTES_MAX
+                        || !mayJoin.test(replies.size() + 1);
                 if (isLast) {
                     keys.flush();
                     store.allRows().forEach(OperationRows::loadReplacedRows);
@@ -151,6 +187,11 @@ public final class WriteGroups {
             return false;
         }
         return true;
+    }
+
+    /** An attempt that finds nothing must join the wait queues, and a large element needs memory for its copies. */
+    private static boolean mustRunAlone(byte[] replyOfAttempt) {
+        return RespValue.isNil(replyOfAttempt) || replyOfAttempt.length > MemoryBudget.SMALL_BYTES;
     }
 
     /** Another command, such as {@code EXPIRE}, may need the rows of the open collections, and would then end the group. */

@@ -61,8 +61,8 @@ public final class StoredReply {
     /** Stores the request's fingerprint as the tag of the reply, which versions that do not check it ignore. A node never reuses an id. */
     public static byte[] encode(DataRequest request, Reply reply) {
         ByteBuf bytes = Unpooled.buffer();
-        ReplyEncoder.encode(
-                reply.withTag(request.hasIdOfNode() ? null : fingerprint(request.action())), bytes);
+        boolean isOfNode = request.hasIdOfNode() || request.isOfWaiter();
+        ReplyEncoder.encode(reply.withTag(isOfNode ? null : fingerprint(request.action())), bytes);
         return ByteBufUtil.getBytes(bytes);
     }
 

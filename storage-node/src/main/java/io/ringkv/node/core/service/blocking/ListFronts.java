@@ -46,7 +46,11 @@ final class ListFronts {
         this.memory = memory;
     }
 
-    /** Decides whether an attempt whose key has an element may take it. Every such attempt must pass here. */
+    boolean has(Key key) {
+        return byKey.containsKey(key);
+    }
+
+    /** Decides whether an attempt whose key has an element may take it. If the key {@link #has} a front, each must pass here. */
     boolean admit(long now, Operation attempt, PrimaryRole role, Keyspace keys)
             throws RespException {
 

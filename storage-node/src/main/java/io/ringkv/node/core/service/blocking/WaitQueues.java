@@ -192,6 +192,19 @@ public final class WaitQueues implements WaiterGate {
         return Admission.ANSWERED;
     }
 
+    @Override
+    public boolean isUncontended(Operation attempt) {
+        for (byte[] key : byKey.isEmpty() ? List.<byte[]>of() : attempt.action().keys()) {
+            if (byKey.containsKey(new Key(attempt.slot(), key))) {
+                return false;
+            }
+        }
+        return !attempt.request().route().reportsLastCommit()
+                && !fronts.has(attempt.key())
+                && isReachable(
+                        new WaiterId(attempt.connection(), attempt.waiter().id()));
+    }
+
     private static Admission runUnlessTorn(Operation attempt, PrimaryRole role) {
         return RoundCheck.holds(attempt, role) ? Admission.RUN : Admission.CONFLICT;
     }
