@@ -184,9 +184,9 @@ class PagedJsonTest {
 
     @Test
     void the_copies_of_a_value_that_is_set_in_many_places_count_as_memory() {
-        server.run("JSON.SET k $ " + numbers(200));
+        server.run("JSON.SET k $ [" + "[0],".repeat(199) + "[0]]");
 
-        server.run("JSON.MSET k $[*] " + numbers(1_000) + " k $[*] 1");
+        server.run("JSON.MSET k $[*] " + numbers(1_000) + " k $[*][0] 1");
 
         assertThat(server.keys.memoryMax()).isGreaterThan(200 * 1_000 * 24);
     }

@@ -1,5 +1,7 @@
 package io.ringkv.redis.collection;
 
+import io.ringkv.protocol.record.Bytes;
+
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -9,6 +11,8 @@ import java.util.function.Consumer;
  * form: valid, without spaces, and with one spelling of each name.
  */
 public record JsonText(byte[] bytes, int from, int to) {
+    private static final long ONES = 0x0101010101010101L;
+
     public JsonText(byte[] bytes) {
         this(bytes, 0, bytes.length);
     }
@@ -42,7 +46,7 @@ public record JsonText(byte[] bytes, int from, int to) {
         return character == '[' || character == '{';
     }
 
-    ByteBuffer buffer() {
+    public ByteBuffer buffer() {
         return ByteBuffer.wrap(bytes, from, length());
     }
 
@@ -84,10 +88,36 @@ public record JsonText(byte[] bytes, int from, int to) {
     }
 
     private int endOfString(int quote) {
-        int at = quote + 1;
+        int at = endOfPlainText(bytes, quote + 1);
         while (bytes[at] != '"') {
-            at += bytes[at] == '\\' ? 2 : 1;
+            at = endOfPlainText(bytes, at + 2);
         }
         return at + 1;
+    }
+
+    /** Returns the position of the next quote, backslash or control character; the array's length if there is none. */
+    public static int endOfPlainText(byte[] text, int from) {
+        int at = from;
+        for (; at <= text.length - Long.BYTES; at += Long.BYTES) {
+            long word = Long.reverseBytes(Bytes.getLong(text, at));
+            long found = bytesBelow(word ^ '"' * ONES, 1)
+                    | bytesBelow(word ^ '\\' * ONES, 1)
+                    | bytesBelow(word, ' ');
+            if (found != 0) {
+                return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+            }
+        }
+        while (at < text.length
+                && text[at] != '"'
+                && text[at] != '\\'
+                && (text[at] & 0xff) >= ' ') {
+            at++;
+        }
+        return at;
+    }
+
+    /** Sets the top bit of the lowest byte that is below the limit. Those of higher bytes may be set too. */
+    private static long bytesBelow(long word, int limit) {
+        return (word - limit * ONES) & ~word & 0x80 * ONES;
     }
 }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** A JSON value. Commands change the nodes that a path has selected in place, so a node need not know its parent. */
@@ -91,13 +90,10 @@ final class JsonNode {
         return content;
     }
 
-    /** Passes on the stored text in pieces. Returns false if the value is new or has been decoded, and so may have changed. */
-    boolean tryReadStored(Consumer<JsonText> pieces) {
-        if (content instanceof Stored stored) {
-            stored.source.document().read(stored.text(), pieces);
-            return true;
-        }
-        return false;
+    /** See {@link StoredNodes#tryAppend}. Also returns false if the value has been decoded, and so may have changed. */
+    boolean tryAppendText(int levelsMax, JsonBuffer out) {
+        return content instanceof Stored stored
+                && stored.source.tryAppend(stored.text(), levelsMax, out);
     }
 
     /** Writes the changes of a value in pages. Returns false if the caller must store the value's whole text instead. */
@@ -114,7 +110,7 @@ final class JsonNode {
             object.save(depth + 1);
             return true;
         }
-        return content instanceof Stored;
+        return content instanceof Stored stored && stored.source.isOfDocument();
     }
 
     Kind kind() {

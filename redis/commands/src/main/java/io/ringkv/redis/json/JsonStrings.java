@@ -39,18 +39,25 @@ final class JsonStrings {
         return plainFrom == 0 ? string : text.append(string, plainFrom, at).toString();
     }
 
-    /** Takes only what {@link #escape} returns. */
+    /** Whether a backslash and this character are one of the escapes that are written. */
+    static boolean isShortEscape(int character) {
+        return character >= 0 && ESCAPES.indexOf(character) >= 0;
+    }
+
+    /** The escapes must be valid. */
     static String unescape(String text) {
         StringBuilder string = new StringBuilder(0);
         int plainFrom = 0;
         for (int at = text.indexOf('\\'); at >= 0; at = text.indexOf('\\', plainFrom)) {
-            int shortEscape = ESCAPES.indexOf(text.charAt(at + 1));
+            char escape = text.charAt(at + 1);
             string.append(text, plainFrom, at);
-            plainFrom = at + (shortEscape < 0 ? 6 : 2);
+            plainFrom = at + (escape == 'u' ? 6 : 2);
             string.append(
-                    shortEscape < 0
-                            ? (char) HexFormat.fromHexDigits(text, at + 2, plainFrom)
-                            : ESCAPED.charAt(shortEscape));
+                    switch (escape) {
+                        case 'u' -> (char) HexFormat.fromHexDigits(text, at + 2, plainFrom);
+                        case '/' -> escape;
+                        default -> ESCAPED.charAt(ESCAPES.indexOf(escape));
+                    });
         }
         return plainFrom == 0
                 ? text

@@ -4,14 +4,10 @@ import static io.ringkv.redis.command.Declaration.write;
 
 import com.fasterxml.jackson.core.io.NumberOutput;
 
-import io.ringkv.protocol.Limits;
 import io.ringkv.redis.collection.JsonText;
 import io.ringkv.redis.wire.RespException;
-import io.ringkv.redis.wire.RespWriter;
 
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Iterator;
 
 /** Writes nodes as text, with the same digits and escapes as Redis. */
@@ -24,8 +20,7 @@ final class JsonWriter {
     private static final int PLAIN_DIGITS_MAX = 16;
     private static final int PLAIN_ZEROS_MAX = 5;
 
-    private byte[] text = new byte[64];
-    private int length;
+    private final JsonBuffer out;
     private final boolean isCompact;
     private final Layout layout;
     private final int depthMax;
@@ -36,6 +31,7 @@ final class JsonWriter {
         this.layout = layout;
         this.depthMax = depthMax;
         this.cost = cost;
+        this.out = new JsonBuffer(cost);
     }
 
     /** Returns the compact text of a value for a reply. */
@@ -55,19 +51,19 @@ final class JsonWriter {
 
     private byte[] textOf(JsonNode value, int depth) throws RespException {
         write(value, depth);
-        return length == text.length ? text : Arrays.copyOf(text, length);
+        return out.toArray();
     }
 
     private void write(JsonNode value, int depth) throws RespException {
         cost.addSteps(1);
-        if (isCompact && value.tryReadStored(this::append)) {
+        if (isCompact && value.tryAppendText(depthMax - depth, out)) {
             return;
         }
         switch (value.kind()) {
-            case NULL -> append("null");
-            case BOOLEAN -> append(Boolean.toString(value.bool()));
-            case INTEGER -> append(value.number().toString());
-            case NUMBER -> append(digits(value.number().doubleValue()));
+            case NULL -> out.append("null");
+            case BOOLEAN -> out.append(Boolean.toString(value.bool()));
+            case INTEGER -> out.append(value.number().toString());
+            case NUMBER -> out.append(digits(value.number().doubleValue()));
             case STRING -> quote(value.string());
             case ARRAY, OBJECT -> writeChildren(value, depth + 1);
         }
@@ -80,68 +76,38 @@ final class JsonWriter {
         Iterator<String> names = parent.kind() == JsonNode.Kind.OBJECT
                 ? parent.members().keySet().iterator()
                 : null;
-        append(names == null ? '[' : '{');
+        out.append(names == null ? '[' : '{');
         boolean isEmpty = true;
         for (JsonNode child : parent.children()) {
             if (!isEmpty) {
-                append(',');
+                out.append(',');
             }
             isEmpty = false;
             newLine(depth);
             if (names != null) {
                 quote(names.next());
-                append(':');
-                append(layout.space);
+                out.append(':');
+                out.append(layout.space);
             }
             write(child, depth);
         }
         if (!isEmpty) {
             newLine(depth - 1);
         }
-        append(names == null ? ']' : '}');
+        out.append(names == null ? ']' : '}');
     }
 
     private void newLine(int depth) {
-        append(layout.newline);
+        out.append(layout.newline);
         for (int i = 0; i < depth && !layout.indent.isEmpty(); i++) {
-            append(layout.indent);
+            out.append(layout.indent);
         }
     }
 
     private void quote(String string) {
-        append('"');
-        append(JsonStrings.escape(string));
-        append('"');
-    }
-
-    private void append(char ascii) {
-        grow(1);
-        text[length++] = (byte) ascii;
-    }
-
-    private void append(String string) {
-        if (!string.isEmpty()) {
-            append(new JsonText(string.getBytes(StandardCharsets.UTF_8)));
-        }
-    }
-
-    private void append(JsonText piece) {
-        grow(piece.length());
-        System.arraycopy(piece.bytes(), piece.from(), text, length, piece.length());
-        length += piece.length();
-    }
-
-    private void grow(int bytes) {
-        if (bytes > text.length - length) {
-            // A long piece is often all of the text, or all but a closing bracket.
-            long capacity =
-                    Math.max(text.length * 3L / 2, (long) length + bytes + Math.min(length, 1));
-            if (capacity > Limits.STRING_BYTES_CEILING) {
-                throw new RespWriter.ReplyTooLargeException();
-            }
-            cost.addCopied(2 * (capacity - text.length));
-            text = Arrays.copyOf(text, (int) capacity);
-        }
+        out.append('"');
+        out.append(JsonStrings.escape(string));
+        out.append('"');
     }
 
     /** Returns the shortest digits that identify the number, always with a point or an exponent. */

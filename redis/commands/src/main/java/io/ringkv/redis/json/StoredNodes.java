@@ -5,6 +5,8 @@ import com.fasterxml.jackson.core.io.NumberInput;
 import io.ringkv.redis.collection.JsonText;
 import io.ringkv.redis.collection.JsonValue;
 
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -12,27 +14,60 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
-/** Makes the nodes of a stored document. Each is decoded when a command first looks into it, and only one level deep. */
+/** Makes the nodes of text in the stored form. Each is decoded when a command first looks into it, and only one level deep. */
 final class StoredNodes {
     /** Every integer with fewer characters fits into a long. */
-    private static final int LONG_DIGITS = 19;
+    static final int LONG_DIGITS = 19;
 
     private static final int SHARED_BYTES_MAX = 4 << 10;
 
-    private final JsonValue document;
+    /** Null for the argument of a command, which has no pages. */
+    private final @Nullable JsonValue document;
+
+    /** How deeply an argument nests. The values of a document stay where they are, so there it is 0. */
+    private final int levels;
+
     private final Cost cost;
 
     /** Short copies share an array. */
     private ByteBuffer copies = ByteBuffer.allocate(0);
 
     StoredNodes(JsonValue document, Cost cost) {
+        this(document, 0, cost);
+    }
+
+    private StoredNodes(@Nullable JsonValue document, int levels, Cost cost) {
         this.document = document;
+        this.levels = levels;
         this.cost = cost;
     }
 
-    JsonValue document() {
-        return document;
+    static StoredNodes ofArgument(int levels, Cost cost) {
+        return new StoredNodes(null, levels, cost);
+    }
+
+    boolean isOfDocument() {
+        return document != null;
+    }
+
+    /** Appends the whole text of a value. Returns false if that might nest deeper than this. */
+    boolean tryAppend(JsonText value, int levelsMax, JsonBuffer out) {
+        if (levels > levelsMax) {
+            return false;
+        }
+        if (document == null) {
+            out.append(value);
+        } else {
+            out.reserve(value.equals(document.root()) ? document.length() : 0);
+            document.read(value, out::append);
+        }
+        return true;
+    }
+
+    private JsonValue.Container open(JsonText reference) {
+        return Objects.requireNonNull(document).open(reference);
     }
 
     Cost cost() {
@@ -85,15 +120,9 @@ final class StoredNodes {
             case NUMBER -> JsonNode.of(NumberInput.parseDouble(characters(text, 0), true));
             case STRING -> JsonNode.of(string(text));
             case ARRAY ->
-                JsonNode.of(
-                        text.isReference()
-                                ? new PagedArray(document.open(text), this)
-                                : elements(text));
+                JsonNode.of(text.isReference() ? new PagedArray(open(text), this) : elements(text));
             case OBJECT ->
-                JsonNode.of(
-                        text.isReference()
-                                ? new PagedObject(document.open(text), this)
-                                : members(text));
+                JsonNode.of(text.isReference() ? new PagedObject(open(text), this) : members(text));
         };
     }
 
