@@ -1,5 +1,6 @@
 package io.ringkv.node.core.storage.rows;
 
+import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.memory.Purpose;
@@ -12,14 +13,15 @@ import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 
 /**
- * A cache of the rows that were written or read last, as bytes in a ring of blocks. New rows go into the newest block,
- * and reusing the oldest block forgets its rows. The garbage collector sees only a few long-lived arrays. With one
+ * A cache of the rows that were written or read last, as bytes in large blocks. New rows go into the newest block,
+ * and reusing the oldest block evicts its rows. The garbage collector sees only a few long-lived arrays. With one
  * object for each row, the collector copied rows repeatedly, and old rows filled the heap. Under full load the node
  * then paused for 20 ms every two seconds, and sometimes for a quarter of a second.
  *
- * <p>The ring grows while the memory budget has space for caches, and drops its oldest blocks when others need that.
+ * <p>The cache grows while the memory budget has space for caches, and drops its oldest blocks when others need that. It
+ * first compacts a block that is half dead, so that deletes and overwrites do not make it grow.
  *
- * <p>Format of a row: {@code hash of the key 8 | spare bytes 2 | length of the key 2 | length of the row 4 | key | row |
+ * <p>Format of a row: {@code hash of the key 8 | dead flag and spare bytes 2 | length of the key 2 | length of the row 4 | key | row |
  * spare}.
  */
 final class RowCache {
@@ -32,6 +34,7 @@ final class RowCache {
     private static final int BLOCK_BYTES_MAX = 3 << 20;
 
     private static final int HEADER_BYTES = 16;
+    private static final int DEAD = Integer.MIN_VALUE;
     private static final int CACHE_LINE_BYTES = 64;
 
     /** Most changes of a collection change the lengths of its rows a little. With spare bytes they stay in place. */
@@ -56,16 +59,20 @@ final class RowCache {
 
     private static final int DROPS_PER_TURN = 16;
     private static final byte[] NO_BLOCK = {};
+    private static final int UNUSED = -1;
 
     private final MemoryAccount account;
     private final Reservation memory;
     private final int blockBytes;
 
-    /** The ring has a place for each block of the largest cache. The blocks in use end at {@link #newest}. */
+    /** Has a place for each block of the largest cache. */
     private final byte[][] blocks;
 
-    /** The bytes used of each block of the ring. */
+    // For each block: the bytes used, those of the rows that the index has, and the number of newer
+    // blocks
     private final int[] filled;
+    private final int[] live;
+    private final int[] ages;
 
     private int newest = -1;
     private int blockCount;
@@ -94,7 +101,10 @@ final class RowCache {
         this.memory = account.reservation(Purpose.ROW_CACHE);
         this.blockBytes = Math.min(bytes / BLOCKS_MIN, BLOCK_BYTES_MAX);
         this.filled = new int[Math.max(BLOCKS_MIN, bytes / BLOCK_BYTES_MAX)];
+        this.live = new int[filled.length];
+        this.ages = new int[filled.length];
         this.blocks = new byte[filled.length][];
+        Arrays.fill(ages, UNUSED);
         Arrays.fill(blocks, NO_BLOCK);
     }
 
@@ -180,9 +190,9 @@ final class RowCache {
             return;
         }
         if (existingBucket >= 0) {
-            index[existingBucket] = 0;
+            forget(existingBucket);
         }
-        if ((blockCount == 0 || filled[newest] + length > blockBytes) && !beginBlock()) {
+        if ((blockCount == 0 || filled[newest] + length > blockBytes) && !beginBlock(length)) {
             return;
         }
         byte[] block = blocks[newest];
@@ -193,8 +203,9 @@ final class RowCache {
         System.arraycopy(keyBytes, 0, block, at + HEADER_BYTES, keyBytes.length);
         System.arraycopy(rowBytes, 0, block, at + HEADER_BYTES + keyBytes.length, rowBytes.length);
         filled[newest] += length;
+        live[newest] += length;
         rows++;
-        index[freeBucket(key.hash())] = entry(key.hash(), newest * blockBytes + at);
+        addToIndex(entry(key.hash(), newest * blockBytes + at));
     }
 
     /** Overwrites a recent row of about the same length in place, so that frequently written keys do not evict others. */
@@ -216,21 +227,37 @@ final class RowCache {
     }
 
     private static int spareBytes(byte[] block, int at) {
-        return Bytes.getInt(block, at + 8) >>> Short.SIZE;
+        return (Bytes.getInt(block, at + 8) & ~DEAD) >>> Short.SIZE;
+    }
+
+    private static int sizeOf(byte[] block, int at) {
+        return HEADER_BYTES
+                + keyLength(block, at)
+                + Bytes.getInt(block, at + 12)
+                + spareBytes(block, at);
     }
 
     void remove(Key key) {
         int bucket = bucketOf(key);
         if (bucket >= 0) {
-            index[bucket] = 0;
+            forget(bucket);
         }
+    }
+
+    private void forget(int bucket) {
+        int position = position(index[bucket]);
+        byte[] block = blocks[position / blockBytes];
+        int at = position % blockBytes;
+        Bytes.putInt(block, at + 8, Bytes.getInt(block, at + 8) | DEAD);
+        live[position / blockBytes] -= sizeOf(block, at);
+        index[bucket] = 0;
     }
 
     /** Drops the oldest blocks while the memory budget needs their memory. */
     void shrink(long now) {
         int buckets = index.length;
         for (int i = 0; i < DROPS_PER_TURN && memory.mustShrink(); i++) {
-            byte[] unused = removeOldest();
+            dropOldest();
             buckets = Math.min(buckets, bucketsFor(blockCount));
             memory.resize(bytesFor(blockCount, buckets));
             regrowAt = now + REGROW_NANOS;
@@ -239,22 +266,70 @@ final class RowCache {
         mayGrow = now >= regrowAt;
     }
 
-    /** Adds a block, or else reuses the oldest. Returns false if the cache cannot have any. */
-    private boolean beginBlock() {
-        int buckets = Math.max(index.length, bucketsFor(blockCount + 1));
-        boolean grows = mayGrow
-                && blockCount < blocks.length
-                && tryReserve(bytesFor(blockCount + 1, buckets));
-        if (!grows && blockCount == 0) {
+    /** Makes a block with space for a row the newest. Returns false if the cache cannot have any. */
+    private boolean beginBlock(int rowBytes) {
+        int next = emptiest();
+        if (next != UNUSED && live[next] <= Math.min(blockBytes / 2, blockBytes - rowBytes)) {
+            // An index that is too small for the new rows would keep the blocks half dead.
+            if (bucketsFor(blockCount) > index.length) {
+                tryResize(blockCount);
+            }
+            compact(next, true);
+        } else if (tryGrow()) {
+            next = blockOfAge(blockCount - 1);
+        } else if (blockCount > 0) {
+            next = blockOfAge(blockCount - 1);
+            compact(next, false);
+            oldAge = Math.max(1, blockCount / 2);
+        } else {
             return false;
         }
-        byte[] block = grows ? new byte[blockBytes] : removeOldest();
-        newest = (newest + 1) % blocks.length;
-        blocks[newest] = block;
-        blockCount++;
-        oldAge = Math.max(1, (grows ? blocks.length : blockCount) / 2);
-        resizeIndex(grows ? buckets : index.length);
+        int age = ages[next];
+        for (int block = 0; block < ages.length; block++) {
+            ages[block] += ages[block] != UNUSED && ages[block] < age ? 1 : 0;
+        }
+        ages[next] = 0;
+        newest = next;
         return true;
+    }
+
+    /** Returns the block with the fewest live bytes; {@link #UNUSED} if there is none. */
+    private int emptiest() {
+        int found = UNUSED;
+        for (int block = 0; block < ages.length; block++) {
+            if (ages[block] != UNUSED && (found == UNUSED || live[block] < live[found])) {
+                found = block;
+            }
+        }
+        return found;
+    }
+
+    private int blockOfAge(int age) {
+        int block = 0;
+        while (ages[block] != age) {
+            block++;
+        }
+        return block;
+    }
+
+    /** Adds an empty block as the oldest. */
+    private boolean tryGrow() {
+        boolean grows = blockCount < blocks.length && tryResize(blockCount + 1);
+        if (grows) {
+            int added = blockOfAge(UNUSED);
+            blocks[added] = new byte[blockBytes];
+            ages[added] = blockCount++;
+            oldAge = blocks.length / 2;
+        }
+        return grows;
+    }
+
+    /** Reserves the memory for this many blocks, and enlarges the index for them. */
+    private boolean tryResize(int count) {
+        int buckets = Math.max(index.length, bucketsFor(count));
+        boolean fits = mayGrow && tryReserve(bytesFor(count, buckets));
+        resizeIndex(fits ? buckets : index.length);
+        return fits;
     }
 
     /** A shard may use what the others do not. If it has less than its fair share, they give memory back. */
@@ -286,39 +361,54 @@ final class RowCache {
             index = new long[buckets];
             for (long entry : old) {
                 if (entry != 0) {
-                    index[freeBucket(entry)] = entry;
+                    addToIndex(entry);
                 }
             }
         }
     }
 
-    /** Forgets the rows of the oldest block, and returns its array. */
-    private byte[] removeOldest() {
-        blockCount--;
-        int oldest = Math.floorMod(newest - blockCount, blocks.length);
-        byte[] block = blocks[oldest];
-        int at = 0;
-        while (at < filled[oldest]) {
-            rows--;
-            long hash = Bytes.getLong(block, at);
-            long entry = entry(hash, oldest * blockBytes + at);
-            for (int i = 0; i < PROBES; i++) {
-                if (index[bucket(hash, i)] == entry) {
-                    index[bucket(hash, i)] = 0;
-                }
-            }
-            at += HEADER_BYTES
-                    + keyLength(block, at)
-                    + Bytes.getInt(block, at + 12)
-                    + spareBytes(block, at);
-        }
-        filled[oldest] = 0;
+    private void dropOldest() {
+        int oldest = blockOfAge(--blockCount);
+        compact(oldest, false);
         blocks[oldest] = NO_BLOCK;
-        return block;
+        ages[oldest] = UNUSED;
+    }
+
+    /** Moves the live rows of a block to its start, or evicts them. */
+    private void compact(int number, boolean keepsRows) {
+        byte[] block = blocks[number];
+        int start = number * blockBytes;
+        int kept = 0;
+        for (int at = 0, size; at < filled[number]; at += size) {
+            size = sizeOf(block, at);
+            long hash = Bytes.getLong(block, at);
+            boolean isLive = (Bytes.getInt(block, at + 8) & DEAD) == 0;
+            if (isLive) {
+                index[bucketWith(entry(hash, start + at))] =
+                        keepsRows ? entry(hash, start + kept) : 0;
+            }
+            if (isLive && keepsRows) {
+                System.arraycopy(block, at, block, kept, size);
+                kept += size;
+            } else {
+                rows--;
+            }
+        }
+        filled[number] = kept;
+        live[number] = kept;
+    }
+
+    private int bucketWith(long entry) {
+        for (int i = 0; i < PROBES; i++) {
+            if (index[bucket(entry, i)] == entry) {
+                return bucket(entry, i);
+            }
+        }
+        throw new InvariantViolation("the index of the row cache lacks a live row");
     }
 
     private boolean isOld(int block) {
-        return Math.floorMod(newest - block, blocks.length) >= oldAge;
+        return ages[block] >= oldAge;
     }
 
     private int bucketOf(Key key) {
@@ -341,12 +431,15 @@ final class RowCache {
                 && Arrays.equals(block, from, from + length, key.bytes(), 0, length);
     }
 
-    private int freeBucket(long hash) {
+    private void addToIndex(long entry) {
         int i = 0;
-        while (i < PROBES - 1 && index[bucket(hash, i)] != 0) {
+        while (i < PROBES - 1 && index[bucket(entry, i)] != 0) {
             i++;
         }
-        return bucket(hash, i);
+        if (index[bucket(entry, i)] != 0) {
+            forget(bucket(entry, i));
+        }
+        index[bucket(entry, i)] = entry;
     }
 
     /** Uses the half of the hash that an entry has too, so that the index can be resized without reading rows. */

@@ -152,6 +152,35 @@ class RowCacheTest {
         assertThat(sequenceOf(0)).isEqualTo(7);
     }
 
+    @Test
+    void replaced_and_removed_rows_do_not_make_it_grow_or_evict_others() {
+        MemoryAccount ample = new MemoryBudget(64 * BYTES).openAccount();
+        RowCache large = new RowCache(16 * BYTES, ample);
+        for (int i = 0; i < 20_000; i++) {
+            large.put(key(i), row(key(i), i, 100));
+            large.put(key(i), row(key(i), i, 1_000));
+            if (i >= 110) {
+                large.remove(key(i - 10));
+            }
+        }
+
+        assertThat(IntStream.range(0, 100)).allMatch(i -> large.find(key(i)) != null);
+        assertThat(ample.used(Purpose.ROW_CACHE)).isLessThan(6L * BYTES);
+    }
+
+    @Test
+    void small_rows_can_use_the_space_that_large_ones_have_left() {
+        RowCache large = new RowCache(8 << 20, new MemoryBudget(64 << 20).openAccount());
+        IntStream.range(0, 7_000).forEach(i -> large.put(key(i), row(key(i), i, 1_000)));
+        IntStream.range(0, 7_000).forEach(i -> large.remove(key(i)));
+        int rows = 100_000;
+
+        IntStream.range(0, rows).forEach(i -> large.put(key(i), row(key(i), i, 3)));
+
+        assertThat(IntStream.range(0, rows).filter(i -> large.find(key(i)) == null))
+                .hasSizeLessThan(rows / 20);
+    }
+
     /** Evicting a block happens within one event loop turn, whose length must not grow with the cache. */
     @Test
     void a_large_cache_evicts_only_a_few_megabytes_at_once() {
