@@ -8,6 +8,8 @@ const [SMALL, LARGE] = [10, 20_000];
 const EVERYDAY = "everyday";
 const DEPTH = 8;
 const SLOWEST_ROWS = 20;
+const COMPILER_SHARE_MAX = 0.05;
+const COMPILING_RUNS_MAX = 15;
 const { values: options } = parseArgs({
   options: {
     nodes: { type: "boolean", default: false },
@@ -94,6 +96,16 @@ class Target {
     }
     return wanted;
   }
+
+  /** Continues the warm-up while the JIT compilers are busy, since they take cores from the requests. */
+  awaitCompilers(line, size, wanted) {
+    const compilerCpu = () => this.servers.reduce((sum, server) => sum + server.compilerCpu(), 0);
+    for (let runs = 0; runs < COMPILING_RUNS_MAX; runs++) {
+      const before = compilerCpu();
+      const { count, cpu } = this.run(line, size, wanted);
+      if (compilerCpu() - before <= COMPILER_SHARE_MAX * count * cpu) return;
+    }
+  }
 }
 
 /** Valkey has no JSON, no Bloom filters, and not all commands of Redis 8. */
@@ -109,6 +121,7 @@ const median = (numbers) => numbers.toSorted((a, b) => a - b)[numbers.length >> 
 
 function measure(ringkv, valkey, line, size) {
   const counts = [ringkv.warmUp(line, size, 4), unlessUnsupported(() => valkey.warmUp(line, size, 0.25))];
+  ringkv.awaitCompilers(line, size, counts[0]);
   const targets = counts[1] ? [ringkv, valkey] : [ringkv];
   const pairs = Array.from({ length: options.pairs }, () => targets.map((target, i) => target.run(line, size, counts[i])));
   const medians = (field) => targets.map((_, i) => median(pairs.map((pair) => pair[i][field])));

@@ -58,12 +58,29 @@ export class Server {
   cpu() {
     return cpuOf(this.child.pid);
   }
+
+  compilerCpu() {
+    return compilerCpuOf(this.child.pid);
+  }
 }
 
 /** The time that the threads of a process have run, in microseconds, with a resolution of 10 ms. */
 function cpuOf(pid) {
   const fields = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ").pop().split(" ");
   return (Number(fields[11]) + Number(fields[12])) * 10_000;
+}
+
+/** The part of that which a JVM's compiler threads have taken. */
+function compilerCpuOf(pid) {
+  const ofThread = (thread) => {
+    try {
+      return readFileSync(`/proc/${thread}/comm`, "utf8").includes("Compiler") ? cpuOf(thread) : 0;
+    } catch (error) {
+      if (error.code !== "ENOENT" && error.code !== "ESRCH") throw error;
+      return 0; // The thread has ended.
+    }
+  };
+  return readdirSync(`/proc/${pid}/task`).reduce((sum, id) => sum + ofThread(`${pid}/task/${id}`), 0);
 }
 
 function kv(role, name, port, ...more) {
@@ -82,7 +99,7 @@ export async function ringkvQuickstart() {
   await run(KV, "quickstart", "start", "--dir", dir, "--base-port", RINGKV_PORT);
   const files = readdirSync(dir).sort().map((name) => `${dir}/${name}/process`).filter(existsSync);
   const pids = files.map((file) => readFileSync(file, "utf8").match(/^pid=(\d+)/m)[1]);
-  return pids.map((pid, i) => ({ port: RINGKV_PORT + i, cpu: () => cpuOf(pid) }));
+  return pids.map((pid, i) => ({ port: RINGKV_PORT + i, cpu: () => cpuOf(pid), compilerCpu: () => compilerCpuOf(pid) }));
 }
 
 export async function ringkvStandalone(...options) {
