@@ -320,7 +320,7 @@ class LargeSlotTest {
     @Test
     void a_digest_that_a_lost_row_has_made_wrong_is_recomputed_in_steps() {
         fillBoth();
-        target.rows.batch().delete(RowSpace.DATA, SLOT, key(7).bytes());
+        target.rows.batch(SLOT).delete(RowSpace.DATA, SLOT, key(7).bytes());
 
         stage(null);
         target.finishWork();

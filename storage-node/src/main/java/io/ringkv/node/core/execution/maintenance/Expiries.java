@@ -299,9 +299,12 @@ public final class Expiries extends SlotJob<Expiries.Task> {
                     scan.lastKey = PageKeys.skipFrom(cursor.key());
                     return count;
                 }
-                Row scanned = Row.of(cursor.row());
+                // Each row of a cursor costs a system call.
+                Key key = new Key(slot, cursor.key());
+                Row cached = rows.inMemory(slot, key);
+                Row scanned = cached == null ? Row.of(cursor.row()) : cached;
                 if (scanned.nextExpiryMs() != Row.NEVER) {
-                    examine(role, scan, cursor.key(), scanned, nowMs);
+                    examine(role, scan, key, scanned, nowMs);
                 }
             }
         }
@@ -313,13 +316,12 @@ public final class Expiries extends SlotJob<Expiries.Task> {
         return Math.max(1, count);
     }
 
-    private void examine(PrimaryRole role, Task scan, byte[] name, Row scanned, long nowMs) {
+    private void examine(PrimaryRole role, Task scan, Key key, Row scanned, long nowMs) {
         boolean hasExpired = scanned.hasExpiredAt(nowMs);
         if (!hasExpired) {
             scan.earliestRemainingMs = Math.min(scan.earliestRemainingMs, scanned.nextExpiryMs());
         }
         if (hasExpired || belongsInQueue(scanned, nowMs)) {
-            Key key = new Key(role.slotNumber(), name);
             // A write in this turn may have replaced the row that was scanned.
             Row newest = rows.find(role.slotNumber(), key);
             if (newest != null && newest.hasExpiredAt(nowMs)) {

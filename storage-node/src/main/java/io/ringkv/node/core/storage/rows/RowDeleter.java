@@ -54,9 +54,9 @@ public final class RowDeleter {
     }
 
     private void delete(RowSpace space, byte[] key) {
-        rows.batch().delete(space, slot, key);
+        rows.batch(slot).delete(space, slot, key);
         if (space == RowSpace.DATA) {
-            rows.batch().removeFromKeyList(slot, key);
+            rows.batch(slot).removeFromKeyList(slot, key);
             rows.invalidate(slot, new Key(slot, key));
         }
         after = key;

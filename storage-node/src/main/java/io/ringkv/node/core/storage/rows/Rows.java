@@ -60,6 +60,7 @@ public final class Rows {
      */
     private final BitSet cachedSlots = new BitSet(SlotSet.SLOTS);
 
+    private final BitSet slotsInBatch = new BitSet(SlotSet.SLOTS);
     private final UnwrittenRows writtenThisTurn = new UnwrittenRows();
     private final Map<Key, StoredRequestId> requestIdsThisTurn = new LinkedHashMap<>();
     /** Keys whose newest row is only in the batch. */
@@ -205,7 +206,8 @@ public final class Rows {
         return storeReads;
     }
 
-    private @Nullable Row inMemory(int slot, Key key) {
+    /** Returns the newest row if that needs no read of the store. As with a cursor, the flush mark is not applied. */
+    public @Nullable Row inMemory(int slot, Key key) {
         Row row = hot.find(slot, key);
         return row != null ? row : cached(key);
     }
@@ -289,7 +291,7 @@ public final class Rows {
 
     /** Writes a row that has a delta. Replicas cache it too, as the base of the next one. */
     public void change(int slot, Key key, Row row, byte[] delta) {
-        if (deltas.tryAppend(batch, slot, key, row, delta)) {
+        if (deltas.tryAppend(batch(slot), slot, key, row, delta)) {
             writtenThisTurn.add(key, row);
             bytesOfChangedRows += row.length();
             ticksSinceDelta = 0;
@@ -314,40 +316,41 @@ public final class Rows {
     }
 
     private void write(int slot, Key key, Row row) {
-        deltas.endChain(batch, slot, key);
-        batch.put(RowSpace.DATA, slot, key.bytes(), row.bytes());
+        deltas.endChain(batch(slot), slot, key);
+        batch(slot).put(RowSpace.DATA, slot, key.bytes(), row.bytes());
         writtenThisTurn.add(key, row);
     }
 
     /** Adds the key to the store's ordered key list, or removes it. */
     public void setListed(int slot, Key key, boolean hasValue) {
         if (hasValue) {
-            batch.addToKeyList(slot, key.bytes());
+            batch(slot).addToKeyList(slot, key.bytes());
         } else {
-            batch.removeFromKeyList(slot, key.bytes());
+            batch(slot).removeFromKeyList(slot, key.bytes());
         }
     }
 
     /** Adds a tombstone to the index of tombstones by version, or removes it. */
     public void indexTombstone(int slot, Key key, Version tombstone, boolean exists) {
         if (exists) {
-            batch.put(RowSpace.TOMBSTONE, slot, TombstoneIndex.indexKey(tombstone), key.bytes());
+            batch(slot)
+                    .put(RowSpace.TOMBSTONE, slot, TombstoneIndex.indexKey(tombstone), key.bytes());
         } else {
-            batch.delete(RowSpace.TOMBSTONE, slot, TombstoneIndex.indexKey(tombstone));
+            batch(slot).delete(RowSpace.TOMBSTONE, slot, TombstoneIndex.indexKey(tombstone));
         }
     }
 
     /** Keeps the request id of an overwritten record (rule I1). */
     public void putRequestId(int slot, Key key, StoredRequestId storedId) {
         byte[] rowKey = StoredRequestId.rowKey(key.bytes(), storedId.id());
-        batch.put(RowSpace.REQUEST, slot, rowKey, storedId.encode());
+        batch(slot).put(RowSpace.REQUEST, slot, rowKey, storedId.encode());
         requestIdsThisTurn.put(new Key(slot, rowKey), storedId);
     }
 
     /** Drops the row of a request id. */
     public void dropRequestId(int slot, Key key, RequestId id) {
         byte[] rowKey = StoredRequestId.rowKey(key.bytes(), id);
-        batch.delete(RowSpace.REQUEST, slot, rowKey);
+        batch(slot).delete(RowSpace.REQUEST, slot, rowKey);
         requestIdsThisTurn.remove(new Key(slot, rowKey));
     }
 
@@ -377,19 +380,21 @@ public final class Rows {
 
     /** Adds a slot's metadata to this turn's batch. */
     public void putSlotMetadata(int slot, byte[] metadata) {
-        batch.put(RowSpace.SLOT, slot, METADATA_KEY, metadata);
+        batch(slot).put(RowSpace.SLOT, slot, METADATA_KEY, metadata);
     }
 
     /**
-     * Returns the batch for direct changes, as in slot transfers. After a change, the caller must call {@link #invalidate}.
+     * Returns the batch for changes of this slot. After a direct change of a key's row, as in slot transfers, the caller must call
+     * {@link #invalidate}.
      */
-    public StoreBatch batch() {
+    public StoreBatch batch(int slot) {
+        slotsInBatch.set(slot);
         return batch;
     }
 
     /** Drops the cached row and the deltas of a key whose new state is only in the batch. */
     public void invalidate(int slot, Key key) {
-        deltas.endChain(batch, slot, key);
+        deltas.endChain(batch(slot), slot, key);
         writtenThisTurn.remove(key);
         cache.remove(key);
         hot.remove(slot, key);
@@ -397,12 +402,12 @@ public final class Rows {
     }
 
     public void dropSlotMetadata(int slot) {
-        batch.delete(RowSpace.SLOT, slot, METADATA_KEY);
+        batch(slot).delete(RowSpace.SLOT, slot, METADATA_KEY);
     }
 
     /** Returns the stored rows, this turn's included. */
     public RowCursor scan(RowSpace space, int slot, byte @Nullable [] afterKey) {
-        flush();
+        flushSlot(slot);
         RowCursor stored = store.scan(space, slot, afterKey);
         return space == RowSpace.DATA && deltas.hasChains(slot)
                 ? new DeltaCursor(stored, deltas.view(each -> each == slot))
@@ -445,12 +450,20 @@ public final class Rows {
         return batches;
     }
 
+    /** Flushes only if this slot has changes. Maintenance reads hundreds of slots in a turn, and a batch for each would be slow. */
+    public void flushSlot(int slot) {
+        if (slotsInBatch.get(slot)) {
+            flush();
+        }
+    }
+
     private void writeBatch() {
         InvariantViolation.require(!isAtomic, "atomic writes are stored in one batch");
         deltas.save(batch);
         beforeWriting.accept(batch);
         store.write(batch);
         batch.clear();
+        slotsInBatch.clear();
         batches++;
         bytesOfChangedRows = 0;
         writtenThisTurn.clear();

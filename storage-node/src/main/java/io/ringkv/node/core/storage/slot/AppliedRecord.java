@@ -18,9 +18,10 @@ public final class AppliedRecord {
         boolean isWatermark = row.isWatermark();
         slot.addToTail(isWatermark ? null : key.bytes());
         if (isWatermark && !row.isFlushMark()) {
-            // The cleanup flushes the batch. Flush first, so that the slot state stored
+            // The cleanup flushes the slot. Flush first, so that the slot state stored
             // with the earlier changes does not include this record.
-            rows.flush();
+            rows.flushSlot(slot.number());
+            rows.flushIfLarge();
         }
         if (!slot.transferring()) {
             slot.applied(row.sequence());

@@ -128,7 +128,7 @@ public final class GroupState {
         Bytes.putLong(row, 0, term);
         Bytes.putLong(row, RECORDS_AT, records);
         row[PARTIAL_AT] = (byte) (isPartial ? 1 : 0);
-        rows.batch().put(RowSpace.SLOT, 0, KEY, row);
+        rows.batch(0).put(RowSpace.SLOT, 0, KEY, row);
         isUnsaved = false;
     }
 }

@@ -45,10 +45,9 @@ public final class WatermarkCleanup {
     public static void dropBelow(Rows rows, Slot slot, Version before) {
         boolean anyPurged = slot.counts().tombstones() > slot.counts().unpurged()
                 || !slot.watermarks().purged().equals(before);
-        // Opening the cursors flushes the earlier changes of this event loop turn. The metadata
-        // (which
-        // has the watermarks) and the deletes are then stored atomically. A crash between them
-        // would keep rows that no other replica has, or make an old request look new.
+        // Opening the cursors flushes the slot's earlier changes. The metadata, which has the
+        // watermarks, and the deletes are then stored atomically. A crash between them would
+        // keep rows that no other replica has, or make an old request look new.
         try (RowCursor ids = rows.scan(RowSpace.REQUEST, slot.number(), null);
                 RowCursor tombstones =
                         anyPurged ? rows.scan(RowSpace.TOMBSTONE, slot.number(), null) : null) {
@@ -69,7 +68,7 @@ public final class WatermarkCleanup {
                 Key key = new Key(slot.number(), StoredRequestId.userKey(ids.key()));
                 slot.changed(key);
                 slot.changeDigest(SlotDigest.of(key, storedId), 0);
-                rows.batch().delete(RowSpace.REQUEST, slot.number(), ids.key());
+                rows.batch(slot.number()).delete(RowSpace.REQUEST, slot.number(), ids.key());
             } else {
                 slot.sessions().add(storedId.id());
             }
@@ -103,7 +102,7 @@ public final class WatermarkCleanup {
         slot.changed(key);
         slot.changeDigest(SlotDigest.of(key, tombstone.version()), 0);
         slot.changeBytes(-(key.bytes().length + tombstone.bytes().length));
-        rows.batch().delete(RowSpace.DATA, slot.number(), key.bytes());
+        rows.batch(slot.number()).delete(RowSpace.DATA, slot.number(), key.bytes());
         rows.invalidate(slot.number(), key);
         rows.indexTombstone(slot.number(), key, tombstone.version(), false);
     }

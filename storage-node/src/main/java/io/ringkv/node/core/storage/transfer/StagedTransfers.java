@@ -156,7 +156,8 @@ public final class StagedTransfers {
     }
 
     private void put(Slot slot, StagedTransfer transfer, byte[] row) {
-        rows.batch().put(RowSpace.COPY, slot.number(), StagedEntry.key(transfer.entries++), row);
+        rows.batch(slot.number())
+                .put(RowSpace.COPY, slot.number(), StagedEntry.key(transfer.entries++), row);
     }
 
     /** Abandons the slot's staged transfer, if it has one. */

@@ -132,7 +132,7 @@ public final class TransferInstaller {
             if (progress != Progress.APPLIED) {
                 break;
             }
-            rows.batch().delete(RowSpace.COPY, slot.number(), entry.key);
+            rows.batch(slot.number()).delete(RowSpace.COPY, slot.number(), entry.key);
             installation.applied = entry.key;
             if (entry.isLast && entry.content.isComplete()) {
                 slot.markSynced(entry.content.term(), entry.content.position());
@@ -196,7 +196,7 @@ public final class TransferInstaller {
                 return Progress.FAILED;
             }
             byte[] rest = StagedEntry.encode(term, chunk.part(split, chunk.through()));
-            rows.batch().put(RowSpace.COPY, slot.number(), entry.key, rest);
+            rows.batch(slot.number()).put(RowSpace.COPY, slot.number(), entry.key, rest);
             return Progress.UNFINISHED;
         }
         Version purgeStep = writer.purgeStep(slot, chunk);

@@ -238,7 +238,7 @@ public final class TransferWriter {
         if (local.row() != null && incomingRow != null) {
             requireSameContent(slot, local.key(), local.row(), incomingRow);
         } else if (local.row() != null) {
-            rows.batch().delete(RowSpace.DATA, slot.number(), local.key());
+            rows.batch(slot.number()).delete(RowSpace.DATA, slot.number(), local.key());
             rows.setListed(slot.number(), key, false);
             rows.invalidate(slot.number(), key);
             orphanRowsDropped++;
@@ -246,7 +246,7 @@ public final class TransferWriter {
         for (byte[] id : local.ids()) {
             byte[] rowKey = StoredRequestId.rowKey(
                     local.key(), StoredRequestId.decode(id).id());
-            rows.batch().delete(RowSpace.REQUEST, slot.number(), rowKey);
+            rows.batch(slot.number()).delete(RowSpace.REQUEST, slot.number(), rowKey);
         }
     }
 
@@ -265,7 +265,8 @@ public final class TransferWriter {
         Key key = new Key(slot.number(), incomingKey.key());
         if (incomingKey.row() != null) {
             rows.invalidate(slot.number(), key);
-            rows.batch().put(RowSpace.DATA, slot.number(), incomingKey.key(), incomingKey.row());
+            rows.batch(slot.number())
+                    .put(RowSpace.DATA, slot.number(), incomingKey.key(), incomingKey.row());
             Row row = Row.of(incomingKey.row());
             rows.setListed(slot.number(), key, row.holdsKey());
             if (row.isTombstone()) {

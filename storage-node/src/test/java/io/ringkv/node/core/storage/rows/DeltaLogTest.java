@@ -97,7 +97,7 @@ class DeltaLogTest {
     /** Writes a row directly, as a transfer does. */
     private void transfer(int number, Row row) {
         rows.invalidate(SLOT, key(number));
-        rows.batch().put(RowSpace.DATA, SLOT, key(number).bytes(), row.bytes());
+        rows.batch(SLOT).put(RowSpace.DATA, SLOT, key(number).bytes(), row.bytes());
         expected.put(number, row);
     }
 
@@ -113,7 +113,7 @@ class DeltaLogTest {
             if (action < 160) {
                 change(number);
             } else if (action < 164) {
-                rows.batch().delete(RowSpace.DATA, SLOT, key(number).bytes());
+                rows.batch(SLOT).delete(RowSpace.DATA, SLOT, key(number).bytes());
                 rows.invalidate(SLOT, key(number));
                 expected.remove(number);
             } else if (action < 168 && !cursors.isEmpty()) {

@@ -89,7 +89,7 @@ class HotRowsTest {
                 row -> rows.apply(SLOT, key, row),
                 row -> rows.change(SLOT, key, row, deltaTo(key, row)),
                 row -> {
-                    rows.batch().put(RowSpace.DATA, SLOT, key.bytes(), row.bytes());
+                    rows.batch(SLOT).put(RowSpace.DATA, SLOT, key.bytes(), row.bytes());
                     rows.invalidate(SLOT, key);
                 });
         for (Consumer<Row> write : writes) {

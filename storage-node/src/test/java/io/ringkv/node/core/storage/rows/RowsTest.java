@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.ScriptedNode;
+import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.store.MemoryStore;
 import io.ringkv.protocol.record.Row;
@@ -48,11 +49,26 @@ class RowsTest {
     void a_deleted_row_is_gone_in_the_same_turn_and_afterwards() {
         rows.put(SLOT, KEY, Row.tombstone(SLOT, KEY.bytes(), new Version(5, 1), null));
         endTurn();
-        rows.batch().delete(RowSpace.DATA, SLOT, KEY.bytes());
+        rows.batch(SLOT).delete(RowSpace.DATA, SLOT, KEY.bytes());
         rows.invalidate(SLOT, KEY);
         assertThat(rows.find(SLOT, KEY)).isNull();
         endTurn();
         assertThat(rows.find(SLOT, KEY)).isNull();
+    }
+
+    @Test
+    void a_scan_flushes_the_batch_only_if_its_own_slot_has_changes() {
+        rows.put(SLOT, KEY, row(1));
+        rows.scan(RowSpace.DATA, SLOT + 1, null).close();
+        assertThat(rows.hasUnwritten()).isTrue();
+
+        try (RowCursor cursor = rows.scan(RowSpace.DATA, SLOT, null)) {
+            assertThat(cursor.next()).isTrue();
+        }
+
+        rows.apply(SLOT + 1, KEY, row(1));
+        rows.scan(RowSpace.DATA, SLOT, null).close();
+        assertThat(rows.hasUnwritten()).isTrue();
     }
 
     @Test
