@@ -301,7 +301,7 @@ public final class Expiries extends SlotJob<Expiries.Task> {
                 }
                 // Each row of a cursor costs a system call.
                 Key key = new Key(slot, cursor.key());
-                Row cached = rows.inMemory(slot, key);
+                Row cached = rows.peekCached(key);
                 Row scanned = cached == null ? Row.of(cursor.row()) : cached;
                 if (scanned.nextExpiryMs() != Row.NEVER) {
                     examine(role, scan, key, scanned, nowMs);

@@ -206,8 +206,12 @@ public final class Rows {
         return storeReads;
     }
 
-    /** Returns the newest row if that needs no read of the store. As with a cursor, the flush mark is not applied. */
-    public @Nullable Row inMemory(int slot, Key key) {
+    /** For scans: returns a cached row as it is stored, possibly without its value, and does not count that as a use. */
+    public @Nullable Row peekCached(Key key) {
+        return cache.findWithoutValue(key);
+    }
+
+    private @Nullable Row inMemory(int slot, Key key) {
         Row row = hot.find(slot, key);
         return row != null ? row : cached(key);
     }
