@@ -7,7 +7,9 @@ import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.value.HalfSurrogates;
+import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.wire.RespValue;
 
 import org.junit.jupiter.api.Test;
@@ -23,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Which texts are JSON values, and the form in which they are stored. */
 class JsonTextTest {
@@ -50,6 +54,25 @@ class JsonTextTest {
     void a_value_has_one_stored_form(String given, String stored) {
         assertThat(server.run("JSON.SET k $", given)).isEqualTo("OK");
         assertThat(server.run("JSON.GET k")).isEqualTo(stored);
+    }
+
+    /** A map that searched them one by one would take minutes. */
+    @Test
+    void names_with_equal_hashes_are_told_apart() {
+        server.keys.setLimits(
+                new StringLimits(Limits.DEFAULT.withValueBytesMax(4 << 20), 1_024, true));
+        List<String> names = List.of("");
+        for (int i = 0; i < 16; i++) {
+            names = names.stream()
+                    .flatMap(name -> Stream.of(name + "Aa", name + "BB"))
+                    .toList();
+        }
+        String members =
+                names.stream().map(name -> '"' + name + "\":1").collect(Collectors.joining(","));
+
+        assertThat(server.run("JSON.SET k $", "{" + members + "," + members + "}"))
+                .isEqualTo("OK");
+        assertThat(server.run("JSON.OBJLEN k")).isEqualTo(Integer.toString(names.size()));
     }
 
     @Test

@@ -46,7 +46,7 @@ public record JsonText(byte[] bytes, int from, int to) {
         return character == '[' || character == '{';
     }
 
-    public ByteBuffer buffer() {
+    ByteBuffer buffer() {
         return ByteBuffer.wrap(bytes, from, length());
     }
 
@@ -118,6 +118,6 @@ public record JsonText(byte[] bytes, int from, int to) {
 
     /** Sets the top bit of the lowest byte that is below the limit. Those of higher bytes may be set too. */
     private static long bytesBelow(long word, int limit) {
-        return (word - limit * ONES) & ~word & 0x80 * ONES;
+        return (word - limit * ONES) & ~word & ONES << 7;
     }
 }

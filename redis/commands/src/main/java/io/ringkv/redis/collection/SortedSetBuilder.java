@@ -2,7 +2,6 @@ package io.ringkv.redis.collection;
 
 import io.ringkv.redis.tree.Head;
 
-import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.DoubleBinaryOperator;
@@ -14,7 +13,7 @@ public final class SortedSetBuilder {
 
     private final Head head;
     private final SortedSetValue set;
-    private final Map<ByteBuffer, ScoredMember> buffered = new LinkedHashMap<>();
+    private final Map<ByteString, ScoredMember> buffered = new LinkedHashMap<>();
     private long bufferedBytes;
 
     public SortedSetBuilder(Head empty) {
@@ -36,7 +35,7 @@ public final class SortedSetBuilder {
         long bytes = ELEMENT_BYTES + 2L * member.length;
         head.reserve(bytes);
         buffered.merge(
-                ByteBuffer.wrap(member),
+                new ByteString(member),
                 new ScoredMember(member, score),
                 (old, next) ->
                         new ScoredMember(member, aggregate.applyAsDouble(old.score(), score)));

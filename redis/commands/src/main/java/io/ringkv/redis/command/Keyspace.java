@@ -9,6 +9,7 @@ import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.BloomFilter;
+import io.ringkv.redis.collection.ByteString;
 import io.ringkv.redis.collection.HashValue;
 import io.ringkv.redis.collection.JsonValue;
 import io.ringkv.redis.collection.ListValue;
@@ -67,7 +68,7 @@ public final class Keyspace {
 
     private final KeyStore store;
     private final boolean isShared;
-    private final Map<ByteBuffer, Opened> opened = new LinkedHashMap<>(4);
+    private final Map<ByteString, Opened> opened = new LinkedHashMap<>(4);
     private @Nullable Opened replacement;
     private @Nullable PageBuffer pages;
 
@@ -492,7 +493,7 @@ public final class Keyspace {
 
     private Head open(byte[] key, ValueType type) throws RespException {
         Row row = find(key, type);
-        Opened known = opened.get(ByteBuffer.wrap(key));
+        Opened known = opened.get(new ByteString(key));
         if (known != null) {
             return known.head;
         }
@@ -501,7 +502,7 @@ public final class Keyspace {
         reserve(bytes);
         Head head = new Head(pages(key), row);
         opened.put(
-                ByteBuffer.wrap(key),
+                new ByteString(key),
                 new Opened(
                         key,
                         type,

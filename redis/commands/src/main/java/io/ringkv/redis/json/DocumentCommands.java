@@ -8,6 +8,7 @@ import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.collection.ByteString;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
@@ -16,7 +17,6 @@ import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -127,12 +127,12 @@ public final class DocumentCommands {
      */
     private static void mset(Args args, Keyspace keys, RespWriter out) throws RespException {
         Cost cost = new Cost(keys);
-        Map<ByteBuffer, Document> documents = new LinkedHashMap<>();
+        Map<ByteString, Document> documents = new LinkedHashMap<>();
         List<Document> changed = new ArrayList<>();
         for (int i = 1; i < args.count(); i += 3) {
             Document original = new Document(keys, args.bytes(i), cost);
             Document document =
-                    documents.computeIfAbsent(ByteBuffer.wrap(args.bytes(i)), any -> original);
+                    documents.computeIfAbsent(new ByteString(args.bytes(i)), any -> original);
             if (setIn(
                     document, original, original.path(args, i + 1), original.value(args, i + 2))) {
                 changed.add(document);

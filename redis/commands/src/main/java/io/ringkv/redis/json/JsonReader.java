@@ -3,6 +3,7 @@ package io.ringkv.redis.json;
 import com.fasterxml.jackson.core.io.NumberInput;
 
 import io.ringkv.protocol.value.HalfSurrogates;
+import io.ringkv.redis.collection.ByteString;
 import io.ringkv.redis.collection.JsonText;
 import io.ringkv.redis.wire.RespException;
 
@@ -178,11 +179,12 @@ final class JsonReader {
     }
 
     private void appendDistinctMembers(JsonText object) {
-        Map<ByteBuffer, JsonText> members = new LinkedHashMap<>();
+        Map<ByteString, JsonText> members = new LinkedHashMap<>();
         cost.addScanned(object.length());
         object.forEachChild(member -> {
-            cost.addDecoded(MEMBER_BYTES);
-            members.put(member.name().buffer(), member);
+            byte[] name = member.name().copy();
+            cost.addDecoded((long) MEMBER_BYTES + name.length);
+            members.put(new ByteString(name), member);
         });
         char separator = '{';
         for (JsonText member : members.values()) {

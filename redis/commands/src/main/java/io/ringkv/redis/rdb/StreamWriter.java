@@ -1,10 +1,10 @@
 package io.ringkv.redis.rdb;
 
+import io.ringkv.redis.collection.ByteString;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -25,7 +25,7 @@ final class StreamWriter {
             byte[] name,
             StreamId lastDelivered,
             long entriesRead,
-            Map<ByteBuffer, Consumer> consumers) {}
+            Map<ByteString, Consumer> consumers) {}
 
     private final RdbOutput body;
     private long nodes;
@@ -101,7 +101,7 @@ final class StreamWriter {
         return groups.get(groups.size() - 1)
                 .consumers
                 .computeIfAbsent(
-                        ByteBuffer.wrap(name),
+                        new ByteString(name),
                         absent -> new Consumer(name, seenMs, new ArrayList<>()));
     }
 

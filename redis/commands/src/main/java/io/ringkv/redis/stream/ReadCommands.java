@@ -7,6 +7,7 @@ import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.collection.ByteString;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;
@@ -21,7 +22,6 @@ import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -170,13 +170,13 @@ public final class ReadCommands {
                     args.keys().get(i), args.text(args.count() - args.keys().size() + i), keys));
         }
         List<Source> ready = new ArrayList<>();
-        Set<ByteBuffer> delivering = new LinkedHashSet<>();
+        Set<ByteString> delivering = new LinkedHashSet<>();
         for (Source source : sources) {
             if (source.group != null) {
                 Streams.touch(source.key, source.group, Streams.name(args, groupIndex + 1), keys);
             }
             boolean isRepeated =
-                    source.after == null && !delivering.add(ByteBuffer.wrap(source.key));
+                    source.after == null && !delivering.add(new ByteString(source.key));
             if (source.readsHistory()
                     || !isRepeated && source.claimed.size() + newEntries(source).size() > 0) {
                 ready.add(source);
