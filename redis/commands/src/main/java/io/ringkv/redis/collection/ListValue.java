@@ -21,7 +21,7 @@ public final class ListValue {
     }
 
     public byte[] get(long index) {
-        return tree.at(index).value();
+        return tree.at(index, EntryReader.VALUE);
     }
 
     public void set(long index, byte[] element) {
@@ -45,7 +45,7 @@ public final class ListValue {
 
     /** The end is exclusive. */
     public Iterable<byte[]> range(long from, long to, boolean backwards) {
-        return Iterables.map(tree.range(from, to, backwards), Entry::value);
+        return tree.range(from, to, backwards, EntryReader.VALUE);
     }
 
     /** Like {@link #range}, without copying the elements. They are valid until the list changes. */

@@ -288,6 +288,13 @@ public final class Page implements PageContent {
         return offsets[index + 1] - offsets[index];
     }
 
+    static int entryBytes(byte[] key, byte[] value) {
+        return Varints.length(key.length)
+                + key.length
+                + Varints.length(value.length)
+                + value.length;
+    }
+
     boolean hasKey(int index, byte[] key) {
         int at = offsets[index];
         return Arrays.equals(bytes, Varints.skip(bytes, at), skip(at), key, 0, key.length);
@@ -395,8 +402,11 @@ public final class Page implements PageContent {
 
     /** Returns the shortest key that separates this entry from the previous one. */
     byte[] separatorBefore(int index) {
-        byte[] key = key(index);
-        int common = isLeaf() ? Arrays.mismatch(key(index - 1), key) : -1;
+        return isLeaf() ? separator(key(index - 1), key(index)) : key(index);
+    }
+
+    static byte[] separator(byte[] previous, byte[] key) {
+        int common = Arrays.mismatch(previous, key);
         return common < 0 ? key : Arrays.copyOf(key, common + 1);
     }
 
@@ -438,11 +448,7 @@ public final class Page implements PageContent {
     }
 
     private void replace(int from, int to, byte[] key, byte[] value) {
-        int length = Varints.length(key.length)
-                + key.length
-                + Varints.length(value.length)
-                + value.length;
-        int at = resize(from, to, 1, length);
+        int at = resize(from, to, 1, entryBytes(key, value));
         put(put(at, key), value);
     }
 
@@ -480,7 +486,7 @@ public final class Page implements PageContent {
     private void moveEntries(int keptEnd, int firstMoved, int shift) {
         byte[] old = bytes;
         if (isShared || rowLength() + shift > bytes.length) {
-            bytes = new byte[rowLength() + shift + spareBytes()];
+            bytes = new byte[rowLength() + shift + spareBytes(shift)];
             System.arraycopy(old, start(), bytes, Row.PAGE_HEADER_BYTES, lengthBefore(keptEnd));
         }
         System.arraycopy(
@@ -493,8 +499,8 @@ public final class Page implements PageContent {
     }
 
     /** Most pages are changed once, and then become a row of exactly their length. */
-    private int spareBytes() {
-        return isShared && id != null
+    private int spareBytes(int growth) {
+        return isShared && id != null || growth > SPARE_BYTES_MAX
                 ? 0
                 : Math.max(SPARE_BYTES, isShared ? 0 : Math.min(length(), SPARE_BYTES_MAX));
     }

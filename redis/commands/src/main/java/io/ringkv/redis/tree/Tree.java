@@ -74,7 +74,7 @@ public final class Tree {
     }
 
     public byte @Nullable [] get(byte[] key) {
-        return get(key, (page, keyFrom, keyTo, from, to) -> Page.slice(page, from, to));
+        return get(key, EntryReader.VALUE);
     }
 
     public <T> @Nullable T get(byte[] key, EntryReader<T> reader) {
@@ -277,9 +277,37 @@ public final class Tree {
 
     private void insert(TreePath path, byte[] key, byte[] value) {
         pages.reserve((long) ENTRY_BYTES + key.length + value.length);
-        path.writable(pages).leaf().insert(path.index(), key, value);
+        path.writable(pages);
+        if (needsOwnLeaf(path, Page.entryBytes(key, value))) {
+            addLeaf(path, key);
+        }
+        path.leaf().insert(path.index(), key, value);
         size++;
         rebalance(path, 0, path.edge(), false);
+    }
+
+    /** Whether a split would only take the new entry out again, and rewrite a leaf that may hold a long element. */
+    private boolean needsOwnLeaf(TreePath path, int entryBytes) {
+        Page leaf = path.leaf();
+        return isPaged()
+                && leaf.length() + entryBytes > pages.pageBytes()
+                && (path.index() == 0 || path.index() == leaf.size())
+                && (leaf.size() == 1 || path.rank() == 0 || path.rank() == size);
+    }
+
+    /** Moves a path from an end of its leaf to a new, empty leaf on that side. */
+    private static void addLeaf(TreePath path, byte[] key) {
+        Page leaf = path.leaf();
+        Page parent = path.pages[1];
+        int index = path.indexes[1];
+        if (path.index() == 0) {
+            parent.insert(index + 1, Page.separator(key, leaf.key(0)), parent.value(index));
+        } else {
+            parent.insert(index + 1, Page.separator(leaf.key(leaf.size() - 1), key), Page.EMPTY);
+            path.indexes[1]++;
+        }
+        path.pages[0] = new Page(0);
+        path.indexes[0] = 0;
     }
 
     private void setValue(TreePath path, byte[] value) {
