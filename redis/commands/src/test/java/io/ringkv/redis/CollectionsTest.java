@@ -7,6 +7,7 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.command.CommandPermissions;
@@ -22,9 +23,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -139,6 +142,69 @@ class CollectionsTest {
         assertThat(run("SMISMEMBER r " + String.join(" ", members)).elements())
                 .extracting(RespValue::text)
                 .containsOnly("1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SINTERCARD 2 a b, 2500", "SINTERCARD 3 a b c, 1000", "SINTERCARD 2 a a, 5000"})
+    void sets_of_similar_sizes_are_intersected_in_one_pass(String command, String size)
+            throws RespException {
+        fill("SADD a", "#", 5_000);
+        fill("SADD b", "#0 #2 #4 #6 #8", 1_000);
+        run("SREM b 00 02 04 06 08");
+        run("SADD b 0 2 4 6 8");
+        fill("SADD c", "#", 2_000);
+        long before = store.steps();
+
+        assertThat(run(command).text()).isEqualTo(size);
+        assertThat(store.steps() - before).isLessThan(18_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RPUSH k #", "LPUSH k #", "XADD k * field #"})
+    void adding_a_long_element_does_not_rewrite_its_neighbour(String command) throws RespException {
+        String add = command.replace("#", "x".repeat(5_000));
+        run(add);
+        run(add);
+        int before = store.pagesWritten();
+
+        run(add);
+
+        assertThat(store.pagesWritten() - before).isOne();
+    }
+
+    @Test
+    void a_list_and_a_hash_of_long_and_short_elements_agree_with_their_models()
+            throws RespException {
+        store.setLimits(new StringLimits(Limits.DEFAULT, 128, true));
+        SplittableRandom random = new SplittableRandom(1);
+        List<String> list = new ArrayList<>();
+        Map<String, String> hash = new HashMap<>();
+        for (int i = 0; i < 3_000; i++) {
+            String value = i + "x".repeat(random.nextInt(random.nextBoolean() ? 10 : 300));
+            boolean isLeft = random.nextBoolean();
+            if (list.isEmpty() || random.nextBoolean()) {
+                run((isLeft ? "LPUSH l " : "RPUSH l ") + value);
+                list.add(isLeft ? 0 : list.size(), value);
+            } else if (random.nextBoolean()) {
+                int index = random.nextInt(list.size());
+                run("LINSERT l BEFORE " + list.get(index) + " " + value);
+                list.add(index, value);
+            } else {
+                assertThat(run(isLeft ? "LPOP l" : "RPOP l").text())
+                        .isEqualTo(list.remove(isLeft ? 0 : list.size() - 1));
+            }
+            String field = "f" + random.nextInt(1_000);
+            run(isLeft ? "HSET h " + field + " " + value : "HDEL h " + field);
+            hash.compute(field, (any, old) -> isLeft ? value : null);
+        }
+
+        assertThat(run("LRANGE l 0 -1").elements()).map(RespValue::text).isEqualTo(list);
+        assertThat(run("HKEYS h").elements())
+                .map(RespValue::text)
+                .containsExactlyInAnyOrderElementsOf(hash.keySet());
+        assertThat(run("HMGET h " + String.join(" ", hash.keySet())).elements())
+                .map(RespValue::text)
+                .containsExactlyElementsOf(hash.values());
     }
 
     @Test

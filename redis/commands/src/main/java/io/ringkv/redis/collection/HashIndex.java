@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
 /**
@@ -23,6 +24,28 @@ record HashIndex(Tree tree) {
 
     byte @Nullable [] get(byte[] key) {
         return tree.get(withHash(key));
+    }
+
+    <T> @Nullable T get(byte[] key, EntryReader<T> reader) {
+        return tree.get(withHash(key), reader);
+    }
+
+    /** Returns a test for keys that arrive in the order of an index. It reads this one once, instead of searching it for each. */
+    Predicate<byte[]> containsInOrder() {
+        Iterator<byte[]> keys =
+                tree.range(0, tree.size(), false, EntryReader.KEY).iterator();
+        return new Predicate<>() {
+            private byte[] current = Entry.empty();
+
+            @Override
+            public boolean test(byte[] key) {
+                byte[] wanted = withHash(key);
+                while (Arrays.compareUnsigned(current, wanted) < 0 && keys.hasNext()) {
+                    current = keys.next();
+                }
+                return Arrays.equals(current, wanted);
+            }
+        };
     }
 
     byte @Nullable [] put(byte[] key, byte[] value) {
@@ -97,6 +120,11 @@ record HashIndex(Tree tree) {
     /** An {@link EntryReader}. */
     static Entry withoutHash(byte[] page, int keyFrom, int keyTo, int valueFrom, int valueTo) {
         return EntryReader.COPY.read(page, keyFrom + Integer.BYTES, keyTo, valueFrom, valueTo);
+    }
+
+    /** An {@link EntryReader}. */
+    static byte[] keyWithoutHash(byte[] page, int keyFrom, int keyTo, int valueFrom, int valueTo) {
+        return EntryReader.KEY.read(page, keyFrom + Integer.BYTES, keyTo, valueFrom, valueTo);
     }
 
     private static long hashOf(byte[] key) {

@@ -3,6 +3,7 @@ package io.ringkv.redis.collection;
 import io.ringkv.protocol.record.FieldExpiry;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.tree.Entry;
+import io.ringkv.redis.tree.EntryReader;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.Tree;
 
@@ -13,6 +14,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A hash, or a set, whose members are fields with empty values. A small one keeps the order of insertion, as in Redis.
@@ -22,6 +24,9 @@ import java.util.function.Consumer;
 public final class HashValue {
     /** The size, in pages, at which the fields move to the index. */
     private static final int SMALL_PAGES_MAX = 4;
+
+    /** A search takes longer than reading this many entries in order. */
+    private static final int ENTRIES_PER_SEARCH = 4;
 
     private final Head head;
     private final Tree small;
@@ -55,18 +60,34 @@ public final class HashValue {
     }
 
     public byte @Nullable [] get(byte[] field) {
+        return get(field, EntryReader.VALUE);
+    }
+
+    /** Returns the length of a field's value without copying it; null if there is no such field. */
+    public @Nullable Integer length(byte[] field) {
+        return get(field, (page, keyFrom, keyTo, valueFrom, valueTo) -> valueTo - valueFrom);
+    }
+
+    private <T> @Nullable T get(byte[] field, EntryReader<T> reader) {
         if (deadlines.hasExpired(field)) {
             return null;
         }
         if (!isSmall()) {
-            return index.get(field);
+            return index.get(field, reader);
         }
         int rank = small.findInRoot(0, field);
-        return rank < 0 ? null : small.at(rank).value();
+        return rank < 0 ? null : small.at(rank, reader);
     }
 
     public boolean contains(byte[] field) {
-        return get(field) != null;
+        return length(field) != null;
+    }
+
+    /** For sets: returns {@link #contains} for one pass over the members of another set, which may skip some. */
+    public Predicate<byte[]> containsMembersOf(HashValue other) {
+        return isSmall() || other.isSmall() || size() > ENTRIES_PER_SEARCH * other.size()
+                ? this::contains
+                : index.containsInOrder();
     }
 
     /** Sets a field, and removes its deadline. Returns whether the field is new. */
@@ -250,6 +271,16 @@ public final class HashValue {
         return deadlines.expiredCount() == 0
                 ? stored
                 : Iterables.filter(stored, entry -> !deadlines.hasExpired(entry.key()));
+    }
+
+    /** Like {@link #entries}, without copying the values. */
+    public Iterable<byte[]> fields() {
+        Iterable<byte[]> stored = isSmall()
+                ? small.range(0, small.size(), false, EntryReader.KEY)
+                : large.range(0, large.size(), false, HashIndex::keyWithoutHash);
+        return deadlines.expiredCount() == 0
+                ? stored
+                : Iterables.filter(stored, field -> !deadlines.hasExpired(field));
     }
 
     /** Passes on about {@code count} entries, or all of a small hash. Returns the next cursor; 0 at the end. */

@@ -12,6 +12,7 @@ import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 import io.ringkv.protocol.value.DecimalNumber;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.collection.HashValue;
+import io.ringkv.redis.collection.Iterables;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
@@ -20,8 +21,6 @@ import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +46,7 @@ public final class HashCommands {
                     .flags(DENYOOM, FAST)
                     .event("hset")
                     .summary("Sets a field unless it exists."),
-            read("HGET key field", 3, (args, keys, out) -> out.bulkOrNil(value(args, keys)))
+            read("HGET key field", 3, HashCommands::hget)
                     .key(1, READ)
                     .flags(FAST)
                     .summary("Returns the value of a field."),
@@ -70,7 +69,8 @@ public final class HashCommands {
             read(
                             "HEXISTS key field",
                             3,
-                            (args, keys, out) -> out.integer(value(args, keys) != null))
+                            (args, keys, out) -> out.integer(
+                                    keys.openHash(args.bytes(1)).contains(args.bytes(2))))
                     .key(1, METADATA)
                     .flags(FAST)
                     .summary("Returns whether a field exists."),
@@ -78,8 +78,12 @@ public final class HashCommands {
                     .key(1, METADATA)
                     .flags(FAST)
                     .summary("Returns the length of a field's value."),
-            read("HKEYS key", 2, list(Entry::key)).key(1, READ).summary("Returns all fields."),
-            read("HVALS key", 2, list(Entry::value)).key(1, READ).summary("Returns all values."),
+            read("HKEYS key", 2, list(HashValue::fields))
+                    .key(1, READ)
+                    .summary("Returns all fields."),
+            read("HVALS key", 2, list(hash -> Iterables.map(hash.entries(), Entry::value)))
+                    .key(1, READ)
+                    .summary("Returns all values."),
             read("HGETALL key", 2, HashCommands::hgetall)
                     .key(1, READ)
                     .summary("Returns all fields and values."),
@@ -127,8 +131,8 @@ public final class HashCommands {
         out.integer(!hash.contains(args.bytes(2)) && hash.put(args.bytes(2), args.bytes(3)));
     }
 
-    private static byte @Nullable [] value(Args args, Keyspace keys) throws RespException {
-        return keys.openHash(args.bytes(1)).get(args.bytes(2));
+    private static void hget(Args args, Keyspace keys, RespWriter out) throws RespException {
+        out.bulkOrNil(keys.openHash(args.bytes(1)).get(args.bytes(2)));
     }
 
     private static void hmget(Args args, Keyspace keys, RespWriter out) throws RespException {
@@ -142,15 +146,15 @@ public final class HashCommands {
     }
 
     private static void hstrlen(Args args, Keyspace keys, RespWriter out) throws RespException {
-        byte[] value = value(args, keys);
-        out.integer(value == null ? 0 : value.length);
+        out.integer(
+                Objects.requireNonNullElse(keys.openHash(args.bytes(1)).length(args.bytes(2)), 0));
     }
 
-    private static Handler.Data list(Function<Entry, byte[]> part) {
+    private static Handler.Data list(Function<HashValue, Iterable<byte[]>> part) {
         return (args, keys, out) -> {
             HashValue hash = keys.openHash(args.bytes(1));
             out.array(hash.size());
-            hash.entries().forEach(entry -> out.bulk(part.apply(entry)));
+            part.apply(hash).forEach(out::bulk);
         };
     }
 

@@ -32,6 +32,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /** The commands on sets. */
 public final class SetCommands {
@@ -129,7 +130,7 @@ public final class SetCommands {
 
     /** Whether Redis would store the set as a sorted array of integers. */
     static boolean isIntset(HashValue set) {
-        return isIntset(Iterables.map(set.entries(), Entry::key), set.size());
+        return isIntset(set.fields(), set.size());
     }
 
     private static boolean isIntset(Iterable<byte[]> members, long size) {
@@ -141,7 +142,7 @@ public final class SetCommands {
     }
 
     static Iterable<byte[]> members(HashValue set) {
-        return inRedisOrder(Iterables.map(set.entries(), Entry::key), set.size());
+        return inRedisOrder(set.fields(), set.size());
     }
 
     /** Redis returns a small set of integers in their order, and programs have come to rely on that. */
@@ -291,7 +292,7 @@ public final class SetCommands {
         result.addAllNew(
                 sets.remove(largest.isSmall() ? 0 : sets.indexOf(largest)).entries());
         for (HashValue set : sets) {
-            set.entries().forEach(entry -> result.put(entry.key(), Entry.empty()));
+            set.fields().forEach(member -> result.put(member, Entry.empty()));
         }
     }
 
@@ -299,11 +300,14 @@ public final class SetCommands {
         return ofFirst(sets, false);
     }
 
-    /** Returns the members of the first set that are in all other sets, or in none of them. */
+    /** Returns the members of the first set that are in all other sets, or in none of them. They can be read only once. */
     private static Iterable<Entry> ofFirst(List<HashValue> sets, boolean areInOthers) {
-        return Iterables.filter(sets.get(0).entries(), entry -> {
-            for (int i = 1; i < sets.size(); i++) {
-                if (sets.get(i).contains(entry.key()) != areInOthers) {
+        HashValue first = sets.get(0);
+        List<Predicate<byte[]>> others = new ArrayList<>(sets.size());
+        sets.subList(1, sets.size()).forEach(set -> others.add(set.containsMembersOf(first)));
+        return Iterables.filter(first.entries(), entry -> {
+            for (int i = 0; i < others.size(); i++) {
+                if (others.get(i).test(entry.key()) != areInOthers) {
                     return false;
                 }
             }
