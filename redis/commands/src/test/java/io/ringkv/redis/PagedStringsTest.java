@@ -66,6 +66,31 @@ class PagedStringsTest {
     }
 
     @Test
+    void a_long_string_whose_expiry_is_refreshed_is_not_rewritten_each_time() throws RespException {
+        String value = "x".repeat(500_000);
+        run("SET k", value);
+        run("EXPIRE k 100");
+        assertThat(isPaged()).as("after the first expiry").isFalse();
+        assertThat(run("GETEX k EX 200").text()).isEqualTo(value);
+        long before = store.cost();
+
+        run("EXPIRE k 300");
+
+        assertThat(store.cost() - before).isLessThan(10);
+        assertThat(number("TTL k")).isEqualTo(300);
+        assertThat(run("GET k").text()).isEqualTo(value);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PERSIST k", "EXPIRE k 0"})
+    void ending_the_expiry_of_a_long_string_writes_no_pages(String command) throws RespException {
+        run("SET k", "x".repeat(500_000), "EX", 100);
+
+        assertThat(number(command)).isOne();
+        assertThat(store.pagesWritten()).isZero();
+    }
+
+    @Test
     void memory_usage_counts_extents_of_unequal_sizes_and_no_zeros() throws RespException {
         store.setLimits(new StringLimits(Limits.DEFAULT, 1_024, true));
         run("SETRANGE k 500000", "x".repeat(20_000));

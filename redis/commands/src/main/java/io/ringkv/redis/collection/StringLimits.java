@@ -1,6 +1,8 @@
 package io.ringkv.redis.collection;
 
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
 
 /**
@@ -14,6 +16,9 @@ public record StringLimits(Limits protocol, int pageBytes, boolean mayPage) {
 
     private static final int EDITED_FLAT_PAGES_MAX = 8;
 
+    /** Above this length, reading a paged string takes no longer than reading a flat one. */
+    private static final int REFRESHED_FLAT_PAGES_MAX = 32;
+
     public int lengthMax() {
         return mayPage ? protocol.stringBytesMax() : protocol.valueBytesMax();
     }
@@ -23,6 +28,15 @@ public record StringLimits(Limits protocol, int pageBytes, boolean mayPage) {
         return pagesEdited(value.length)
                 && (value.length > WHOLE_FLAT_PAGES_MAX * pageBytes
                         || new Extent(0, value).isSparse(ExtentTree.holeBytesMin(pageBytes)));
+    }
+
+    /** Whether a key is paged when its expiry is set. One that has an expiry already is likely to get many more, like a session. */
+    public boolean pagesOnExpire(Row row) {
+        return mayPage
+                && row.length() > REFRESHED_FLAT_PAGES_MAX * pageBytes
+                && row.expiryMs() != Row.NEVER
+                && row.type() == ValueType.STRING
+                && !row.hasPages();
     }
 
     /** Whether a string of this length is paged when a part of it is written. */

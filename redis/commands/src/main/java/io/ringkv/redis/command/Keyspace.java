@@ -357,8 +357,19 @@ public final class Keyspace {
 
     /** Changes the expiry time of an existing key. A time in the past deletes it. */
     public void expire(byte[] key, long expiryMs) {
-        store.update(key, StoredValue.of(existing(key)), expiryMs);
+        store.update(key, encodeForExpiry(key, expiryMs), expiryMs);
         store.addEvent(KeyEvents.GENERIC, KeyEvents.ofExpiry(expiryMs, nowMs()), key);
+    }
+
+    /** Like {@link #encode}, for an existing key that gets this expiry time. A long string may get pages, which the next change need not rewrite. */
+    public StoredValue encodeForExpiry(byte[] key, long expiryMs) {
+        Row row = existing(key);
+        if (expiryMs == NO_EXPIRY || expiryMs <= nowMs() || !stringLimits().pagesOnExpire(row)) {
+            return StoredValue.of(row);
+        }
+        StringValue value = new StringValue(pages(key), row);
+        value.extend(0, stringLimits());
+        return value.encode();
     }
 
     /** Replaces the destination with the value and the expiry time of an existing key of this or another database. */

@@ -117,6 +117,24 @@ class PagedStringScenarioTest {
     }
 
     @Test
+    void refreshing_an_expiry_pages_a_long_string_once() {
+        String value = LARGE.substring(0, 40_000);
+        call(verb(Verb.PUT, value).option(Option.TTL, "1h"));
+        assertThat(script.stat(node, "pages")).isZero();
+
+        Request.Builder refresh = withId(verb(Verb.EXPIRE).option(Option.TTL, "2h"), 1);
+        Reply first = call(refresh);
+        Reply second = call(verb(Verb.EXPIRE).option(Option.TTL, "3h"));
+        Reply retry = call(refresh);
+
+        assertThat(retry.field("v")).isNotNull().isEqualTo(first.field("v"));
+        Reply read = call(verb(Verb.GET));
+        assertThat(read.field("v")).isEqualTo(second.field("v"));
+        assertValue(read.block(), value);
+        assertThat(script.stat(script.primaryOf(KEY), "pages")).isPositive();
+    }
+
+    @Test
     void a_string_above_the_value_limit_is_reported_without_its_value() {
         call(verb(Verb.APPEND, "!").option(Option.AT, 500_000_000));
 

@@ -96,6 +96,7 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
                 || switch (request.verb()) {
                     case PUT -> limits.pagesWhole(request.operand());
                     case APPEND -> isPaged || limits.pagesEdited(lengthAfterAppend(request, row));
+                    case EXPIRE -> row != null && limits.pagesOnExpire(row);
                     default -> false;
                 };
     }

@@ -12,8 +12,6 @@ import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
 
-import java.util.Objects;
-
 /** Executes a verb of the text protocol as a part of a buffered operation, or on a paged string. */
 public final class VerbExecutor {
     private VerbExecutor() {}
@@ -67,9 +65,11 @@ public final class VerbExecutor {
                 keys.commit();
                 yield change.replyWithVersion(rows.version(key));
             }
-            case SETS_EXPIRY ->
-                change.replyWithVersion(rows.update(
-                        key, StoredValue.of(Objects.requireNonNull(current)), change.expiryMs()));
+            case SETS_EXPIRY -> {
+                StoredValue value = keys.encodeForExpiry(key, change.expiryMs());
+                keys.commit();
+                yield change.replyWithVersion(rows.update(key, value, change.expiryMs()));
+            }
             case DELETES -> change.replyWithVersion(rows.delete(key, true));
             case NOTHING -> change.reply();
         };
