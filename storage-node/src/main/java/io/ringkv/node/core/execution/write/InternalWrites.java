@@ -188,7 +188,7 @@ public final class InternalWrites {
     void addRows(LogEntry entry, Map<Key, Row> changes) {
         int slot = entry.role().slotNumber();
         changes.forEach((key, row) -> {
-            Row previous = rows.findReplaced(slot, key);
+            Row previous = rows.peekWithoutValue(slot, key);
             if (previous != null || !isDeletedPage(key, row)) {
                 entry.addRow(
                         key, previous, row.withVersion(slot, key.bytes(), entry.nextVersion()));

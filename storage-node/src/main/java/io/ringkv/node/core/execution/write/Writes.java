@@ -51,7 +51,7 @@ public final class Writes {
         boolean readsOldValue = write.verb() != Verb.PUT || !write.request().isPlain();
         Row stored = readsOldValue
                 ? rows.find(write.slot(), write.key())
-                : rows.findReplaced(write.slot(), write.key());
+                : rows.peekWithoutValue(write.slot(), write.key());
         Row previous = internal.expireIfDue(now, role, write.key(), stored);
         RequestId id = write.request().id();
         if (!committer.admitRequestId(now, write, role, previous, id)) {

@@ -9,6 +9,7 @@ import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.rows.ScanCursor;
 import io.ringkv.node.core.storage.slot.KeyLists;
+import io.ringkv.node.core.storage.slot.SlotCounts;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.protocol.Reply;
@@ -27,13 +28,14 @@ import java.util.List;
  * other read, it deletes the expired keys that it finds (rule D3).
  */
 final class LocalKeyReader {
-    /** About a millisecond of work. Examining a key takes one step, and reading a row takes {@link #STEPS_PER_ROW}. */
-    private static final int STEPS_MAX = 4_000;
+    /** Reading this many rows takes about a millisecond. */
+    static final int ROWS_MAX = 250;
+
+    /** So does examining this many keys. */
+    private static final int KEYS_MAX = 4_000;
 
     /** The reply field with the key at which an unfinished search for a numeric cursor has stopped. */
     static final String LAST_SCANNED_FIELD = "looked";
-
-    private static final int STEPS_PER_ROW = 16;
 
     /** Matching a pattern can take a million steps for one key, which is a few milliseconds. */
     private static final int PATTERN_STEPS_MAX = 1_000_000;
@@ -62,12 +64,7 @@ final class LocalKeyReader {
         this.clock = clock;
     }
 
-    private record Found(PrimaryRole role, byte[] key) {
-        boolean mayHaveExpired(long nowMs) {
-            return role.slot().counts().firstExpiryMs() <= nowMs
-                    || role.slot().counts().flushedKeys() > 0;
-        }
-    }
+    private record Found(PrimaryRole role, byte[] key, boolean needsRow) {}
 
     /** Returns the size from which a part takes no more keys. A scan thus reserves little memory, and long keys take more rounds. */
     static long keyBytesMax(long limit) {
@@ -77,27 +74,27 @@ final class LocalKeyReader {
     /** @param limit the most keys to return */
     PartialScan read(long now, KeyQuery query, long limit, DeferredExpiries deferred) {
         List<Found> found = new ArrayList<>();
-        byte[] through = collect(query, limit, found);
         long nowMs = clock.millis(now);
+        byte[] through = collect(query, limit, nowMs, found);
         List<ListedKey> keys = new ArrayList<>(found.size());
-        int steps = 0;
         long bytes = 0;
+        long bytesRead = 0;
         long deleted = 0;
         for (int i = 0; i < found.size(); i++) {
-            if (steps >= STEPS_MAX || bytes >= BYTES_MAX) {
+            if (Math.max(bytes, bytesRead) >= BYTES_MAX) {
                 return new PartialScan(keys, found.get(i - 1).key, deleted);
             }
             Found candidate = found.get(i);
             ListedKey listed = ListedKey.of(candidate.key);
-            if (query.needsRows() || candidate.mayHaveExpired(nowMs)) {
-                steps += STEPS_PER_ROW;
-                Key key = new Key(candidate.role.slot().number(), candidate.key);
-                Row row = rows.peek(candidate.role.slot().number(), key);
+            if (candidate.needsRow) {
+                int slot = candidate.role.slotNumber();
+                Key key = new Key(slot, candidate.key);
+                Row row = query.values() ? rows.peek(slot, key) : rows.peekWithoutValue(slot, key);
                 if (row == null || !row.holdsKey()) {
                     continue;
                 }
+                bytesRead += row.bytes().length;
                 if (row.isFlushed() || query.type() != null && query.type() != row.type()) {
-                    bytes += row.length();
                     continue;
                 }
                 boolean live = !row.hasExpiredAt(nowMs);
@@ -105,7 +102,7 @@ final class LocalKeyReader {
                     writes.internal.delete(candidate.role, key, row);
                     deleted += live ? 1 : 0;
                 } else if (!live && writes.isLocked(candidate.role)) {
-                    deferred.add(now, candidate.role.slotNumber(), candidate.key);
+                    deferred.add(now, slot, candidate.key);
                 } else if (!live) {
                     writes.internal.expire(candidate.role, key, row, nowMs);
                 }
@@ -113,8 +110,7 @@ final class LocalKeyReader {
                     continue;
                 }
                 listed = query.values()
-                        ? ListedKey.of(
-                                candidate.key, row, strings.read(candidate.role.slotNumber(), row))
+                        ? ListedKey.of(candidate.key, row, strings.read(slot, row))
                         : listed;
             }
             keys.add(listed);
@@ -134,7 +130,7 @@ final class LocalKeyReader {
                 if (ScanCursor.standsFor(number, slot, cursor.key())) {
                     return new PartialScan(List.of(), cursor.key(), 0).toReply();
                 }
-                if (steps == STEPS_MAX) {
+                if (steps == KEYS_MAX) {
                     return Reply.ok().with(LAST_SCANNED_FIELD, KeyText.of(cursor.key()));
                 }
             }
@@ -143,12 +139,13 @@ final class LocalKeyReader {
     }
 
     /** Collects the matching keys. Returns the last key examined; null if all were examined. */
-    private byte @Nullable [] collect(KeyQuery query, long limit, List<Found> found) {
+    private byte @Nullable [] collect(KeyQuery query, long limit, long nowMs, List<Found> found) {
         if (query.range().isEmpty()) {
             return null;
         }
         long bytes = 0;
         long bytesLeft = query.deletes() || query.values() ? BYTES_MAX : keyBytesMax(limit);
+        int rowsLeft = ROWS_MAX;
         long before = query.patternSteps();
         byte[] begin = query.range().begin(query.backwards());
         try (KeyCursor listed = lists.open(query.database(), begin, query.backwards())) {
@@ -157,17 +154,19 @@ final class LocalKeyReader {
                 if (!query.range().contains(key)) {
                     return null;
                 }
-                PrimaryRole role = roles.of(listed.slot());
-                if (role != null
-                        && role.slot().counts().keys() > 0
-                        && query.matches(listed.slot(), key)) {
-                    found.add(new Found(role, key));
+                PrimaryRole role =
+                        query.matches(listed.slot(), key) ? roles.of(listed.slot()) : null;
+                if (role != null && role.slot().counts().keys() > 0) {
+                    boolean needsRow = query.needsRows() || mayHaveExpiredKeys(role, nowMs);
+                    found.add(new Found(role, key, needsRow));
+                    rowsLeft -= needsRow ? 1 : 0;
                     bytesLeft -= key.length;
                 }
                 bytes += key.length;
-                if (steps == STEPS_MAX
+                if (steps == KEYS_MAX
                         || bytes >= BYTES_MAX
                         || bytesLeft <= 0
+                        || rowsLeft == 0
                         || found.size() >= limit
                         || query.patternSteps() - before > PATTERN_STEPS_MAX) {
                     return key;
@@ -175,5 +174,10 @@ final class LocalKeyReader {
             }
         }
         return null;
+    }
+
+    private static boolean mayHaveExpiredKeys(PrimaryRole role, long nowMs) {
+        SlotCounts counts = role.slot().counts();
+        return counts.firstExpiryMs() <= nowMs || counts.flushedKeys() > 0;
     }
 }

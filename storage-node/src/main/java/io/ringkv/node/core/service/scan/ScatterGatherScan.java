@@ -30,8 +30,11 @@ final class ScatterGatherScan extends ScatterGatherRequest {
 
     private static final int PAGE_BYTES_MAX = 1 << 20;
 
-    /** A Redis client expects a page soon, even an empty one. Only a failover makes it wait longer. */
-    private static final long REDIS_PAGE_NANOS = 1_000_000_000L;
+    /** A Redis client expects a page soon, even an empty one, and many time out after a second. */
+    private static final int REDIS_PAGE_ROUNDS = 8;
+
+    /** The same limit for a page whose rounds are slow. Only a failover makes the client wait longer. */
+    private static final long REDIS_PAGE_NANOS = 500_000_000L;
 
     /** The memory overhead of a key in the result. */
     private static final int KEY_OBJECT_BYTES = 64;
@@ -49,6 +52,10 @@ final class ScatterGatherScan extends ScatterGatherRequest {
     private long bytes;
     private long deleted;
     private boolean progressed;
+    private long limitPerNode;
+
+    /** Leaves out the rounds that long keys have cut short. */
+    private int rounds;
 
     /** Whether the current round runs in a cluster that is too old for collections, and for {@code --type}. */
     private boolean hasOnlyStrings;
@@ -123,7 +130,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
         }
         // Each node has about an equal share of the keys. Requesting twice that makes another round
         // rare.
-        long limitPerNode =
+        limitPerNode =
                 nodes == 1 ? limit - found.size() : 2 * (limit - found.size()) / nodes + SPARE_KEYS;
         return part.withLimit(limitPerNode);
     }
@@ -153,11 +160,24 @@ final class ScatterGatherScan extends ScatterGatherRequest {
                 through = end;
             }
         }
+        rounds += parts.stream().anyMatch(this::hasLongKeys) ? 0 : 1;
         byte[] last = add(parts, through);
         if (last != null) {
             resumeAfter(last);
         }
-        return last == null || isFull() ? page(last) : null;
+        return last == null || isFull() || hasExaminedEnough() ? page(last) : null;
+    }
+
+    private boolean hasLongKeys(PartialScan part) {
+        return part.keys().stream().mapToLong(listed -> listed.key().length).sum()
+                >= LocalKeyReader.keyBytesMax(Math.min(limitPerNode, LocalScanHandler.LIMIT_MAX));
+    }
+
+    /** As in Redis, {@code COUNT} is about the number of keys to examine, whether they match or not. */
+    private boolean hasExaminedEnough() {
+        return rounds >= REDIS_PAGE_ROUNDS
+                && (long) rounds * LocalKeyReader.ROWS_MAX >= limit
+                && isRedisPage();
     }
 
     /** Returns the error that ends the scan; null if it goes on. */
@@ -274,9 +294,11 @@ final class ScatterGatherScan extends ScatterGatherRequest {
 
     @Override
     boolean endsEarly(long now) {
-        return progressed
-                && now - startedAt >= REDIS_PAGE_NANOS
-                && CursorNumbers.hasNumericCursor(request)
+        return progressed && now - startedAt >= REDIS_PAGE_NANOS && isRedisPage();
+    }
+
+    private boolean isRedisPage() {
+        return CursorNumbers.hasNumericCursor(request)
                 && !request.header().hasTimeout()
                 && !query.deletes()
                 && limit <= PAGE_KEYS_MAX;

@@ -163,8 +163,8 @@ public final class Rows {
                 : row;
     }
 
-    /** Like {@link #peek}, for a row that is about to be replaced. It may lack its value. */
-    public @Nullable Row findReplaced(int slot, Key key) {
+    /** Like {@link #peek}, for a caller that needs no value. The row has one only if it had to be read from the store. */
+    public @Nullable Row peekWithoutValue(int slot, Key key) {
         Row cached = cache.findWithoutValue(key);
         return cached != null ? visible(slot, key, cached) : peek(slot, key);
     }

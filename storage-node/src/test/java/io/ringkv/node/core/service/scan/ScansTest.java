@@ -15,6 +15,8 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.ListedKey;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
@@ -53,6 +55,21 @@ class ScansTest {
         assertThat(node.clientReplies()).isEmpty();
         assertThat(node.newestTo("n2", Verb.SCAN).longOption(Option.LIMIT, 0))
                 .isGreaterThanOrEqualTo(LocalScanHandler.LIMIT_MAX);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 8", "10000, 40"})
+    void a_redis_client_gets_an_empty_page_after_a_few_rounds(int count, int rounds) {
+        node.client(
+                Request.builder(Verb.SCAN).option(Option.CURSOR, "#0").option(Option.LIMIT, count));
+        for (int round = 0; round < rounds; round++) {
+            assertThat(node.clientReplies()).isEmpty();
+            Reply nothing = new PartialScan(List.of(), new byte[] {'k', (byte) round}, 0).toReply();
+            node.replies("n2", node.newestTo("n2", Verb.SCAN), nothing);
+            node.replies("n3", node.newestTo("n3", Verb.SCAN), nothing);
+        }
+
+        assertThat(node.lastClientReply().field("cursor")).startsWith("#");
     }
 
     @Test

@@ -188,7 +188,7 @@ public final class Participant {
         Key key = new Key(slot.number(), query.key());
         ids.acknowledge(query.id(), query.settled());
         StoredRequestId stored =
-                ids.find(slot, key, rows.findReplaced(slot.number(), key), query.id());
+                ids.find(slot, key, rows.peekWithoutValue(slot.number(), key), query.id());
 
         return stored == null ? LockReply.ABSENT : stored.encode();
     }
