@@ -122,22 +122,15 @@ final class KeylessCommands {
         KeyFilter filter = new KeyFilter(glob.prefix(), inScript ? scan.pattern() : null, type);
         byte[] from = cursors.startOf(
                 Long.parseUnsignedLong(scan.cursor()), filter, keys.store(), inScript);
-        List<byte[]> page = type == null && scan.type() != null
-                ? List.of()
-                : list(filter, from, count + 1, keys);
+        List<byte[]> page =
+                type == null && scan.type() != null ? List.of() : list(filter, from, count, keys);
         out.array(2);
         out.bulk(Long.toString(
-                page.size() > count
+                page.size() == count
                         ? cursors.after(page.get(count - 1), keys.store(), inScript)
                         : 0));
         writeExisting(
-                page.stream()
-                        .limit(count)
-                        .filter(key -> matches(glob, key, keys))
-                        .toList(),
-                filter,
-                keys,
-                out);
+                page.stream().filter(key -> matches(glob, key, keys)).toList(), filter, keys, out);
     }
 
     private static byte @Nullable [] randomKey(Keyspace keys) throws RespException {

@@ -4,9 +4,11 @@ import io.ringkv.protocol.keys.KeyRange;
 
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -24,23 +26,24 @@ public final class KeyMerge {
             Collection<byte[]> written,
             Function<byte[], List<byte[]>> storedFrom,
             Predicate<byte[]> action) {
-        NavigableSet<byte[]> queue = new TreeSet<>(Arrays::compareUnsigned);
-        written.stream().filter(range::contains).forEach(queue::add);
-        byte[] next = range.from();
-        boolean hasMore = true;
-        while (hasMore) {
-            List<byte[]> stored = storedFrom.apply(next);
-            stored.stream().filter(range::contains).forEach(queue::add);
-            byte[] last = stored.isEmpty() ? next : stored.get(stored.size() - 1);
-            hasMore = !stored.isEmpty() && range.contains(last);
-            NavigableSet<byte[]> complete = hasMore ? queue.headSet(last, true) : queue;
-            for (byte[] key : complete) {
-                if (!action.test(key)) {
+        Queue<byte[]> pending = new PriorityQueue<>(Arrays::compareUnsigned);
+        written.stream().filter(range::contains).forEach(pending::add);
+        Iterator<byte[]> page = Collections.emptyIterator();
+        for (byte[] next = range.from(); ; ) {
+            page = page.hasNext() ? page : storedFrom.apply(next).iterator();
+            byte[] stored = page.hasNext() ? page.next() : null;
+            byte[] bound = stored != null && range.contains(stored) ? stored : null;
+            while (!pending.isEmpty()
+                    && (bound == null || Arrays.compareUnsigned(pending.element(), bound) <= 0)) {
+                byte[] key = pending.remove();
+                if (!Arrays.equals(key, bound) && !action.test(key)) {
                     return;
                 }
             }
-            complete.clear();
-            next = Arrays.copyOf(last, last.length + 1);
+            if (bound == null || !action.test(bound)) {
+                return;
+            }
+            next = page.hasNext() ? next : Arrays.copyOf(bound, bound.length + 1);
         }
     }
 }
