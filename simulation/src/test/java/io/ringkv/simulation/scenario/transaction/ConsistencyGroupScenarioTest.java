@@ -127,6 +127,18 @@ class ConsistencyGroupScenarioTest extends Scenario {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    void the_manager_does_not_try_long_work_on_its_event_loop_again(boolean onPrimary) {
+        assertThat(run(
+                        client(onPrimary),
+                        "EVAL redis.call('incr', '$b') " + LONG_WORK + "return 1"))
+                .containsExactly("1");
+        script.seconds(0.1);
+
+        assertThat(script.stat(primary, "transaction-batches")).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
     void a_busy_slot_holds_up_only_the_connections_that_need_it(boolean onPrimary) {
         client(onPrimary).send("EVAL", "while true do end", "1", keys.get(0));
         script.seconds(0.02);

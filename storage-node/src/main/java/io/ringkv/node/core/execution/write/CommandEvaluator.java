@@ -53,6 +53,11 @@ public final class CommandEvaluator {
 
     public static final Reply LEFT_SLOT =
             Reply.error(ErrorCode.CROSS_SLOT, "the operation needs another slot");
+
+    /** Like {@link #LEFT_SLOT}, for an operation that the transaction manager need not try on its event loop again. */
+    static final Reply LONG_IN_SEVERAL_SLOTS =
+            Reply.error(ErrorCode.CROSS_SLOT, "the operation needs several slots, and more time");
+
     private static final String MEMORY_FIELD = "memory-max";
 
     /**

@@ -132,7 +132,7 @@ public final class CommandRunner {
             onLeftGroup.accept(
                     operation,
                     operation.request().isCrossSlot()
-                            ? Route.Scope.CROSS_SLOT
+                            ? Route.Scope.CROSS_SLOT_BACKGROUND
                             : Route.Scope.BACKGROUND);
         } else {
             longOperations.lock(now, operation, role);
@@ -228,7 +228,11 @@ public final class CommandRunner {
     private void finish(
             long now, Operation operation, PrimaryRole role, CommandEvaluator.Decision decision) {
         if (decision.hasLeftSlot() && operation.request().isOrdered()) {
-            onLeftGroup.accept(operation, Route.Scope.CROSS_SLOT);
+            onLeftGroup.accept(
+                    operation,
+                    decision.reply().equals(CommandEvaluator.LONG_IN_SEVERAL_SLOTS)
+                            ? Route.Scope.CROSS_SLOT_BACKGROUND
+                            : Route.Scope.CROSS_SLOT);
             return;
         }
         if (decision.hasLeftSlot()) {
@@ -250,7 +254,7 @@ public final class CommandRunner {
             recordAccesses(now, operation, other.rows());
         }
         if (operation.isWrite() && !operation.action().isBuffered()) {
-            Row previous = rows.findReplaced(operation.slot(), operation.key());
+            Row previous = rows.peekWithoutValue(operation.slot(), operation.key());
             committer.commitPagedChange(operation, role, previous, decision);
         } else if (operation.isWrite()) {
             committer.commitDecision(operation, role, decision);

@@ -95,8 +95,12 @@ public final class GroupEvaluator {
                     null,
                     store.others());
         } catch (StoppedException e) {
-            return first.hasLeftSlot() || crossesSlots(operation, store)
-                    ? new CommandEvaluator.Decision(firstRows, CommandEvaluator.LEFT_SLOT)
+            if (first.hasLeftSlot()) {
+                return new CommandEvaluator.Decision(firstRows, CommandEvaluator.LEFT_SLOT);
+            }
+            return crossesSlots(operation, store)
+                    ? new CommandEvaluator.Decision(
+                            firstRows, CommandEvaluator.LONG_IN_SEVERAL_SLOTS)
                     : null;
         }
     }
@@ -238,7 +242,9 @@ public final class GroupEvaluator {
 
                 @Override
                 public @Nullable Row findWithoutValue(Key key) {
-                    Row row = key.equals(lastKey) ? lastRow : charged(rows.findReplaced(slot, key));
+                    Row row = key.equals(lastKey)
+                            ? lastRow
+                            : charged(rows.peekWithoutValue(slot, key));
                     return row == null ? null : row.withoutValue();
                 }
 

@@ -61,7 +61,8 @@ public record RequestFrame(long firstId, List<Entry> entries, long size) impleme
             Route.Scope.CROSS_SLOT,
             Route.Scope.PER_PRIMARY,
             Route.Scope.BACKGROUND,
-            Route.Scope.LOOKUP);
+            Route.Scope.LOOKUP,
+            Route.Scope.CROSS_SLOT_BACKGROUND);
 
     // Flags of a request
     private static final int REPORTS_LAST_COMMIT = 1 << 24;

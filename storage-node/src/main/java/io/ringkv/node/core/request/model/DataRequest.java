@@ -42,7 +42,8 @@ public record DataRequest(Action action, Route route, Origin origin) {
     }
 
     public boolean isCrossSlot() {
-        return route.scope() == Route.Scope.CROSS_SLOT;
+        return route.scope() == Route.Scope.CROSS_SLOT
+                || route.scope() == Route.Scope.CROSS_SLOT_BACKGROUND;
     }
 
     public boolean isPerPrimary() {

@@ -28,7 +28,9 @@ public record Route(
         /** Like {@link #SLOT}, for a request that has used up a time slice in the consistency group already. */
         BACKGROUND,
         /** The primary of the first key answers a retry from its reply cache, or returns it as a transaction (rule O6). */
-        LOOKUP
+        LOOKUP,
+        /** Like {@link #CROSS_SLOT}, for a request that has used up a time slice in the consistency group already. */
+        CROSS_SLOT_BACKGROUND
     }
 
     public static final long NO_EPOCH = Long.MAX_VALUE;

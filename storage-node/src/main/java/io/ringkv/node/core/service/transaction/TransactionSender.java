@@ -172,7 +172,7 @@ final class TransactionSender implements Peers.Listener {
             replies.complete(operation, refusal);
             return;
         }
-        DataRequest sent = request.with(Route.Scope.CROSS_SLOT);
+        DataRequest sent = request.isCrossSlot() ? request : request.with(Route.Scope.CROSS_SLOT);
         RetryState retry = RetryState.withoutId();
         if (request.action().writes()
                 && request.id() == null

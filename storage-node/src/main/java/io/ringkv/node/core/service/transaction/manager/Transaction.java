@@ -6,6 +6,7 @@ import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Deduplication;
 import io.ringkv.node.core.request.model.Forwarded;
+import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -107,6 +108,7 @@ public final class Transaction {
         this.seed = operation.seed();
         this.respond = respond;
         this.isLong = request.action().isLarge()
+                || request.route().scope() == Route.Scope.CROSS_SLOT_BACKGROUND
                 || request.isFlush()
                 || request.action() instanceof ScriptAction script
                         && script.call().keys().size() > Limits.OPERATION_KEYS_MAX;
