@@ -11,6 +11,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /** The bits of a key's string. Bit 0 is the most significant bit of the first byte. Searches skip the string's holes. */
 final class Bitmap {
@@ -122,17 +123,30 @@ final class Bitmap {
             if (wanted == 0 && at < start) {
                 break;
             }
-            keys.spend(extent.length() / BYTES_PER_STEP);
             long end = Math.min(range.to(), (long) extent.end() * Byte.SIZE);
             at = Math.max(at, start);
             while (at < end && bit(byteAt(extent, at), at) != wanted) {
-                at += byteAt(extent, at) == withoutWanted ? shift(at) + 1 : 1;
+                at = byteAt(extent, at) == withoutWanted
+                        ? (long) Byte.SIZE * endOfRun(extent, byteOf(at))
+                        : at + 1;
             }
             if (at < end) {
                 return at;
             }
         }
         return wanted == 0 ? Math.min(at, range.to()) : range.to();
+    }
+
+    /** Returns the offset of the first byte that differs from the one at this offset, or else the end of the extent. */
+    private int endOfRun(ExtentView extent, int from) {
+        byte[] bytes = extent.bytes().array();
+        int at = extent.bytes().arrayOffset() + from - extent.offset();
+        int rest = extent.end() - from;
+        // Comparing the bytes with their successors uses vector instructions.
+        int last = Arrays.mismatch(bytes, at, at + rest - 1, bytes, at + 1, at + rest);
+        int length = last < 0 ? rest : last + 1;
+        keys.spend(1 + length / COUNTED_BYTES_PER_STEP);
+        return from + length;
     }
 
     private Iterable<ExtentView> extents(IndexRange range) {
