@@ -11,6 +11,7 @@ final class BacklogTrend {
     private static final int SAMPLES_PER_PERIOD = 30;
 
     private long nextSampleAt;
+    private long latest;
     private int samples;
     private long minimum = Long.MAX_VALUE;
     private long previousMinimum;
@@ -21,13 +22,19 @@ final class BacklogTrend {
             return;
         }
         nextSampleAt = now + SAMPLE_NANOS;
-        minimum = Math.min(minimum, backlog.getAsLong());
+        latest = backlog.getAsLong();
+        minimum = Math.min(minimum, latest);
         if (++samples == SAMPLES_PER_PERIOD) {
             growingPeriods = minimum > previousMinimum ? growingPeriods + 1 : 0;
             previousMinimum = minimum;
             minimum = Long.MAX_VALUE;
             samples = 0;
         }
+    }
+
+    /** Returns the backlog of the last second. Counting it for each request would visit every queued slot. */
+    long latest() {
+        return latest;
     }
 
     long growingSeconds() {

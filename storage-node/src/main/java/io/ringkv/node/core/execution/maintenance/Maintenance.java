@@ -124,7 +124,7 @@ public final class Maintenance implements StatsSource {
         return evictions
                 .addStats(withJobs)
                 .withItem(StatsSource.count("pages-freed", pages.freed()))
-                .withItem(StatsSource.count("maintenance-backlog", backlog()))
+                .withItem(StatsSource.count("maintenance-backlog", trend.latest()))
                 .withItem(StatsSource.count("maintenance-growing-s", trend.growingSeconds()))
                 .withItem(StatsSource.count("maintenance-delays", claims.delays()));
     }

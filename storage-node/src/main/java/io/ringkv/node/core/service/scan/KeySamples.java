@@ -111,7 +111,7 @@ final class KeySamples {
                 }
                 while (!keys.isEmpty()) {
                     byte[] key = keys.remove(random.nextInt(keys.size()));
-                    if (isLive(rows.peek(slot, new Key(slot, key)), nowMs)) {
+                    if (isLive(rows.peekWithoutValue(slot, new Key(slot, key)), nowMs)) {
                         return key;
                     }
                 }
@@ -144,7 +144,7 @@ final class KeySamples {
         try (KeyCursor keys = lists.open(Slots.databaseOf(slot), from, false)) {
             for (int i = 0; i < rowsMax && keys.next(); i++) {
                 byte[] key = keys.key();
-                if (isLive(rows.peek(slot, new Key(slot, key)), nowMs)) {
+                if (isLive(rows.peekWithoutValue(slot, new Key(slot, key)), nowMs)) {
                     return key;
                 }
             }
