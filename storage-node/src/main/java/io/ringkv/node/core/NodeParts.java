@@ -295,6 +295,7 @@ final class NodeParts {
                         primaryRoles,
                         roleTable,
                         slots,
+                        totals,
                         rows,
                         capacity,
                         accessTimes,

@@ -14,6 +14,7 @@ import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.SlotCounts;
+import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
@@ -28,10 +29,12 @@ import java.util.Deque;
 import java.util.function.BooleanSupplier;
 
 /**
- * Active expiry: deletes expired values that no client accesses, to free their space. A slot is scanned once per interval, and
- * sooner if it is small or many of its keys have got an expiry since. Once clients depend on when keys expire, or space gets
- * short, the scans also look ahead and fill an {@link ExpiryQueue}. Large values always go through that queue. So do hashes with
- * expiring fields, which lose those by ordinary commands.
+ * Active expiry: deletes expired values that no client accesses, to free their space. A scan of a slot deletes those that it finds,
+ * and puts the next ones into an {@link ExpirySchedule}. Beyond that schedule's horizon, a slot is scanned once per interval, and
+ * sooner if it is small or many of its keys have got an expiry since.
+ *
+ * <p>Once clients depend on when keys expire, or space gets short, keys move to an {@link ExpiryQueue} ahead of their time. Large
+ * values that expire soon always go there. So do hashes with expiring fields, which lose those by ordinary commands.
  */
 public final class Expiries extends SlotJob<Expiries.Task> {
     private static final int ROWS_PER_TURN = 100;
@@ -54,7 +57,17 @@ public final class Expiries extends SlotJob<Expiries.Task> {
 
     private static final long RETRY_MS = 100;
 
-    /** The memory for due keys that wait for their slots. Further ones return to the queue. */
+    /** With the default interval, the schedule covers an hour, in seconds. */
+    private static final int SCHEDULED_INTERVALS = 60;
+
+    private static final int PERIODS_PER_INTERVAL = 60;
+
+    /** The schedule may have millions of due keys while a majority is down, so it tries them less often than the queue. */
+    private static final int RETRIES_PER_INTERVAL = 12;
+
+    private static final long RESIZE_NANOS = 1_000_000_000L;
+
+    /** The memory for due keys that wait for their slots. Further ones are tried again later. */
     private static final int WAITING_BYTES_MAX = 1 << 20;
 
     private static final int WAITING_KEY_OVERHEAD_BYTES = 64;
@@ -77,17 +90,25 @@ public final class Expiries extends SlotJob<Expiries.Task> {
         boolean isScanning;
         byte @Nullable [] lastKey;
         long earliestRemainingMs;
+
+        /** The slot's horizon before the scan. */
+        long scheduledUntilMs;
     }
 
     private final PrimaryRoles roles;
     private final RoleTable roleTable;
+    private final SlotTotals totals;
     private final ExpiryQueue queue;
+    private final ExpirySchedule schedule;
+    private final long intervalMs;
 
     /** Every slot is scanned twice within this time. */
     private final long lookAheadMs;
 
     private boolean isPrompt;
     private boolean isQueueDue;
+    private boolean isScheduleDue;
+    private long resizeAt;
     private long tickMs;
     private final RolePasses passes;
     private final RolePasses quickPasses;
@@ -106,8 +127,12 @@ public final class Expiries extends SlotJob<Expiries.Task> {
         long intervalNanos = context.config().timing().housekeeping().purgeIntervalNanos();
         this.roles = context.roles();
         this.roleTable = context.roleTable();
-        this.queue = new ExpiryQueue(context.memory());
-        this.lookAheadMs = 2 * intervalNanos / 1_000_000;
+        this.totals = context.totals();
+        this.intervalMs = intervalNanos / 1_000_000;
+        this.lookAheadMs = 2 * intervalMs;
+        this.schedule = new ExpirySchedule(
+                Math.max(1, intervalMs / PERIODS_PER_INTERVAL), context.memory());
+        this.queue = new ExpiryQueue(context.memory(), schedule::resetHorizon);
         this.passes = new RolePasses(roles, intervalNanos);
         this.quickPasses = RolePasses.quick(roles);
         this.rows = context.rows();
@@ -123,24 +148,54 @@ public final class Expiries extends SlotJob<Expiries.Task> {
     public void expirePromptly() {
         if (!isPrompt) {
             isPrompt = true;
-            roles.all().forEach(this::activated);
+            roles.all().forEach(this::scanIfDue);
         }
     }
 
-    /** Queues the next expiries of a slot whose term has started. */
+    /** Call this method when a slot's term has started. Another primary may have written to it. */
     public void activated(PrimaryRole role) {
-        if (isPrompt && role.slot().counts().firstExpiryMs() <= tickMs + lookAheadMs) {
+        schedule.resetHorizon(role.slotNumber());
+        if (isPrompt) {
+            scanIfDue(role);
+        }
+    }
+
+    /** Returns the time up to which expiries must be handled or queued by now. */
+    private long dueMs() {
+        return tickMs + (isPrompt ? lookAheadMs : 0);
+    }
+
+    private void scanIfDue(PrimaryRole role) {
+        if (role.slot().counts().firstExpiryMs() <= dueMs()
+                && schedule.horizonMs(role.slotNumber()) <= dueMs()) {
             addScan(role);
         }
     }
 
-    public void keyChanged(PrimaryRole role, Key key, Row row) {
+    /** @param keepsExpiry whether the replaced row had the same expiry, and so is in the schedule already */
+    public void keyChanged(PrimaryRole role, Key key, Row row, boolean keepsExpiry) {
         if (belongsInQueue(row, tickMs)) {
-            queue.put(role.slotNumber(), key, row.nextExpiryMs());
-            isQueueDue |= row.nextExpiryMs() <= tickMs;
-        } else if (isPrompt) {
+            addToQueue(role.slotNumber(), key, row.nextExpiryMs());
+            return;
+        }
+        if (isPrompt) {
             queue.remove(key);
         }
+        if (!keepsExpiry && row.nextExpiryMs() != Row.NEVER) {
+            schedule.add(role.slotNumber(), key.bytes(), row.nextExpiryMs());
+        }
+    }
+
+    private void addToQueue(int slot, Key key, long expiryMs) {
+        queue.put(slot, key, expiryMs);
+        isQueueDue |= expiryMs <= tickMs;
+        shrink();
+    }
+
+    /** The schedule gives way first, because it only saves scans. */
+    private void shrink() {
+        schedule.shrink();
+        queue.shrink();
     }
 
     private boolean belongsInQueue(Row row, long nowMs) {
@@ -156,29 +211,36 @@ public final class Expiries extends SlotJob<Expiries.Task> {
     void findWork(long now) {
         tickMs = clock.millis(now);
         isQueueDue = true;
-        queue.shrink();
+        isScheduleDue = true;
+        if (now >= resizeAt) {
+            resizeAt = now + RESIZE_NANOS;
+            schedule.resize(totals.stored().primaryKeys());
+        }
+        shrink();
         if (!isPrompt && (capacity.isHalfFull() || refusesWrites.getAsBoolean())) {
             expirePromptly();
         }
         // Clients rely on each pass ending within its interval.
         pace.hurry();
-        for (PrimaryRole role : passes.due(now)) {
-            if (role.slot().counts().firstExpiryMs() <= tickMs + (isPrompt ? lookAheadMs : 0)) {
-                addScan(role);
-            }
-        }
+        passes.due(now).forEach(this::scanIfDue);
         quickRowsLeft = Math.min(QUICK_ROWS_MAX, quickRowsLeft + QUICK_ROWS_PER_TICK);
         for (PrimaryRole role : quickPasses.due(now)) {
-            SlotCounts counts = role.slot().counts();
-            if (counts.firstExpiryMs() > tickMs) {
-                continue;
+            if (role.slot().counts().firstExpiryMs() <= tickMs) {
+                scanIfCheap(role);
             }
-            long read = counts.keys() + counts.tombstones();
-            if (read <= rowsPerWrite() * counts.expiringWrites()) {
-                addScan(role);
-            } else if (read <= quickRowsLeft && addScan(role)) {
-                quickRowsLeft -= read;
-            }
+        }
+    }
+
+    /** Within the horizon, a scan only updates the slot's first expiry, which lets {@code KEYS} skip the rows. */
+    private void scanIfCheap(PrimaryRole role) {
+        SlotCounts counts = role.slot().counts();
+        boolean isScheduled = schedule.horizonMs(role.slotNumber()) > tickMs;
+        long read = counts.keys() + counts.tombstones();
+        long cost = read + (isScheduled ? role.slot().bytes() / LARGE_ROW_BYTES : 0);
+        if (!isScheduled && read <= rowsPerWrite() * counts.expiringWrites()) {
+            addScan(role);
+        } else if (cost <= quickRowsLeft && addScan(role)) {
+            quickRowsLeft -= cost;
         }
     }
 
@@ -206,36 +268,69 @@ public final class Expiries extends SlotJob<Expiries.Task> {
 
     @Override
     boolean hasPendingWork() {
-        return isQueueDue || super.hasPendingWork();
+        return isQueueDue || isScheduleDue || super.hasPendingWork();
     }
 
-    /** The queue and the scans each get the whole limit, so that neither starves the other. */
+    /** The queue, the schedule and the scans each get the whole limit, so that none starves another. */
     @Override
     long work(long now, long rowsMax) {
         for (long cost = 0; cost < rowsMax && isQueueDue; ) {
             ExpiryQueue.Entry next = queue.poll(tickMs);
             isQueueDue = next != null;
-            cost += next == null ? 0 : expireOrWait(now, next);
+            cost += next == null ? 0 : handle(now, next);
+        }
+        for (long cost = 0; cost < rowsMax && isScheduleDue; ) {
+            ExpirySchedule.Entry next = schedule.poll(dueMs());
+            isScheduleDue = next != null;
+            cost += next == null ? 0 : handle(now, next);
         }
         return super.work(now, rowsMax);
     }
 
-    /** Returns the cost, in rows. */
-    private int expireOrWait(long now, ExpiryQueue.Entry next) {
-        PrimaryRole role = roleTable.of(next.slot());
+    private int handle(long now, ExpiryQueue.Entry due) {
+        int cost = expireOrWait(now, due.slot(), due.key());
+        if (cost == 0) {
+            addToQueue(due.slot(), due.key(), tickMs + RETRY_MS);
+        }
+        return Math.max(1, cost);
+    }
+
+    private int handle(long now, ExpirySchedule.Entry due) {
+        if (isPrompt) {
+            Row row = roleTable.of(due.slot()) == null
+                    ? null
+                    : rows.peekWithoutValue(due.slot(), due.key());
+            if (row != null && belongsInQueue(row, tickMs)) {
+                addToQueue(due.slot(), due.key(), row.nextExpiryMs());
+            }
+            return 1;
+        }
+        int cost = expireOrWait(now, due.slot(), due.key());
+        if (cost == 0) {
+            retryLater(due.slot(), due.key(), intervalMs / RETRIES_PER_INTERVAL);
+        }
+        return Math.max(1, cost);
+    }
+
+    private void retryLater(int slot, Key key, long delayMs) {
+        schedule.add(slot, key.bytes(), dueMs() + delayMs);
+    }
+
+    /** Returns the cost, in rows; 0 if the key has to be tried again. */
+    private int expireOrWait(long now, int slot, Key key) {
+        PrimaryRole role = roleTable.of(slot);
         if (role == null) {
             return 1;
         }
         if (claims.mayWriteOrClaim(role)) {
-            return expire(now, role, next.key());
+            return expire(now, role, key);
         }
         if (claims.isLocked(role) && waitingBytes < WAITING_BYTES_MAX) {
-            waitingBytes += bytesOf(next.key());
-            enqueueForNextTick(role, Task::new).waiting.add(next.key());
-        } else {
-            queue.put(next.slot(), next.key(), tickMs + RETRY_MS);
+            waitingBytes += bytesOf(key);
+            enqueueForNextTick(role, Task::new).waiting.add(key);
+            return 1;
         }
-        return 1;
+        return 0;
     }
 
     private static int bytesOf(Key key) {
@@ -261,7 +356,7 @@ public final class Expiries extends SlotJob<Expiries.Task> {
 
     /** Returns the cost, in rows. */
     private int expire(long now, PrimaryRole role, Key key) {
-        Row row = rows.find(role.slotNumber(), key);
+        Row row = rows.peekWithoutValue(role.slotNumber(), key);
         if (row == null || row.nextExpiryMs() == Row.NEVER || row.nextExpiryMs() > tickMs) {
             return 1;
         }
@@ -269,7 +364,8 @@ public final class Expiries extends SlotJob<Expiries.Task> {
             writes.internal.expire(role, key, row, tickMs);
             return 1;
         }
-        // If fields remain, this write queues the key again. If it fails, the next scan does.
+        // If fields remain, this write queues the key again, unless it fails.
+        retryLater(role.slotNumber(), key, intervalMs);
         Action removal =
                 new CommandAction(RedisCommands.removalOfExpiredFields(key.bytes()), false);
         ownRequests.submit(
@@ -288,6 +384,8 @@ public final class Expiries extends SlotJob<Expiries.Task> {
         if (scan.lastKey == null) {
             counts.startExpiryScan();
             scan.earliestRemainingMs = Long.MAX_VALUE;
+            scan.scheduledUntilMs = schedule.horizonMs(slot);
+            schedule.raiseHorizon(slot, nowMs + SCHEDULED_INTERVALS * intervalMs);
         }
         int count = 0;
         try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, scan.lastKey)) {
@@ -323,12 +421,14 @@ public final class Expiries extends SlotJob<Expiries.Task> {
         }
         if (hasExpired || belongsInQueue(scanned, nowMs)) {
             // A write in this turn may have replaced the row that was scanned.
-            Row newest = rows.find(role.slotNumber(), key);
+            Row newest = rows.peekWithoutValue(role.slotNumber(), key);
             if (newest != null && newest.hasExpiredAt(nowMs)) {
                 writes.internal.expire(role, key, newest, nowMs);
             } else if (newest != null) {
-                keyChanged(role, key, newest);
+                keyChanged(role, key, newest, false);
             }
+        } else if (scanned.nextExpiryMs() >= scan.scheduledUntilMs) {
+            schedule.add(role.slotNumber(), key.bytes(), scanned.nextExpiryMs());
         }
     }
 }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.IntConsumer;
 
 /** The keys that expire next, so that they can be deleted on time. If there are too many, those that expire last are left out. */
 final class ExpiryQueue {
@@ -24,9 +25,12 @@ final class ExpiryQueue {
             Comparator.comparingLong(Entry::expiryMs).thenComparingLong(Entry::number));
     private final Map<Key, Entry> byKey = new LinkedHashMap<>();
     private final Reservation memory;
+    private final IntConsumer onDropped;
     private long lastNumber;
 
-    ExpiryQueue(MemoryAccount account) {
+    /** @param onDropped gets the slot of each key that is left out */
+    ExpiryQueue(MemoryAccount account, IntConsumer onDropped) {
+        this.onDropped = onDropped;
         this.memory = account.reservation(Purpose.EXPIRIES);
     }
 
@@ -36,13 +40,14 @@ final class ExpiryQueue {
         byKey.put(key, entry);
         byTime.add(entry);
         memory.add(ENTRY_BYTES + key.bytes().length);
-        shrink();
     }
 
     /** Drops some entries if the memory budget needs their memory. */
     void shrink() {
         for (int i = 0; i < DROPS_MAX && memory.mustShrink(); i++) {
-            remove(byTime.last().key);
+            Entry last = byTime.last();
+            remove(last.key);
+            onDropped.accept(last.slot);
         }
     }
 

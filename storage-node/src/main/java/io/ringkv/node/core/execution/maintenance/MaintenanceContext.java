@@ -10,6 +10,7 @@ import io.ringkv.node.core.replication.recovery.PrimaryRoles;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.SlotTable;
+import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
 import io.ringkv.protocol.memory.MemoryAccount;
 
@@ -19,6 +20,7 @@ public record MaintenanceContext(
         PrimaryRoles roles,
         RoleTable roleTable,
         SlotTable slots,
+        SlotTotals totals,
         Rows rows,
         StoreCapacity capacity,
         AccessTimes accessTimes,

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +44,9 @@ final class LogEntry implements ReplyCache.Replicated {
 
     /** The keys of the records, which saves hashing them again. */
     private final List<Key> keys = new ArrayList<>(2);
+
+    /** The indexes of the records that keep an expiry; null if there are none. */
+    private @Nullable BitSet keptExpiries;
 
     /** @param carriesReplacedBytes false while a member of format 1 could not read the length of a replaced row */
     LogEntry(PrimaryRole role, RequestIds requestIds, boolean carriesReplacedBytes) {
@@ -93,6 +97,10 @@ final class LogEntry implements ReplyCache.Replicated {
         return keys.get(index);
     }
 
+    boolean keepsExpiry(int index) {
+        return keptExpiries != null && keptExpiries.get(index);
+    }
+
     /** Takes the next position of the log, for the row that is added next. */
     Version nextVersion() {
         return new Version(role.term(), role.nextSequence());
@@ -104,6 +112,11 @@ final class LogEntry implements ReplyCache.Replicated {
                 ? null
                 : requestIds.rowForOverwritten(
                         previous, role.slot().watermarks().floorMs());
+        long expiryMs = row.nextExpiryMs();
+        if (expiryMs != Row.NEVER && previous != null && previous.nextExpiryMs() == expiryMs) {
+            keptExpiries = keptExpiries == null ? new BitSet() : keptExpiries;
+            keptExpiries.set(records.size());
+        }
         add(key, previous, row, overwrittenId);
     }
 

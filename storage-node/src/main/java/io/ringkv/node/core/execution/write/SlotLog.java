@@ -41,8 +41,11 @@ public final class SlotLog {
     /** Notified of each key that is written or deleted. It must not write. */
     @FunctionalInterface
     public interface KeyListener {
-        /** @param writer the value of {@link Option#WRITER}; 0 for none */
-        void changed(PrimaryRole role, Key key, Row row, long writer);
+        /**
+         * @param keepsExpiry whether the row expires, and the replaced one did so at the same time
+         * @param writer the value of {@link Option#WRITER}; 0 for none
+         */
+        void changed(PrimaryRole role, Key key, Row row, boolean keepsExpiry, long writer);
     }
 
     private record LocalWrite(PrimaryRole role, long sequence) {}
@@ -60,7 +63,7 @@ public final class SlotLog {
 
     private BiConsumer<PrimaryRole, byte[]> onNewGarbageList = (role, key) -> {};
     private Consumer<PrimaryRole> onDeferredRows = role -> {};
-    private KeyListener onKeyChanged = (role, key, row, writer) -> {};
+    private KeyListener onKeyChanged = (role, key, row, keepsExpiry, writer) -> {};
 
     private ObjLongConsumer<PrimaryRole> onTombstones = (role, change) -> {};
     private final WrittenRows writtenRows = new WrittenRows();
@@ -151,7 +154,7 @@ public final class SlotLog {
             if (record.replacesLive() && views.view().format() >= Formats.DELTAS) {
                 record = record.withDelta(rows.deltaTo(role.slotNumber(), key, record.row()));
             }
-            apply(role, key, record, writer);
+            apply(role, key, record, entry.keepsExpiry(i), writer);
             records.set(i, record);
         }
         long sequence = records.get(last).row().sequence();
@@ -237,7 +240,8 @@ public final class SlotLog {
                         .allMatch(each -> Formats.allowsKey(format, each.key().bytes()));
     }
 
-    private void apply(PrimaryRole role, Key key, ReplicatedRecord record, long writer) {
+    private void apply(
+            PrimaryRole role, Key key, ReplicatedRecord record, boolean keepsExpiry, long writer) {
         AppliedRecord.apply(rows, role.slot(), key, record, true);
         writtenRows.add(record);
         if (PageKeys.isReserved(key.bytes())) {
@@ -254,7 +258,7 @@ public final class SlotLog {
         }
         if (record.row().holdsKey()
                 || record.row().isTombstone() && !replacesFlushedKey(role, record)) {
-            onKeyChanged.changed(role, key, record.row(), writer);
+            onKeyChanged.changed(role, key, record.row(), keepsExpiry, writer);
         }
     }
 

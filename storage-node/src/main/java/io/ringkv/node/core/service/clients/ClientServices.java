@@ -128,10 +128,10 @@ public final class ClientServices implements StatsSource {
         caches.invalidate(push);
     }
 
-    private void keyChanged(PrimaryRole role, Key key, Row row, long writer) {
+    private void keyChanged(PrimaryRole role, Key key, Row row, boolean keepsExpiry, long writer) {
         waitQueues.keyChanged(key, row);
         trackedKeys.keyChanged(key, writer);
-        expiries.keyChanged(role, key, row);
+        expiries.keyChanged(role, key, row, keepsExpiry);
         if (!keyEvents.isEmpty()) {
             broker.mayHavePublished();
         }

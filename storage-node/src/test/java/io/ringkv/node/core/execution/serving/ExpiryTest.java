@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** How a primary deletes values that have expired (rule D3). */
 @Tag("thorough")
@@ -152,6 +154,27 @@ class ExpiryTest {
         assertThat(primary.node.sentTo("n2", Verb.REPLICATE).stream().skip(before))
                 .extracting((Request step) -> step.longOption(Option.COUNT, 0))
                 .allMatch(records -> records <= 500);
+    }
+
+    @Test
+    void a_large_slot_is_not_scanned_again_for_each_key_that_expires() {
+        for (int batch = 0; batch < 42; batch++) {
+            String prefix = " {user:alice}" + batch + ":";
+            primary.execute(IntStream.range(0, 500)
+                    .mapToObj(i -> prefix + i + " v")
+                    .collect(Collectors.joining("", "CALL MSET", "")));
+        }
+        for (int i = 0; i < 4; i++) {
+            primary.execute("PUT --ttl=" + (1 + 70 * i) + "s {user:alice}expiring" + i + " a");
+        }
+        primary.runFor(65);
+        int scans = primary.node.dataScans();
+        assertThat(scans).isPositive();
+
+        primary.runFor(150);
+
+        assertThat(tombstones(primary)).isEqualTo(4);
+        assertThat(primary.node.dataScans()).isEqualTo(scans);
     }
 
     @Test
