@@ -5,9 +5,7 @@ import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.storage.slot.SlotReport;
-import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.NodeDisk;
-import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.shared.SharedState;
@@ -27,9 +25,6 @@ import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 import io.ringkv.protocol.view.ViewReplies;
 
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -52,6 +47,7 @@ public final class ScriptedNode implements NodeDisk {
 
     public final ScriptedNetwork network = new ScriptedNetwork();
     public final MemoryStore store = new MemoryStore();
+    public final RowReads reads = new RowReads();
     /** The events that the node has logged for operators. */
     public final List<String> journal = new ArrayList<>();
 
@@ -70,7 +66,6 @@ public final class ScriptedNode implements NodeDisk {
     private View pushedView = View.none();
     private String corruptionReason = "";
     private long coordinatorMillis;
-    private int dataScans;
 
     public ScriptedNode() {
         this(StoreHealth.EMPTY);
@@ -91,7 +86,7 @@ public final class ScriptedNode implements NodeDisk {
                 config,
                 new NodePorts(
                         network,
-                        countingScans(),
+                        reads.of(store),
                         this,
                         () -> 1_700_000_000_000L + now / 1_000_000,
                         new SplittableRandom(1),
@@ -100,24 +95,6 @@ public final class ScriptedNode implements NodeDisk {
                         shared,
                         journal::add));
         turn(() -> core.start(now));
-    }
-
-    private KeyValueStore countingScans() {
-        InvocationHandler handler = (proxy, method, arguments) -> {
-            dataScans += method.getName().equals("scan") && arguments[0] == RowSpace.DATA ? 1 : 0;
-            try {
-                return method.invoke(store, arguments);
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
-        };
-        return (KeyValueStore) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {KeyValueStore.class}, handler);
-    }
-
-    /** Returns how many cursors the node has opened on the rows of a slot. */
-    public int dataScans() {
-        return dataScans;
     }
 
     /** Returns a node that has joined, is connected to both peers, and holds this view. */

@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Formats;
@@ -58,6 +59,10 @@ public final class ScriptedPrimary {
         ScriptedNode node = new ScriptedNode();
         node.coordinatorClock(millis);
         return leading(node, Formats.NEWEST);
+    }
+
+    public static ScriptedPrimary limitedTo(StoreLimit limit) {
+        return leading(new ScriptedNode(TestConfigs.limited(limit)), Formats.NEWEST);
     }
 
     public static ScriptedPrimary withBounds(NodeBounds bounds) {

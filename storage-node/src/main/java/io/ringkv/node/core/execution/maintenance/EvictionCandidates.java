@@ -1,5 +1,6 @@
 package io.ringkv.node.core.execution.maintenance;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.Key;
@@ -9,12 +10,12 @@ import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.access.Eviction;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -22,17 +23,25 @@ import java.util.function.Predicate;
  * The eviction pool: the best candidates among the recently sampled values. A few rows of a slot are sampled at a time.
  * As in Redis, candidates from one sample compete with those of the next, so that the eviction order approximates the
  * exact order over all values.
+ *
+ * <p>Most policies rank a key without its row, which may be on the disk. Only the best candidates are then read, and dropped if they
+ * turn out to be tombstones or to lack an expiry.
  */
 final class EvictionCandidates {
+    /** This many candidates are kept for the next sample. */
     private static final int POOL_SIZE = 64;
-    private static final int ROWS_PER_SLOT = 32;
+
+    private static final int ROWS_PER_SLOT_MIN = 32;
+    private static final int ROWS_PER_SLOT_MAX = 128;
     private static final int BYTES_PER_SLOT = 64 << 10;
 
     /** @param rank the lowest rank is evicted first */
-    private record Candidate(PrimaryRole role, Key key, Version version, long rank) {}
+    private record Candidate(PrimaryRole role, Key key, long rank) {}
+
+    private static final Comparator<Candidate> BEST_LAST = (a, b) -> Long.compare(b.rank, a.rank);
 
     /**
-     * A value to evict, with its current row.
+     * A value to evict, with its current row, which may lack the value.
      *
      * @param idleMs how long it has been unused; 0 unless the policy is LRU
      */
@@ -42,15 +51,18 @@ final class EvictionCandidates {
     private final Rows rows;
     private final AccessTimes accessTimes;
     private final SlotClaims claims;
+    private final Expiries expiries;
+
     /** Sorted so that the best candidate is last. */
-    private final List<Candidate> pool = new ArrayList<>(POOL_SIZE + 1);
+    private final List<Candidate> pool = new ArrayList<>();
 
     private final byte[] @Nullable [] lastSampledKey = new byte[SlotSet.SLOTS][];
     private final SampledSlots slots = new SampledSlots(this::mayHaveEvictable);
     private Eviction policy = Eviction.NOEVICTION;
     private @Nullable PrimaryRole skipped;
 
-    EvictionCandidates(MaintenanceContext context, SlotClaims claims) {
+    EvictionCandidates(MaintenanceContext context, SlotClaims claims, Expiries expiries) {
+        this.expiries = expiries;
         this.claims = claims;
         this.slotRequestIdsMax = context.config().bounds().slotRequestIdsMax();
         this.rows = context.rows();
@@ -78,6 +90,7 @@ final class EvictionCandidates {
             int rowsMax) {
         slots.startSample(now, roles);
         skipped = null;
+        pool.subList(0, Math.max(0, pool.size() - POOL_SIZE)).clear();
         int read = 0;
         PrimaryRole role = slots.next(relievesFullNode);
         while (role != null) {
@@ -86,6 +99,7 @@ final class EvictionCandidates {
             read += rowsRead;
             role = read < rowsMax ? slots.next(relievesFullNode) : null;
         }
+        pool.sort(BEST_LAST);
         return read;
     }
 
@@ -107,28 +121,43 @@ final class EvictionCandidates {
     }
 
     private int read(long now, long nowMs, PrimaryRole role) {
-        int slot = role.slot().number();
+        int slot = role.slotNumber();
+        boolean needsRows = policy.order() == Eviction.Order.TTL || expiries.mayBeBehindIn(role);
+        // Opening a cursor sorts the keys of a slot of database 0.
+        long rowsMax = Slots.databaseOf(slot) > 0
+                ? ROWS_PER_SLOT_MIN
+                : Math.max(
+                        ROWS_PER_SLOT_MIN,
+                        Math.min(ROWS_PER_SLOT_MAX, role.slot().counts().keys() / 4));
         int read = 0;
         int bytes = 0;
         try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, lastSampledKey[slot])) {
             lastSampledKey[slot] = null;
-            while (read < ROWS_PER_SLOT && bytes < BYTES_PER_SLOT && cursor.next()) {
-                if (PageKeys.isReserved(cursor.key())) {
-                    lastSampledKey[slot] = PageKeys.skipFrom(cursor.key());
+            while (read < rowsMax && bytes < BYTES_PER_SLOT && cursor.next()) {
+                Key key = new Key(slot, cursor.key());
+                if (PageKeys.isReserved(key.bytes())) {
+                    lastSampledKey[slot] = PageKeys.skipFrom(key.bytes());
                     break;
                 }
-                Key key = new Key(slot, cursor.key());
-                Row row = Row.of(cursor.row());
                 read++;
-                bytes += row.bytes().length;
                 lastSampledKey[slot] = key.bytes();
-                if (row.holdsKey() && (!policy.isVolatile() || row.expiryMs() != Row.NEVER)) {
-                    addToPool(new Candidate(
-                            role, key, row.version(), rank(now, nowMs, slot, key, row)));
+                if (!needsRows) {
+                    pool.add(new Candidate(role, key, rankByUse(now, slot, key)));
+                    continue;
+                }
+                Row cached = rows.peekCached(key);
+                Row row = cached == null ? Row.of(cursor.row()) : cached;
+                bytes += row.bytes().length;
+                if (isEvictable(row)) {
+                    pool.add(new Candidate(role, key, rank(now, nowMs, slot, key, row)));
                 }
             }
         }
         return Math.max(1, read);
+    }
+
+    private boolean isEvictable(Row row) {
+        return row.holdsKey() && (!policy.isVolatile() || row.expiryMs() != Row.NEVER);
     }
 
     /** Expired values are evicted before all others. */
@@ -136,36 +165,29 @@ final class EvictionCandidates {
         if (row.hasExpiredAt(nowMs)) {
             return Long.MIN_VALUE;
         }
+        return policy.order() == Eviction.Order.TTL ? row.expiryMs() : rankByUse(now, slot, key);
+    }
+
+    private long rankByUse(long now, int slot, Key key) {
         return switch (policy.order()) {
-            case TTL -> row.expiryMs();
             case LFU -> accessTimes.frequency(now, slot, key);
             // The order changes about every second, so that no key stays for ever.
             case RANDOM -> (key.hash() ^ now >> 30) * 0x9E3779B97F4A7C15L >>> 1;
-            case LRU, NONE -> accessTimes.of(now, slot, key);
+            case LRU, TTL, NONE -> accessTimes.of(now, slot, key);
         };
     }
 
-    private void addToPool(Candidate candidate) {
-        pool.removeIf(pooled -> pooled.key.equals(candidate.key));
-        int at = pool.size();
-        while (at > 0 && pool.get(at - 1).rank < candidate.rank) {
-            at--;
-        }
-        pool.add(at, candidate);
-        if (pool.size() > POOL_SIZE) {
-            pool.remove(0);
-        }
-    }
-
-    /** Returns the best candidate that was not written or accessed since it was sampled; null if none. */
+    /** Returns the best candidate that is evictable, and was not used since it was sampled; null if none. */
     @Nullable
     Victim best(long now, long nowMs) {
         while (!pool.isEmpty()) {
             Candidate candidate = pool.get(pool.size() - 1);
             int slot = candidate.role.slot().number();
-            Row row = claims.isAvailable(candidate.role) ? rows.find(slot, candidate.key) : null;
+            Row row = claims.isAvailable(candidate.role)
+                    ? rows.peekWithoutValue(slot, candidate.key)
+                    : null;
             if (row != null
-                    && row.version().equals(candidate.version)
+                    && isEvictable(row)
                     && rank(now, nowMs, slot, candidate.key, row) <= candidate.rank) {
                 long idleMs = policy.order() == Eviction.Order.LRU
                         ? AccessTimes.millisSince(now, accessTimes.of(now, slot, candidate.key))

@@ -66,6 +66,7 @@ final class Evictions implements StatsSource {
     Evictions(
             MaintenanceContext context,
             SlotClaims claims,
+            Expiries expiries,
             PageCollector collector,
             FlushedKeyCollector flushedKeys) {
         this.capacity = context.capacity();
@@ -77,7 +78,7 @@ final class Evictions implements StatsSource {
         this.collector = collector;
         this.flushedKeys = flushedKeys;
         this.clock = context.clock();
-        this.candidates = new EvictionCandidates(context, claims);
+        this.candidates = new EvictionCandidates(context, claims, expiries);
     }
 
     @Override

@@ -165,9 +165,18 @@ public final class Expiries extends SlotJob<Expiries.Task> {
         return tickMs + (isPrompt ? lookAheadMs : 0);
     }
 
+    /** Whether the slot may have expired keys that only a later scan would find. */
+    boolean mayBeBehindIn(PrimaryRole role) {
+        return needsScanAt(role, tickMs);
+    }
+
+    private boolean needsScanAt(PrimaryRole role, long timeMs) {
+        return role.slot().counts().firstExpiryMs() <= timeMs
+                && schedule.horizonMs(role.slotNumber()) <= timeMs;
+    }
+
     private void scanIfDue(PrimaryRole role) {
-        if (role.slot().counts().firstExpiryMs() <= dueMs()
-                && schedule.horizonMs(role.slotNumber()) <= dueMs()) {
+        if (needsScanAt(role, dueMs())) {
             addScan(role);
         }
     }

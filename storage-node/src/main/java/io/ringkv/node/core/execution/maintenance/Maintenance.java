@@ -34,7 +34,7 @@ public final class Maintenance implements StatsSource {
         FlushedKeyCollector flushedKeys = new FlushedKeyCollector(context, claims);
         pages = new PageCollector(context, claims);
         purges = new Purges(context, claims);
-        evictions = new Evictions(context, claims, pages, flushedKeys);
+        evictions = new Evictions(context, claims, expiries, pages, flushedKeys);
         jobs = List.of(new SessionFloors(context, claims), expiries, flushedKeys, pages, purges);
     }
 

@@ -168,13 +168,13 @@ class ExpiryTest {
             primary.execute("PUT --ttl=" + (1 + 70 * i) + "s {user:alice}expiring" + i + " a");
         }
         primary.runFor(65);
-        int scans = primary.node.dataScans();
-        assertThat(scans).isPositive();
+        int scanned = primary.node.reads.steps();
+        assertThat(scanned).isPositive();
 
         primary.runFor(150);
 
         assertThat(tombstones(primary)).isEqualTo(4);
-        assertThat(primary.node.dataScans()).isEqualTo(scans);
+        assertThat(primary.node.reads.steps()).isEqualTo(scanned);
     }
 
     @Test
