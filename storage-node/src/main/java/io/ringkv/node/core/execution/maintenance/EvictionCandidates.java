@@ -122,7 +122,7 @@ final class EvictionCandidates {
 
     private int read(long now, long nowMs, PrimaryRole role) {
         int slot = role.slotNumber();
-        boolean needsRows = policy.order() == Eviction.Order.TTL || expiries.mayBeBehindIn(role);
+        boolean needsRows = needsRows(role);
         // Opening a cursor sorts the keys of a slot of database 0.
         long rowsMax = Slots.databaseOf(slot) > 0
                 ? ROWS_PER_SLOT_MIN
@@ -154,6 +154,14 @@ final class EvictionCandidates {
             }
         }
         return Math.max(1, read);
+    }
+
+    /** With a volatile policy, {@link #best} may have to read a whole sample, which is too much if the values are long. */
+    private boolean needsRows(PrimaryRole role) {
+        long bytesMax = role.slot().counts().keys() * BYTES_PER_SLOT / ROWS_PER_SLOT_MIN;
+        return policy.order() == Eviction.Order.TTL
+                || policy.isVolatile() && role.slot().bytes() > bytesMax
+                || expiries.mayBeBehindIn(role);
     }
 
     private boolean isEvictable(Row row) {

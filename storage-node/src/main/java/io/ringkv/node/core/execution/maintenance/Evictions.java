@@ -48,6 +48,7 @@ final class Evictions implements StatsSource {
     private final Peers peers;
     private final WritePath writes;
     private final SlotClaims claims;
+    private final Expiries expiries;
     private final PageCollector collector;
     private final FlushedKeyCollector flushedKeys;
     private final ClusterClock clock;
@@ -75,6 +76,7 @@ final class Evictions implements StatsSource {
         this.peers = context.peers();
         this.writes = context.writes();
         this.claims = claims;
+        this.expiries = expiries;
         this.collector = collector;
         this.flushedKeys = flushedKeys;
         this.clock = context.clock();
@@ -204,6 +206,9 @@ final class Evictions implements StatsSource {
             for (int i = 0; i <= read / SAMPLED_PER_EVICTION && mustFree(now, targetBytes); i++) {
                 EvictionCandidates.Victim next = candidates.best(now, nowMs);
                 if (next == null) {
+                    if (i == 0 && capacity.limit().eviction().isVolatile()) {
+                        expiries.updateFirstExpiries(now);
+                    }
                     break;
                 }
                 if (next.idleMs() < idleMsMin && !next.row().hasExpiredAt(nowMs)) {

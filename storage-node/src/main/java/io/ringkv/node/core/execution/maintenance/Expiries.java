@@ -14,7 +14,6 @@ import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.SlotCounts;
-import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
@@ -30,11 +29,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Active expiry: deletes expired values that no client accesses, to free their space. A scan of a slot deletes those that it finds,
- * and puts the next ones into an {@link ExpirySchedule}. Beyond that schedule's horizon, a slot is scanned once per interval, and
- * sooner if it is small or many of its keys have got an expiry since.
- *
- * <p>Once clients depend on when keys expire, or space gets short, keys move to an {@link ExpiryQueue} ahead of their time. Large
- * values that expire soon always go there. So do hashes with expiring fields, which lose those by ordinary commands.
+ * and passes the next ones to {@link UpcomingExpiries}. Beyond the horizon of those, a slot is scanned once per interval, and
+ * sooner if it is small or many of its keys have got an expiry since. Hashes lose their expired fields by ordinary commands.
  */
 public final class Expiries extends SlotJob<Expiries.Task> {
     private static final int ROWS_PER_TURN = 100;
@@ -52,20 +48,8 @@ public final class Expiries extends SlotJob<Expiries.Task> {
     /** The same in a store that is about to refuse writes. */
     private static final int ROWS_PER_WRITE_IF_NEARLY_FULL = 16;
 
-    /** Scans are paid for in rows, so they come too late for a few large values among many small ones. */
-    private static final int LARGE_ROW_BYTES = 4 << 10;
-
-    private static final long RETRY_MS = 100;
-
-    /** With the default interval, the schedule covers an hour, in seconds. */
-    private static final int SCHEDULED_INTERVALS = 60;
-
-    private static final int PERIODS_PER_INTERVAL = 60;
-
-    /** The schedule may have millions of due keys while a majority is down, so it tries them less often than the queue. */
-    private static final int RETRIES_PER_INTERVAL = 12;
-
-    private static final long RESIZE_NANOS = 1_000_000_000L;
+    /** Reading this much of a long value takes as long as reading a row. */
+    private static final int BYTES_PER_ROW = 4 << 10;
 
     /** The memory for due keys that wait for their slots. Further ones are tried again later. */
     private static final int WAITING_BYTES_MAX = 1 << 20;
@@ -97,19 +81,10 @@ public final class Expiries extends SlotJob<Expiries.Task> {
 
     private final PrimaryRoles roles;
     private final RoleTable roleTable;
-    private final SlotTotals totals;
-    private final ExpiryQueue queue;
-    private final ExpirySchedule schedule;
-    private final long intervalMs;
-
-    /** Every slot is scanned twice within this time. */
-    private final long lookAheadMs;
-
-    private boolean isPrompt;
-    private boolean isQueueDue;
-    private boolean isScheduleDue;
-    private long resizeAt;
+    private final UpcomingExpiries upcoming;
+    private final long intervalNanos;
     private long tickMs;
+    private long updatesUntil = Long.MIN_VALUE;
     private final RolePasses passes;
     private final RolePasses quickPasses;
     private long quickRowsLeft;
@@ -124,15 +99,10 @@ public final class Expiries extends SlotJob<Expiries.Task> {
 
     Expiries(MaintenanceContext context, SlotClaims claims, OwnRequests ownRequests) {
         super(claims, ROWS_PER_TURN, new CollectorPace(Integer.MAX_VALUE));
-        long intervalNanos = context.config().timing().housekeeping().purgeIntervalNanos();
+        this.intervalNanos = context.config().timing().housekeeping().purgeIntervalNanos();
         this.roles = context.roles();
         this.roleTable = context.roleTable();
-        this.totals = context.totals();
-        this.intervalMs = intervalNanos / 1_000_000;
-        this.lookAheadMs = 2 * intervalMs;
-        this.schedule = new ExpirySchedule(
-                Math.max(1, intervalMs / PERIODS_PER_INTERVAL), context.memory());
-        this.queue = new ExpiryQueue(context.memory(), schedule::resetHorizon);
+        this.upcoming = new UpcomingExpiries(context, this::expireOrWait);
         this.passes = new RolePasses(roles, intervalNanos);
         this.quickPasses = RolePasses.quick(roles);
         this.rows = context.rows();
@@ -146,92 +116,63 @@ public final class Expiries extends SlotJob<Expiries.Task> {
 
     /** From now on, deletes keys as soon as they expire. */
     public void expirePromptly() {
-        if (!isPrompt) {
-            isPrompt = true;
+        if (!upcoming.isPrompt()) {
+            upcoming.makePrompt();
             roles.all().forEach(this::scanIfDue);
         }
     }
 
     /** Call this method when a slot's term has started. Another primary may have written to it. */
     public void activated(PrimaryRole role) {
-        schedule.resetHorizon(role.slotNumber());
-        if (isPrompt) {
+        upcoming.resetHorizon(role.slotNumber());
+        if (upcoming.isPrompt()) {
             scanIfDue(role);
         }
     }
 
-    /** Returns the time up to which expiries must be handled or queued by now. */
-    private long dueMs() {
-        return tickMs + (isPrompt ? lookAheadMs : 0);
+    /** See {@link UpcomingExpiries#keyChanged}. */
+    public void keyChanged(PrimaryRole role, Key key, Row row, boolean keepsExpiry) {
+        upcoming.keyChanged(role.slotNumber(), key, row, keepsExpiry);
     }
 
-    /** Whether the slot may have expired keys that only a later scan would find. */
+    /** Whether the slot may have expired keys that only a scan would find. */
     boolean mayBeBehindIn(PrimaryRole role) {
-        return needsScanAt(role, tickMs);
+        Task task = queuedTask(role);
+        return needsScanAt(role, tickMs)
+                || task != null && task.lastKey != null && task.scheduledUntilMs <= tickMs;
+    }
+
+    /** Has the next pass ignore the horizons. Only a scan shows that a slot has lost its last key with an expiry. */
+    void updateFirstExpiries(long now) {
+        updatesUntil = now + intervalNanos;
     }
 
     private boolean needsScanAt(PrimaryRole role, long timeMs) {
         return role.slot().counts().firstExpiryMs() <= timeMs
-                && schedule.horizonMs(role.slotNumber()) <= timeMs;
+                && upcoming.horizonMs(role.slotNumber()) <= timeMs;
     }
 
     private void scanIfDue(PrimaryRole role) {
-        if (needsScanAt(role, dueMs())) {
+        if (needsScanAt(role, upcoming.dueMs())) {
             addScan(role);
         }
-    }
-
-    /** @param keepsExpiry whether the replaced row had the same expiry, and so is in the schedule already */
-    public void keyChanged(PrimaryRole role, Key key, Row row, boolean keepsExpiry) {
-        if (belongsInQueue(row, tickMs)) {
-            addToQueue(role.slotNumber(), key, row.nextExpiryMs());
-            return;
-        }
-        if (isPrompt) {
-            queue.remove(key);
-        }
-        if (!keepsExpiry && row.nextExpiryMs() != Row.NEVER) {
-            schedule.add(role.slotNumber(), key.bytes(), row.nextExpiryMs());
-        }
-    }
-
-    private void addToQueue(int slot, Key key, long expiryMs) {
-        queue.put(slot, key, expiryMs);
-        isQueueDue |= expiryMs <= tickMs;
-        shrink();
-    }
-
-    /** The schedule gives way first, because it only saves scans. */
-    private void shrink() {
-        schedule.shrink();
-        queue.shrink();
-    }
-
-    private boolean belongsInQueue(Row row, long nowMs) {
-        return row.nextExpiryMs() != Row.NEVER
-                && row.nextExpiryMs() <= nowMs + lookAheadMs
-                && (isPrompt
-                        || row.fieldExpiry() != null
-                        || row.hasPages()
-                        || row.length() >= LARGE_ROW_BYTES);
     }
 
     @Override
     void findWork(long now) {
         tickMs = clock.millis(now);
-        isQueueDue = true;
-        isScheduleDue = true;
-        if (now >= resizeAt) {
-            resizeAt = now + RESIZE_NANOS;
-            schedule.resize(totals.stored().primaryKeys());
-        }
-        shrink();
-        if (!isPrompt && (capacity.isHalfFull() || refusesWrites.getAsBoolean())) {
+        upcoming.tick(now, tickMs);
+        if (!upcoming.isPrompt() && (capacity.isHalfFull() || refusesWrites.getAsBoolean())) {
             expirePromptly();
         }
         // Clients rely on each pass ending within its interval.
         pace.hurry();
-        passes.due(now).forEach(this::scanIfDue);
+        for (PrimaryRole role : passes.due(now)) {
+            if (needsScanAt(role, upcoming.dueMs())
+                    || now < updatesUntil && role.slot().counts().firstExpiryMs() <= tickMs) {
+                addScan(role);
+            }
+        }
         quickRowsLeft = Math.min(QUICK_ROWS_MAX, quickRowsLeft + QUICK_ROWS_PER_TICK);
         for (PrimaryRole role : quickPasses.due(now)) {
             if (role.slot().counts().firstExpiryMs() <= tickMs) {
@@ -243,9 +184,9 @@ public final class Expiries extends SlotJob<Expiries.Task> {
     /** Within the horizon, a scan only updates the slot's first expiry, which lets {@code KEYS} skip the rows. */
     private void scanIfCheap(PrimaryRole role) {
         SlotCounts counts = role.slot().counts();
-        boolean isScheduled = schedule.horizonMs(role.slotNumber()) > tickMs;
+        boolean isScheduled = upcoming.horizonMs(role.slotNumber()) > tickMs;
         long read = counts.keys() + counts.tombstones();
-        long cost = read + (isScheduled ? role.slot().bytes() / LARGE_ROW_BYTES : 0);
+        long cost = read + (isScheduled ? role.slot().bytes() / BYTES_PER_ROW : 0);
         if (!isScheduled && read <= rowsPerWrite() * counts.expiringWrites()) {
             addScan(role);
         } else if (cost <= quickRowsLeft && addScan(role)) {
@@ -277,62 +218,23 @@ public final class Expiries extends SlotJob<Expiries.Task> {
 
     @Override
     boolean hasPendingWork() {
-        return isQueueDue || isScheduleDue || super.hasPendingWork();
+        return upcoming.mayBeDue() || super.hasPendingWork();
     }
 
-    /** The queue, the schedule and the scans each get the whole limit, so that none starves another. */
+    /** The known keys and the scans each get the whole limit, so that neither starves the other. */
     @Override
     long work(long now, long rowsMax) {
-        for (long cost = 0; cost < rowsMax && isQueueDue; ) {
-            ExpiryQueue.Entry next = queue.poll(tickMs);
-            isQueueDue = next != null;
-            cost += next == null ? 0 : handle(now, next);
-        }
-        for (long cost = 0; cost < rowsMax && isScheduleDue; ) {
-            ExpirySchedule.Entry next = schedule.poll(dueMs());
-            isScheduleDue = next != null;
-            cost += next == null ? 0 : handle(now, next);
-        }
+        upcoming.expireDue(now, rowsMax);
         return super.work(now, rowsMax);
     }
 
-    private int handle(long now, ExpiryQueue.Entry due) {
-        int cost = expireOrWait(now, due.slot(), due.key());
-        if (cost == 0) {
-            addToQueue(due.slot(), due.key(), tickMs + RETRY_MS);
-        }
-        return Math.max(1, cost);
-    }
-
-    private int handle(long now, ExpirySchedule.Entry due) {
-        if (isPrompt) {
-            Row row = roleTable.of(due.slot()) == null
-                    ? null
-                    : rows.peekWithoutValue(due.slot(), due.key());
-            if (row != null && belongsInQueue(row, tickMs)) {
-                addToQueue(due.slot(), due.key(), row.nextExpiryMs());
-            }
-            return 1;
-        }
-        int cost = expireOrWait(now, due.slot(), due.key());
-        if (cost == 0) {
-            retryLater(due.slot(), due.key(), intervalMs / RETRIES_PER_INTERVAL);
-        }
-        return Math.max(1, cost);
-    }
-
-    private void retryLater(int slot, Key key, long delayMs) {
-        schedule.add(slot, key.bytes(), dueMs() + delayMs);
-    }
-
-    /** Returns the cost, in rows; 0 if the key has to be tried again. */
     private int expireOrWait(long now, int slot, Key key) {
         PrimaryRole role = roleTable.of(slot);
         if (role == null) {
             return 1;
         }
         if (claims.mayWriteOrClaim(role)) {
-            return expire(now, role, key);
+            return expire(now, role, key, false);
         }
         if (claims.isLocked(role) && waitingBytes < WAITING_BYTES_MAX) {
             waitingBytes += bytesOf(key);
@@ -355,8 +257,9 @@ public final class Expiries extends SlotJob<Expiries.Task> {
     int step(long now, PrimaryRole role, Task task, int rowsMax) {
         Key due = task.waiting.poll();
         waitingBytes -= due == null ? 0 : bytesOf(due);
-        int cost =
-                due == null ? scan(clock.millis(now), role, task, rowsMax) : expire(now, role, due);
+        int cost = due == null
+                ? scan(clock.millis(now), role, task, rowsMax)
+                : expire(now, role, due, true);
         if (task.waiting.isEmpty() && !task.isScanning) {
             finish(role);
         }
@@ -364,9 +267,13 @@ public final class Expiries extends SlotJob<Expiries.Task> {
     }
 
     /** Returns the cost, in rows. */
-    private int expire(long now, PrimaryRole role, Key key) {
+    private int expire(long now, PrimaryRole role, Key key, boolean hasWaited) {
         Row row = rows.peekWithoutValue(role.slotNumber(), key);
         if (row == null || row.nextExpiryMs() == Row.NEVER || row.nextExpiryMs() > tickMs) {
+            if (row != null && hasWaited) {
+                // The clock may have been set back meanwhile.
+                keyChanged(role, key, row, false);
+            }
             return 1;
         }
         if (row.hasExpiredAt(tickMs)) {
@@ -374,7 +281,7 @@ public final class Expiries extends SlotJob<Expiries.Task> {
             return 1;
         }
         // If fields remain, this write queues the key again, unless it fails.
-        retryLater(role.slotNumber(), key, intervalMs);
+        upcoming.checkAgainLater(role.slotNumber(), key);
         Action removal =
                 new CommandAction(RedisCommands.removalOfExpiredFields(key.bytes()), false);
         ownRequests.submit(
@@ -393,8 +300,8 @@ public final class Expiries extends SlotJob<Expiries.Task> {
         if (scan.lastKey == null) {
             counts.startExpiryScan();
             scan.earliestRemainingMs = Long.MAX_VALUE;
-            scan.scheduledUntilMs = schedule.horizonMs(slot);
-            schedule.raiseHorizon(slot, nowMs + SCHEDULED_INTERVALS * intervalMs);
+            scan.scheduledUntilMs = upcoming.horizonMs(slot);
+            upcoming.raiseHorizon(slot);
         }
         int count = 0;
         try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, scan.lastKey)) {
@@ -428,7 +335,7 @@ public final class Expiries extends SlotJob<Expiries.Task> {
         if (!hasExpired) {
             scan.earliestRemainingMs = Math.min(scan.earliestRemainingMs, scanned.nextExpiryMs());
         }
-        if (hasExpired || belongsInQueue(scanned, nowMs)) {
+        if (hasExpired || upcoming.belongsInQueue(scanned)) {
             // A write in this turn may have replaced the row that was scanned.
             Row newest = rows.peekWithoutValue(role.slotNumber(), key);
             if (newest != null && newest.hasExpiredAt(nowMs)) {
@@ -437,7 +344,7 @@ public final class Expiries extends SlotJob<Expiries.Task> {
                 keyChanged(role, key, newest, false);
             }
         } else if (scanned.nextExpiryMs() >= scan.scheduledUntilMs) {
-            schedule.add(role.slotNumber(), key.bytes(), scanned.nextExpiryMs());
+            upcoming.schedule(role.slotNumber(), key, scanned.nextExpiryMs());
         }
     }
 }

@@ -2,6 +2,8 @@ package io.ringkv.node.core.execution.maintenance;
 
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -78,6 +80,10 @@ abstract class SlotJob<T> {
 
     /** Called for each task that leaves the queue, finished or not. */
     void removed(T task) {}
+
+    final @Nullable T queuedTask(PrimaryRole role) {
+        return tasks.get(role);
+    }
 
     final boolean isQueued(PrimaryRole role) {
         return tasks.containsKey(role);

@@ -6,12 +6,14 @@ import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.node.core.cluster.gossip.GossipMessage;
 import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Eviction;
 import io.ringkv.protocol.record.Row;
 
 import org.junit.jupiter.api.Tag;
@@ -156,14 +158,41 @@ class ExpiryTest {
                 .allMatch(records -> records <= 500);
     }
 
-    @Test
-    void a_large_slot_is_not_scanned_again_for_each_key_that_expires() {
+    private static void fillBeyondQuickScans(ScriptedPrimary of) {
         for (int batch = 0; batch < 42; batch++) {
             String prefix = " {user:alice}" + batch + ":";
-            primary.execute(IntStream.range(0, 500)
+            of.execute(IntStream.range(0, 500)
                     .mapToObj(i -> prefix + i + " v")
                     .collect(Collectors.joining("", "CALL MSET", "")));
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_full_cache_stops_sampling_once_its_last_key_with_an_expiry_is_gone() {
+        ScriptedPrimary cache =
+                ScriptedPrimary.limitedTo(new StoreLimit(2 << 20, Eviction.VOLATILE_LRU));
+        fillBeyondQuickScans(cache);
+        cache.execute("PUT --ttl=1s {user:alice}first a");
+        cache.execute("PUT --ttl=70s {user:alice}last a");
+        cache.runFor(75);
+        assertThat(tombstones(cache)).isEqualTo(2);
+        for (int i = 0; i < 60; i++) {
+            cache.execute("PUT {user:alice}long" + i + " " + "v".repeat(30_000));
+        }
+        int steps = cache.node.reads.steps();
+        cache.runFor(65);
+        assertThat(cache.node.reads.steps()).isGreaterThan(steps);
+        steps = cache.node.reads.steps();
+
+        cache.runFor(5);
+
+        assertThat(cache.node.reads.steps()).isEqualTo(steps);
+    }
+
+    @Test
+    void a_large_slot_is_not_scanned_again_for_each_key_that_expires() {
+        fillBeyondQuickScans(primary);
         for (int i = 0; i < 4; i++) {
             primary.execute("PUT --ttl=" + (1 + 70 * i) + "s {user:alice}expiring" + i + " a");
         }
