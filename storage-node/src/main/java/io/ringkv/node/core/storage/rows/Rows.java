@@ -62,7 +62,10 @@ public final class Rows {
 
     private final BitSet slotsInBatch = new BitSet(SlotSet.SLOTS);
     private final UnwrittenRows writtenThisTurn = new UnwrittenRows();
-    private final Map<Key, StoredRequestId> requestIdsThisTurn = new LinkedHashMap<>();
+
+    /** The value is null for an id that the batch deletes, and that the store therefore still has. */
+    private final Map<Key, @Nullable StoredRequestId> requestIdsThisTurn = new LinkedHashMap<>();
+
     /** Keys whose newest row is only in the batch. */
     private final Set<Key> onlyInBatch = new LinkedHashSet<>();
 
@@ -355,14 +358,14 @@ public final class Rows {
     public void dropRequestId(int slot, Key key, RequestId id) {
         byte[] rowKey = StoredRequestId.rowKey(key.bytes(), id);
         batch(slot).delete(RowSpace.REQUEST, slot, rowKey);
-        requestIdsThisTurn.remove(new Key(slot, rowKey));
+        requestIdsThisTurn.put(new Key(slot, rowKey), null);
     }
 
     public @Nullable StoredRequestId findRequestId(int slot, Key key, RequestId id) {
         byte[] rowKey = StoredRequestId.rowKey(key.bytes(), id);
-        StoredRequestId recent = requestIdsThisTurn.get(new Key(slot, rowKey));
-        if (recent != null) {
-            return recent;
+        Key ofId = new Key(slot, rowKey);
+        if (requestIdsThisTurn.containsKey(ofId)) {
+            return requestIdsThisTurn.get(ofId);
         }
         byte[] stored = store.get(RowSpace.REQUEST, slot, rowKey);
         return stored == null ? null : StoredRequestId.decode(stored);

@@ -244,9 +244,7 @@ public final class TransferWriter {
             orphanRowsDropped++;
         }
         for (byte[] id : local.ids()) {
-            byte[] rowKey = StoredRequestId.rowKey(
-                    local.key(), StoredRequestId.decode(id).id());
-            rows.batch(slot.number()).delete(RowSpace.REQUEST, slot.number(), rowKey);
+            rows.dropRequestId(slot.number(), key, StoredRequestId.decode(id).id());
         }
     }
 
