@@ -136,8 +136,7 @@ final class BackgroundEvaluation extends BackgroundRunner.Job implements Evaluat
         if (isKilled) {
             transaction.reply = ScriptKill.replyTo(transaction.request.action());
         } else if (outcome == Evaluator.Outcome.BLOCKED) {
-            transaction.waitFor(usedSlots, services.participants()::isLate);
-            transaction.retryLater(now);
+            transaction.waitFor(now, usedSlots, services.participants()::isLate);
         } else if (scanError != null) {
             transaction.reply = scanError.errorClass() == ErrorClass.FATAL ? scanError : null;
             transaction.stall();

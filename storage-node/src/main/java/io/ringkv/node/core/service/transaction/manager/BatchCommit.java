@@ -331,8 +331,7 @@ final class BatchCommit {
         refused.forEach(slot -> slots.get(slot).isUnavailable = true);
         for (Transaction each : transactions) {
             if (!refused.isEmpty() && each.slots.stream().anyMatch(slot -> slot.isUnavailable)) {
-                each.waitFor(each.slots, services.participants()::isLate);
-                each.retryLater(now);
+                each.waitFor(now, each.slots, services.participants()::isLate);
             } else {
                 each.slotsPrepared(now);
             }

@@ -106,8 +106,7 @@ final class LoopEvaluation implements Evaluation {
             case DONE -> evaluated.add(transaction);
             case GUESSED -> guessed.add(transaction);
             case BLOCKED -> {
-                transaction.waitFor(run.usedSlots(), services.participants()::isLate);
-                transaction.retryLater(run.now);
+                transaction.waitFor(run.now, run.usedSlots(), services.participants()::isLate);
                 blocked.add(transaction.stream);
             }
             case STOPPED -> {

@@ -66,6 +66,9 @@ public final class Transaction {
     /** The slots in which it has met a long operation. */
     final Set<Integer> busySlots = new LinkedHashSet<>(0);
 
+    /** The slots that have been unavailable for as long as the timeout has run. */
+    private final Set<Integer> failedSlots = new LinkedHashSet<>(0);
+
     long deadline;
     private final long timeoutNanos;
     private final Forwarded header;
@@ -125,15 +128,28 @@ public final class Transaction {
         deadline = Math.max(deadline, Math.min(latest, deadline + nanos));
     }
 
-    /** Records why some of these slots could not be locked. */
-    void waitFor(Collection<LockedSlot> needed, IntPredicate isLate) {
+    /** Records why some of these slots could not be locked, and sets the transaction aside. */
+    void waitFor(long now, Collection<LockedSlot> needed, IntPredicate isLate) {
         needed.stream().filter(slot -> slot.isBusy).forEach(slot -> busySlots.add(slot.number));
-        List<LockedSlot> missed = needed.stream()
+        List<Integer> missed = needed.stream()
                 .filter(slot -> slot.isUnavailable && !slot.isBusy)
+                .map(slot -> slot.number)
                 .toList();
         waitsFor = missed.isEmpty() ? Wait.TURN : Wait.SLOW_PRIMARY;
-        if (missed.stream().anyMatch(slot -> !isLate.test(slot.number))) {
+        if (!missed.stream().allMatch(isLate::test)) {
             stall();
+            restartTimeoutIfRecovered(now, new LinkedHashSet<>(missed));
+        }
+        retryLater(now);
+    }
+
+    /** A move takes slots out of service one batch after another, so each outage gets a timeout of its own. */
+    private void restartTimeoutIfRecovered(long now, Set<Integer> unavailable) {
+        if (failedSlots.retainAll(unavailable) && failedSlots.isEmpty()) {
+            keepWaiting(now);
+        }
+        if (failedSlots.isEmpty()) {
+            failedSlots.addAll(unavailable);
         }
     }
 
