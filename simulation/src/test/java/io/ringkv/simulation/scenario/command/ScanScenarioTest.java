@@ -7,6 +7,7 @@ import io.ringkv.node.core.storage.rows.ScanCursor;
 import io.ringkv.protocol.Formats;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;
+import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -117,5 +118,17 @@ class ScanScenarioTest {
         call(0, 0, longKeys.stream().map(key -> "SET " + key + " v").toList());
 
         assertThat(call(0, 0, List.of("SCAN 0"))).isEqualTo("[0, " + longKeys + "]");
+    }
+
+    @Test
+    void a_scan_does_not_need_the_primaries_of_other_databases() {
+        script.colocate();
+        String key = keys.get(0);
+        SimHost primary = script.primaryOf(key);
+        script.redis(primary, "SET " + key + " v");
+        script.cluster().kill(script.replicasOf(key).get(1));
+        script.cluster().coordinators().kill();
+
+        assertThat(script.redis(primary, "SCAN 0")).isEqualTo("[0, [" + key + "]]");
     }
 }

@@ -109,7 +109,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
         if (request.scope().onlyThisNode()) {
             return primaries.ofThisNode();
         }
-        return query.slot() < 0 ? primaries.all() : primaries.of(query.slot());
+        return query.slot() < 0 ? primaries.ofDatabase0() : primaries.of(query.slot());
     }
 
     @Override
