@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -78,7 +79,7 @@ final class ShardReplies {
                 Collections.max(
                         replies,
                         Comparator.comparingLong(reply -> reply.longField("synced-term", 0)));
-            default -> replies.stream().reduce(ShardReplies::add).orElseThrow();
+            default -> sum(replies);
         };
     }
 
@@ -96,19 +97,23 @@ final class ShardReplies {
                         .toList());
     }
 
-    private static Reply add(Reply one, Reply other) {
-        Map<String, Item> items = new LinkedHashMap<>();
-        one.items().forEach(item -> items.put(item.word(0), item));
-        other.items().forEach(item -> items.merge(item.word(0), item, ShardReplies::add));
-        return new Reply(
-                null, List.copyOf(items.values()), withFieldsOf(one.line(), other.fields()));
+    private static Reply sum(List<Reply> replies) {
+        Map<String, Item> items = new LinkedHashMap<>(2 * replies.get(0).items().size());
+        Line line = null;
+        for (Reply reply : replies) {
+            reply.items().forEach(item -> items.merge(item.word(0), item, ShardReplies::add));
+            line = line == null ? reply.line() : withFieldsOf(line, reply.fields());
+        }
+        return new Reply(null, List.copyOf(items.values()), Objects.requireNonNull(line));
     }
 
     /** An item is a name with a value, or a name with fields. */
     private static Item add(Item one, Item other) {
-        return one.words().size() == 2
-                ? Item.of(one.word(0), add(one.word(0), one.word(1), other.word(1)))
-                : new Item(withFieldsOf(one.line(), other.fields()));
+        if (one.words().size() != 2) {
+            return new Item(withFieldsOf(one.line(), other.fields()));
+        }
+        String value = add(one.word(0), one.word(1), other.word(1));
+        return value.equals(one.word(1)) ? one : Item.of(one.word(0), value);
     }
 
     private static Line withFieldsOf(Line line, Fields other) {
@@ -122,7 +127,9 @@ final class ShardReplies {
     }
 
     private static String add(String name, String one, String other) {
-        if (SAME.contains(name) || name.startsWith(MemoryBudget.STATS_PREFIX)) {
+        // Most counters of most shards are zero.
+        boolean addsNothing = other.equals("0") && !name.equals("epoch");
+        if (addsNothing || SAME.contains(name) || name.startsWith(MemoryBudget.STATS_PREFIX)) {
             return one;
         }
         if (!COUNTER.matcher(one).matches() || !COUNTER.matcher(other).matches()) {
