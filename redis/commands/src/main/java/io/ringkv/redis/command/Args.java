@@ -268,6 +268,14 @@ public final class Args implements Invocation {
         return blocking != null && blocking.waits(this);
     }
 
+    /** Whether a blocking command waits for keys of several slots. A move waits for its source alone. */
+    public boolean waitsInSeveralSlots(int database) {
+        Blocking blocking = command.blocking();
+        return blocking != null
+                && !isInOneSlot(database)
+                && blocking.waitedKeys(this).size() > 1;
+    }
+
     /** Validates a command that {@link #blocks}, and returns its timeout; 0 for none. */
     public long blockMillis() throws RespException {
         return Objects.requireNonNull(command.blocking()).timeoutMillis(this);

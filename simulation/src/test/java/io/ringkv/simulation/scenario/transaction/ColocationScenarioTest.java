@@ -174,6 +174,22 @@ class ColocationScenarioTest {
     }
 
     @Test
+    @Tag("slow")
+    void blocking_moves_in_the_consistency_group_keep_it_colocated() {
+        cluster.coordinators().colocate("auto");
+        transferUntil(this::isColocated);
+
+        List<String> lists = script.keys("list", 2);
+        client.send("RPUSH " + lists.get(0) + " job");
+        for (int i = 0; i < 3_500; i++) {
+            client.send("BRPOPLPUSH", lists.get(i % 2), lists.get(1 - i % 2), "0");
+            script.seconds(0.2);
+        }
+
+        assertThat(hasLogged("transactions stopped")).isFalse();
+    }
+
+    @Test
     void auto_colocates_with_more_nodes_than_replicas() {
         cluster.startNode(cluster.addNode(), StoreHealth.EMPTY);
         script.seconds(20);

@@ -21,7 +21,7 @@ public final class LoadMeter {
         this.cpuNanos = cpuNanos;
     }
 
-    /** Counts on the client's node, which sees a transaction once, however often it is retried. */
+    /** Counts on the client's node, which sees a transaction once, however often it is retried; or in the consistency group. */
     void countTransaction(int slot) {
         transactions += slot < Slots.COUNT ? 1 : 0;
     }

@@ -140,6 +140,10 @@ public final class RequestPath implements StatsSource {
         ordered.routeOutsideGroupWith((operation, now) -> data.dispatch(now, operation));
         writes.commands.onLeftGroup(ordered::takeBack);
         writes.consistencyGroup.onRead(localReads::countRead);
+        writes.consistencyGroup.onTransaction(slot -> {
+            load.countRequests(slot, -1);
+            load.countTransaction(slot);
+        });
         writes.longOperations.setListener(data);
         peers.listen(numbers);
     }

@@ -8,10 +8,12 @@ import io.ringkv.node.core.execution.buffer.Audience;
 import io.ringkv.node.core.execution.buffer.NewestRows;
 import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.OperationRows;
+import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.buffer.SlotLogPosition;
 import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.execution.script.TimeSliceBudget;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -29,7 +31,9 @@ import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /** Runs the {@link CommandEvaluator} on the event loop or in the background, and passes its results to the {@link Committer}. */
 public final class CommandRunner {
@@ -50,7 +54,7 @@ public final class CommandRunner {
     private final LongOperations longOperations;
     private final AccessTimes accessTimes;
     private final GroupEvaluator group;
-    private final BulkWrites bulkWrites = new BulkWrites();
+    private final BulkRequests bulkRequests = new BulkRequests();
     private WaiterGate waiterGate = WaiterGate.OPEN;
     private BiConsumer<Operation, PrimaryRole> onLeftSlot = (operation, role) -> {};
     private BiConsumer<Operation, Route.Scope> onLeftGroup = (operation, scope) -> {};
@@ -92,11 +96,7 @@ public final class CommandRunner {
         if (operation.request().isOfWaiter()) {
             WaiterGate.Admission admission = waiterGate.admit(now, operation, role);
             if (admission == WaiterGate.Admission.CONFLICT) {
-                finish(
-                        now,
-                        operation,
-                        role,
-                        new CommandEvaluator.Decision(peek(now, role), Reply.conflict()));
+                finishWithConflict(now, operation, role);
             }
             if (admission != WaiterGate.Admission.RUN) {
                 return;
@@ -120,13 +120,14 @@ public final class CommandRunner {
                 operationRows.markFull();
             }
             CommandEvaluator.Decision decision = GroupEvaluator.accepts(operation.request())
+                            || isAttemptForGroup(operation, role)
                     ? group.evaluate(now, operation, operationRows)
                     : evaluateNow(operation, operationRows);
             if (decision != null) {
                 finish(now, operation, role, decision);
                 return;
             }
-            bulkWrites.wasTooLong(now, operation);
+            bulkRequests.wasTooLong(now, operation);
         }
         if (operation.request().isOrdered()) {
             onLeftGroup.accept(
@@ -139,9 +140,51 @@ public final class CommandRunner {
         }
     }
 
+    /** A blocked client's attempt is not ordered, because it has a request id, and may wait for its first slot. */
+    private boolean isAttemptForGroup(Operation operation, PrimaryRole role) {
+        return operation.request().isOfWaiter()
+                && operation.level() == Level.QUORUM
+                && views.hasConsistencyGroup()
+                && role.active()
+                && operation.action().keyCount() > 1
+                && !operation.action().isIn(operation.slot());
+    }
+
+    private static boolean waitsInSeveralSlots(Operation operation) {
+        return operation.request().isOfWaiter()
+                && operation
+                        .command()
+                        .args()
+                        .waitsInSeveralSlots(operation.request().database());
+    }
+
+    /** Throws {@link StoppedException} if the keys are in several slots, and there is no consistency group. */
+    public WaitedKeys waitedKeys(long now, Operation attempt, PrimaryRole role) {
+        OperationRows first = peek(now, role);
+        if (!waitsInSeveralSlots(attempt)) {
+            return new WaitedKeys(
+                    committer, first, List.of(), new RowKeyStore(first, () -> false, 0));
+        }
+        if (!isAttemptForGroup(attempt, role) || attempt.action().isLarge()) {
+            throw new StoppedException();
+        }
+        BooleanSupplier isExhausted = new TimeSliceBudget()::isExhausted;
+        GroupStore store =
+                group.newStore(now, attempt, new RowKeyStore(first, isExhausted, 0), isExhausted);
+        return new WaitedKeys(committer, first, store.others(), store);
+    }
+
+    private void finishWithConflict(long now, Operation attempt, PrimaryRole role) {
+        finish(
+                now,
+                attempt,
+                role,
+                new CommandEvaluator.Decision(peek(now, role), Reply.conflict()));
+    }
+
     boolean isKnownToBeLong(long now, Operation operation) {
         return operation.request().route().scope() == Route.Scope.BACKGROUND
-                || bulkWrites.isTooLong(now, operation);
+                || bulkRequests.isTooLong(now, operation);
     }
 
     /** Sets the action for an operation that the consistency group cannot finish at once, with the scope that it needs. */
@@ -233,6 +276,11 @@ public final class CommandRunner {
                     decision.reply().equals(CommandEvaluator.LONG_IN_SEVERAL_SLOTS)
                             ? Route.Scope.CROSS_SLOT_BACKGROUND
                             : Route.Scope.CROSS_SLOT);
+            return;
+        }
+        if (decision.hasLeftSlot() && waitsInSeveralSlots(operation)) {
+            // Its node then tries the keys one by one.
+            finishWithConflict(now, operation, role);
             return;
         }
         if (decision.hasLeftSlot()) {

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 
 /** Evaluates a command, script or batch on any slots of the consistency group, within one time slice (rule O1). */
@@ -53,6 +54,7 @@ public final class GroupEvaluator {
     private final CommandEngine engine;
     private final Predicate<PrimaryRole> isLocked;
     private Consumer<Boolean> onRead = exists -> {};
+    private IntConsumer onTransaction = slot -> {};
 
     GroupEvaluator(
             RoleTable roles,
@@ -88,6 +90,9 @@ public final class GroupEvaluator {
         try {
             Reply reply = CommandEvaluator.evaluate(operation.request(), store, engine, budget);
             boolean isMarked = !reply.isError() && crossesSlots(operation, store);
+            if (isMarked) {
+                onTransaction.accept(operation.slot());
+            }
             return new CommandEvaluator.Decision(
                     firstRows,
                     isMarked ? reply.with(OperationReplies.CROSS_SLOT_FIELD, "1") : reply,
@@ -125,6 +130,11 @@ public final class GroupEvaluator {
 
     private static boolean crossesSlots(Operation operation, GroupStore store) {
         return operation.request().isCrossSlot() || store.hasUsedOtherSlots();
+    }
+
+    /** Sets the action for each operation that has used several slots. It gets the first one. */
+    public void onTransaction(IntConsumer action) {
+        onTransaction = action;
     }
 
     /** Sets the action for each key that a read uses outside of its first slot. It gets whether the key exists. */

@@ -20,7 +20,7 @@ public interface WaiterGate {
 
     enum Admission {
         RUN,
-        /** The attempt may see half of a transaction. Its refusal is stored, so that no copy of it takes effect later. */
+        /** The attempt may see half of a transaction, or cannot use all its slots. Its refusal is stored, so that no copy of it takes effect later. */
         CONFLICT,
         /** The attempt has got its reply. */
         ANSWERED

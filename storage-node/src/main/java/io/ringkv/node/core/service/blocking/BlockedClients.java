@@ -130,13 +130,14 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
                     route,
                     memory,
                     olderPeers.supportOrderedTransactions() ? commits : null,
-                    isStrict);
+                    isStrict,
+                    views.hasConsistencyGroup());
         } catch (RespException e) {
             network.sendReply(
                     connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
             return;
         }
-        nextId += waiter.parts.size();
+        nextId += command.keyCount();
         memory.add(size);
         byId.put(waiter.id, waiter);
         byConnection.put(connection, waiter);

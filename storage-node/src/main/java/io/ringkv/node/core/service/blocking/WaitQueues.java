@@ -1,5 +1,6 @@
 package io.ringkv.node.core.service.blocking;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
@@ -7,8 +8,10 @@ import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.serving.RequestPath;
+import io.ringkv.node.core.execution.write.WaitedKeys;
 import io.ringkv.node.core.execution.write.WaiterGate;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
@@ -25,6 +28,7 @@ import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.session.LastCommits;
 import io.ringkv.redis.tree.DamagedCollectionException;
 import io.ringkv.redis.wire.RespException;
+import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +102,7 @@ public final class WaitQueues implements WaiterGate {
     private final Reservation memory;
     private final ListFronts fronts;
     private final Network network;
+    private final RoleTable roles;
     private final RequestPath requests;
     private final OperationReplies replies;
     private final ClusterClock clock;
@@ -121,6 +126,7 @@ public final class WaitQueues implements WaiterGate {
     public WaitQueues(
             NodeConfig config,
             NodePorts ports,
+            RoleTable roles,
             RequestPath requests,
             OperationReplies replies,
             ClusterClock clock,
@@ -130,6 +136,7 @@ public final class WaitQueues implements WaiterGate {
         this.network = ports.network();
         this.memory = ports.memory().reservation(Purpose.BLOCKED_CLIENTS);
         this.fronts = new ListFronts(memory);
+        this.roles = roles;
         this.requests = requests;
         this.replies = replies;
         this.clock = clock;
@@ -150,17 +157,23 @@ public final class WaitQueues implements WaiterGate {
             return runUnlessTorn(attempt, role);
         }
         Args args = attempt.command().args();
-        OperationRows rows = requests.writes.commands.peek(now, role);
-        Keyspace keys = keyspace(rows);
         List<Queue> wanted = new ArrayList<>(1);
+        WaitedKeys read;
         Args resolved;
         try {
+            read = requests.writes.commands.waitedKeys(now, attempt, role);
+            Keyspace keys = read.keys();
             Blocking blocking = Objects.requireNonNull(args.command().blocking());
             resolved = blocking.resolve(args, keys);
             List<byte[]> waited = blocking.waitedKeys(resolved);
             for (int i = 0; i < waited.size(); i++) {
-                wanted.add(new Queue(
-                        new Key(attempt.slot(), waited.get(i)), blocking.need(resolved, i), role));
+                int slot = Slots.of(attempt.request().database(), waited.get(i));
+                PrimaryRole ofKey = roles.of(slot);
+                if (ofKey == null) {
+                    return Admission.CONFLICT;
+                }
+                wanted.add(
+                        new Queue(new Key(slot, waited.get(i)), blocking.need(resolved, i), ofKey));
             }
             boolean mayTake = mayTake(now, waiter, wanted, keys);
             if (mayTake && !fronts.admit(now, attempt, role, keys)) {
@@ -176,16 +189,17 @@ public final class WaitQueues implements WaiterGate {
             // The command itself reports the error.
             cancel(waiter.connection, waiter.id);
             return runUnlessTorn(attempt, role);
+        } catch (StoppedException e) {
+            return Admission.CONFLICT;
         }
         if (!memory.admits(Waiter.bytesOf(args))) {
             replies.complete(attempt, memory.refuse());
             return Admission.ANSWERED;
         }
         Reply queued = Reply.notFound().with("ticket", enqueue(now, waiter, attempt, wanted));
-        requests.reads.add(
+        read.reply(
                 attempt,
                 role,
-                rows.highestSequenceRead(),
                 resolved.equals(args)
                         ? queued
                         : queued.withBlock(RespArray.encode(resolved.words())));
@@ -380,7 +394,7 @@ public final class WaitQueues implements WaiterGate {
     /** Sends the clients of the slots whose terms have ended to their next primaries. */
     public void viewAdopted() {
         if (config.rules().isEnabled(Rule.K2)) {
-            dropWithWake(entry -> entry.queues.get(0).role.hasEnded());
+            dropWithWake(entry -> entry.queues.stream().anyMatch(queue -> queue.role.hasEnded()));
         }
     }
 

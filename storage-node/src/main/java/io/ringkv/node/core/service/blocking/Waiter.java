@@ -39,7 +39,7 @@ import java.util.Objects;
 
 /**
  * One blocking command on its client's node. It tries its slots one after the other, with at most one attempt in flight
- * (rule K1), and sleeps when none has anything. This class decides what follows each reply; {@link BlockedClients} does it.
+ * (rule K1), or all at once in the consistency group. It sleeps when none has anything. This class decides what follows each reply; {@link BlockedClients} does it.
  */
 final class Waiter extends RetryQueue.Entry<Waiter> {
     enum Next {
@@ -93,6 +93,8 @@ final class Waiter extends RetryQueue.Entry<Waiter> {
     private final Blocking blocking;
     private final List<byte[]> found = new ArrayList<>(1);
     private final Reservation memory;
+    private final @Nullable LastCommits commits;
+    private final boolean isStrict;
     private @Nullable RoundCheck check;
 
     /** Until then, a failed attempt is retried even if the wait is shorter, so that it outlasts a failover. */
@@ -100,6 +102,10 @@ final class Waiter extends RetryQueue.Entry<Waiter> {
 
     private long foundBytes;
     private int current;
+
+    /** Whether the only part has keys of several slots, which needs the consistency group. */
+    private boolean isInGroup;
+
     private boolean hasSlept;
     private boolean isWoken;
     private boolean isTimedOut;
@@ -129,8 +135,11 @@ final class Waiter extends RetryQueue.Entry<Waiter> {
             Route route,
             Reservation memory,
             @Nullable LastCommits commits,
-            boolean isStrict)
+            boolean isStrict,
+            boolean hasGroup)
             throws RespException {
+        this.commits = commits;
+        this.isStrict = isStrict;
         this.memory = memory;
         this.id = id;
         this.connection = connection;
@@ -143,35 +152,51 @@ final class Waiter extends RetryQueue.Entry<Waiter> {
         this.deadline = millis == 0 || millis > YEARS_100_MILLIS
                 ? Long.MAX_VALUE
                 : now + millis * 1_000_000;
-        // A move waits for its source alone, wherever its destination is.
-        boolean isOnePart =
-                args.isInOneSlot(route.database()) || blocking.waitedKeys(args).size() == 1;
-        // A transaction at level all needs every node.
-        boolean isChecked = commits != null
-                && !isOnePart
-                && (isStrict || !args.writes() || route.level() != Level.ALL);
-        for (int i = 0; i < (isOnePart ? 1 : args.keys().size()); i++) {
-            parts.add(new Part(
-                    Slots.of(route.database(), args.keys().get(i)),
-                    isOnePart ? args : blocking.forKey(args, i),
-                    !isChecked && blocking.runsFirst(args)));
+        parts.add(new Part(slotOfKey(0), args, blocking.runsFirst(args)));
+        if (args.waitsInSeveralSlots(route.database())) {
+            // With relaxed, the client's earlier commands may still be on their way to the other
+            // slots.
+            isInGroup = hasGroup
+                    && isStrict
+                    && route.level() == Level.QUORUM
+                    && !route.followsRedirects();
+            if (!isInGroup) {
+                splitByKey();
+            }
         }
-        check = isChecked
-                ? new RoundCheck(
-                        Objects.requireNonNull(commits),
-                        parts.stream().mapToInt(part -> part.slot).toArray(),
-                        directKeys(isStrict))
-                : null;
-        whole = isChecked && blocking.runsFirst(args)
-                ? new Part(parts.get(0).slot, args, true)
-                : null;
+    }
+
+    private int slotOfKey(int index) {
+        return Slots.of(route.database(), args.keys().get(index));
+    }
+
+    /** Replaces the only part by one for each key. These keep the client's place in the queues. */
+    private void splitByKey() {
+        Part all = parts.remove(0);
+        isInGroup = false;
+        // A transaction at level all needs every node.
+        boolean isChecked =
+                commits != null && (isStrict || !args.writes() || route.level() != Level.ALL);
+        for (int i = 0; i < args.keys().size(); i++) {
+            parts.add(new Part(
+                    slotOfKey(i), blocking.forKey(all.args, i), !isChecked && all.skipsQueue));
+            parts.get(i).ticket = all.ticket;
+        }
+        parts.get(0).isQueued = all.isQueued;
+        if (isChecked) {
+            check = new RoundCheck(
+                    Objects.requireNonNull(commits),
+                    parts.stream().mapToInt(part -> part.slot).toArray(),
+                    directKeys());
+            whole = all.skipsQueue ? new Part(all.slot, args, true) : null;
+        }
     }
 
     /**
      * A round cannot be repeated if it has changed several keys. With strict, an earlier key may have got an element by the
      * time a later one is tried, so only the first key of a pop needs no transaction.
      */
-    private int directKeys(boolean isStrict) {
+    private int directKeys() {
         if (blocking.readsAllKeys() && (args.writes() || isStrict)) {
             return 0;
         }
@@ -267,7 +292,13 @@ final class Waiter extends RetryQueue.Entry<Waiter> {
 
     /** @param repeatsPops false only to show what rule K3 prevents */
     Next onReply(long now, Reply reply, boolean repeatsPops) {
-        if (whole != null && undo == null && reply.isError(ErrorCode.TOO_LARGE) && !isUncertain()) {
+        boolean isTooLarge = reply.isError(ErrorCode.TOO_LARGE) && !isUncertain();
+        if (isInGroup && undo == null && (isTooLarge || reply.status() == Status.CONFLICT)) {
+            finishPop();
+            splitByKey();
+            return Next.ATTEMPT;
+        }
+        if (whole != null && undo == null && isTooLarge) {
             // A consumer whose backlog exceeds one transaction would otherwise be stuck.
             finishPop();
             whole = null;

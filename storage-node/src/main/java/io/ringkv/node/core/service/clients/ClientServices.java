@@ -84,6 +84,7 @@ public final class ClientServices implements StatsSource {
         this.waitQueues = new WaitQueues(
                 config,
                 ports,
+                roles,
                 requests,
                 replies,
                 clock,
