@@ -17,6 +17,7 @@ public final class RowDelta {
 
     private static final int STEP_BYTES = 3 * Short.BYTES;
     private static final int NO_MATCH = -1;
+    private static final int DELTA_BYTES_EXPECTED = 80;
 
     private RowDelta() {}
 
@@ -32,7 +33,7 @@ public final class RowDelta {
         if (Math.max(beforeLength, after.length) > ROW_BYTES_MAX) {
             return null;
         }
-        byte[] delta = new byte[after.length / 2];
+        byte[] delta = new byte[DELTA_BYTES_EXPECTED];
         int end = Short.BYTES;
         int at = 0;
         int match = 0;
@@ -40,7 +41,7 @@ public final class RowDelta {
             int from = match;
             int copied = commonLength(before, beforeLength, from, after, at);
             int literal = at + copied;
-            int limit = Math.min(after.length, literal + delta.length - end - STEP_BYTES);
+            int limit = Math.min(after.length, literal + after.length / 2 - end - STEP_BYTES);
             match = NO_MATCH;
             for (at = literal; at < limit; at++) {
                 match = matchOf(before, beforeLength, after, at);
@@ -50,6 +51,9 @@ public final class RowDelta {
             }
             if (limit < literal || match == NO_MATCH && at < after.length) {
                 return null;
+            }
+            if (end + STEP_BYTES + at - literal > delta.length) {
+                delta = Arrays.copyOf(delta, after.length / 2);
             }
             Bytes.putShort(delta, end, from);
             Bytes.putShort(delta, end + 2, copied);

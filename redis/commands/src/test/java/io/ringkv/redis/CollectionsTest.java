@@ -196,6 +196,13 @@ class CollectionsTest {
             String field = "f" + random.nextInt(1_000);
             run(isLeft ? "HSET h " + field + " " + value : "HDEL h " + field);
             hash.compute(field, (any, old) -> isLeft ? value : null);
+            if (i % 100 == 0) {
+                // A copy has larger leaves.
+                for (String key : List.of("l", "h")) {
+                    run("COPY " + key + " copy");
+                    run("RENAME copy " + key);
+                }
+            }
         }
 
         assertThat(run("LRANGE l 0 -1").elements()).map(RespValue::text).isEqualTo(list);
@@ -205,6 +212,22 @@ class CollectionsTest {
         assertThat(run("HMGET h " + String.join(" ", hash.keySet())).elements())
                 .map(RespValue::text)
                 .containsExactlyElementsOf(hash.values());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"COPY k r", "ZUNIONSTORE r 1 k"})
+    void a_bulk_write_leaves_few_pages_which_are_split_when_they_change(String command)
+            throws RespException {
+        fill("ZADD k", "# member:#", 20_000);
+        int original = store.pages();
+
+        run(command);
+        int packed = store.pages() - original;
+        run("ZREM r member:7000");
+
+        assertThat(packed).isLessThan(original / 3);
+        assertThat(store.pages() - original - packed).isBetween(4, 8);
+        assertThat(run("ZRANK r member:7001").text()).isEqualTo("7000");
     }
 
     @Test

@@ -52,6 +52,10 @@ record HashIndex(Tree tree) {
         return tree.put(withHash(key), value);
     }
 
+    byte @Nullable [] update(byte[] key, Tree.Update update) {
+        return tree.update(withHash(key), update);
+    }
+
     byte @Nullable [] remove(byte[] key) {
         return tree.remove(withHash(key));
     }

@@ -127,9 +127,12 @@ public final class HashValue {
 
     /** Adds a member to a set. Returns whether it is new; otherwise nothing is written. */
     public boolean add(byte[] member) {
+        if (!isSmall()) {
+            return index.update(member, old -> old == null ? Entry.empty() : null) == null;
+        }
         boolean isNew = !contains(member);
         if (isNew) {
-            addNew(member);
+            addToSmall(member);
         }
         return isNew;
     }
@@ -138,20 +141,16 @@ public final class HashValue {
     public void addAllNew(Iterable<Entry> members) {
         Iterator<Entry> rest = members.iterator();
         while (isSmall() && rest.hasNext()) {
-            addNew(rest.next().key());
+            addToSmall(rest.next().key());
         }
         if (!isSmall()) {
             index.addAll(rest);
         }
     }
 
-    private void addNew(byte[] member) {
-        if (isSmall()) {
-            small.insertAt(small.size(), member, Entry.empty());
-            indexIfLarge();
-        } else {
-            index.put(member, Entry.empty());
-        }
+    private void addToSmall(byte[] member) {
+        small.insertAt(small.size(), member, Entry.empty());
+        indexIfLarge();
     }
 
     /** Returns whether the field existed. */

@@ -28,8 +28,7 @@ public final class SortedSetBuilder {
     /** @param aggregate combines an earlier score of the member with this one */
     public void add(byte[] member, double score, DoubleBinaryOperator aggregate) {
         if (set.size() > 0) {
-            Double old = set.score(member);
-            set.put(member, old, old == null ? score : aggregate.applyAsDouble(old, score));
+            set.update(member, old -> old == null ? score : aggregate.applyAsDouble(old, score));
             return;
         }
         long bytes = ELEMENT_BYTES + 2L * member.length;

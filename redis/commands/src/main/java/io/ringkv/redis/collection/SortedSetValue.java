@@ -24,6 +24,13 @@ public final class SortedSetValue {
     /** Up to this size, one row without an index is faster than pages with one. */
     private static final int SMALL_PAGES_MAX = 4;
 
+    @FunctionalInterface
+    public interface NewScore {
+        /** Gets null for a missing member, and returns null to change nothing. */
+        @Nullable
+        Double after(@Nullable Double old);
+    }
+
     private final Tree byScore;
     private final HashIndex byMember;
 
@@ -43,23 +50,36 @@ public final class SortedSetValue {
 
     public @Nullable Double score(byte[] member) {
         if (isIndexed()) {
-            byte[] score = byMember.get(member);
-            return score == null ? null : decodeScore(score, 0);
+            return decodeIfPresent(byMember.get(member));
         }
         int rank = byScore.findInRoot(SCORE_BYTES, member);
         return rank < 0 ? null : at(rank).score();
     }
 
-    /** @param oldScore what {@link #score} has returned for the member */
-    public void put(byte[] member, @Nullable Double oldScore, double score) {
-        if (oldScore != null) {
-            byScore.remove(key(oldScore, member));
+    /** Adds a member or changes its score, and returns the previous one. */
+    public @Nullable Double update(byte[] member, NewScore newScore) {
+        if (isIndexed()) {
+            return decodeIfPresent(
+                    byMember.update(member, old -> move(member, decodeIfPresent(old), newScore)));
+        }
+        Double old = score(member);
+        if (move(member, old, newScore) != null) {
+            indexIfPaged();
+        }
+        return old;
+    }
+
+    /** Returns the member's new value in the index; null if its score stays. */
+    private byte @Nullable [] move(byte[] member, @Nullable Double old, NewScore newScore) {
+        Double score = newScore.after(old);
+        if (score == null || old != null && old.doubleValue() == score.doubleValue()) {
+            return null;
+        }
+        if (old != null) {
+            byScore.remove(key(old, member));
         }
         byScore.put(key(score, member), Entry.empty());
-        if (isIndexed()) {
-            byMember.put(member, key(score, Entry.empty()));
-        }
-        indexIfPaged();
+        return key(score, Entry.empty());
     }
 
     /** Fills an empty set. */
@@ -83,10 +103,9 @@ public final class SortedSetValue {
 
     /** Returns whether the member existed. */
     public boolean remove(byte[] member) {
-        Double score = score(member);
+        Double score = isIndexed() ? decodeIfPresent(byMember.remove(member)) : score(member);
         if (score != null) {
             byScore.remove(key(score, member));
-            byMember.remove(member);
             indexIfPaged();
         }
         return score != null;
@@ -163,6 +182,10 @@ public final class SortedSetValue {
         Bytes.putLong(key, 0, bits < 0 ? ~bits : bits | Long.MIN_VALUE);
         System.arraycopy(member, 0, key, SCORE_BYTES, member.length);
         return key;
+    }
+
+    private static @Nullable Double decodeIfPresent(byte @Nullable [] score) {
+        return score == null ? null : decodeScore(score, 0);
     }
 
     private static double decodeScore(byte[] bytes, int at) {

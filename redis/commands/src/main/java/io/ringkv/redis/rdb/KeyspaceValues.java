@@ -152,7 +152,7 @@ final class KeyspaceValues {
         @Override
         public void scored(byte[] member, double score) {
             SortedSetValue set = new SortedSetValue(head());
-            set.put(member, set.score(member), score);
+            set.update(member, old -> score);
         }
 
         @Override

@@ -118,6 +118,11 @@ public final class Page implements PageContent {
                 : new Page(row.decoded(Page.class, Page::decode));
     }
 
+    /** Whether the row of a key, or of a tree's page, is a page that has children. */
+    public static boolean isInner(Row row) {
+        return row.isPage() && row.bytes()[row.valueOffset()] > 0;
+    }
+
     static Page decode(Row row) {
         return decode(row.bytes(), row.valueOffset(), row.valueOffset() + row.valueBytes());
     }
@@ -208,7 +213,7 @@ public final class Page implements PageContent {
         return level;
     }
 
-    boolean isLeaf() {
+    public boolean isLeaf() {
         return level == 0;
     }
 
@@ -357,7 +362,12 @@ public final class Page implements PageContent {
     }
 
     void setValue(int index, byte[] value) {
-        replace(index, index + 1, key(index), value);
+        if (offsets[index + 1] - valueAt(index) == value.length && isLeaf()) {
+            prepareChange();
+            System.arraycopy(value, 0, bytes, valueAt(index), value.length);
+        } else {
+            replace(index, index + 1, key(index), value);
+        }
     }
 
     void remove(int from, int to) {
@@ -367,8 +377,7 @@ public final class Page implements PageContent {
     /** Makes an entry refer to a child. Returns false if it did so already, with the same count. */
     boolean link(int index, PageId child, long count) {
         int at = valueAt(index);
-        boolean isSameChild =
-                at < offsets[index + 1] && child.equals(PageId.decode(bytes, at + Integer.BYTES));
+        boolean isSameChild = at < offsets[index + 1] && child.isAt(bytes, at + Integer.BYTES);
         if (isSameChild && Bytes.getInt(bytes, at) == (int) count) {
             return false;
         }

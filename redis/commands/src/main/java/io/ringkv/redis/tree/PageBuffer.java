@@ -16,7 +16,11 @@ public final class PageBuffer {
     private static final int CACHED_BYTES_MAX = 4 << 20;
     private static final int PAGE_OVERHEAD_BYTES = 400;
     private static final int STEPS_PER_READ = 20;
-    private static final int STEPS_PER_WRITE = 40;
+    private static final int STEPS_PER_WRITE = 12;
+
+    /** A new page also enters the store's indexes, and is written whole. */
+    private static final int STEPS_PER_NEW_PAGE = 40;
+
     private static final int BYTES_PER_STEP = 512;
 
     private final PageReader reader;
@@ -92,7 +96,7 @@ public final class PageBuffer {
         if (page == null) {
             throw new DamagedCollectionException();
         }
-        return cache(id, page);
+        return reader.hasWritten(id) ? cache(id, page) : cacheStored(id, page);
     }
 
     /** Returns a child that the caller must not change, because other operations may share it. */
@@ -100,11 +104,14 @@ public final class PageBuffer {
         if (!reader.readsCache()) {
             return load(parent.childId(index));
         }
-        Page child = changed.isEmpty() ? null : loaded(parent.childId(index));
-        child = child == null ? parent.cachedChild(index) : child;
+        Page child = parent.cachedChild(index);
         if (child == null) {
             child = load(parent.childId(index));
             parent.rememberChild(index, child);
+        } else if (!changed.isEmpty() || reader.hasWritten()) {
+            PageId id = parent.childId(index);
+            Page own = reader.hasWritten(id) ? load(id) : loaded(id);
+            return own == null ? child : own;
         }
         return child;
     }
@@ -119,12 +126,16 @@ public final class PageBuffer {
     void loadAhead(List<PageId> ids) {
         List<Page> contents = reader.readAhead(ids);
         for (int i = 0; i < contents.size(); i++) {
-            cache(ids.get(i), contents.get(i));
+            cacheStored(ids.get(i), contents.get(i));
         }
     }
 
-    private Page cache(PageId id, Page page) {
+    private Page cacheStored(PageId id, Page page) {
         spend(STEPS_PER_READ + page.length() / BYTES_PER_STEP);
+        return cache(id, page);
+    }
+
+    private Page cache(PageId id, Page page) {
         if (cachedBytes > CACHED_BYTES_MAX) {
             table.retain(each -> each.isChanged);
             cachedBytes = 0;
@@ -142,7 +153,7 @@ public final class PageBuffer {
         if (id != null && page.isChanged) {
             return id;
         }
-        spend(STEPS_PER_WRITE + page.length() / BYTES_PER_STEP);
+        spend((id == null ? STEPS_PER_NEW_PAGE : STEPS_PER_WRITE) + page.length() / BYTES_PER_STEP);
         reserve(PAGE_OVERHEAD_BYTES + (id == null ? 0L : page.length()));
         if (id == null || !store().mayOverwrite(id)) {
             free(page);

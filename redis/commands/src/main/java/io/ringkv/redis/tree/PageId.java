@@ -17,6 +17,14 @@ public record PageId(long term, long sequence, long number) {
                 Varints.get(from, Varints.skip(from, sequenceAt)));
     }
 
+    /** Like {@link #decode} and {@link #equals}, without creating an object. */
+    boolean isAt(byte[] from, int at) {
+        int sequenceAt = Varints.skip(from, at);
+        return term == Varints.get(from, at)
+                && sequence == Varints.get(from, sequenceAt)
+                && number == Varints.get(from, Varints.skip(from, sequenceAt));
+    }
+
     public int length() {
         return Varints.length(term) + Varints.length(sequence) + Varints.length(number);
     }

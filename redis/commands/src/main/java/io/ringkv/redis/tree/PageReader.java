@@ -13,8 +13,18 @@ public interface PageReader {
     @Nullable
     Page read(PageId id);
 
-    /** Whether the pages come from one {@linkplain CachedPage cache}, without changes on top, and no other thread uses that cache meanwhile. */
+    /** Whether the stored pages come from one {@linkplain CachedPage cache}, and no other thread uses that cache meanwhile. */
     default boolean readsCache() {
+        return false;
+    }
+
+    /** Whether an earlier command of the operation has written any page. */
+    default boolean hasWritten() {
+        return false;
+    }
+
+    /** Whether an earlier command of the operation has written this page, so that the cache has an older version. */
+    default boolean hasWritten(PageId id) {
         return false;
     }
 
@@ -32,7 +42,7 @@ public interface PageReader {
     }
 
     /**
-     * Accounts for work, in steps of about 0.2 microseconds. Throws an unchecked exception if the operation has to
+     * Accounts for work, in steps of about 0.1 microseconds. Throws an unchecked exception if the operation has to
      * stop.
      */
     default void spend(long steps) {}

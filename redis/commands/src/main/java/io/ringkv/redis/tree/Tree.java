@@ -17,6 +17,13 @@ public final class Tree {
     private static final int STEPS_PER_LEVEL = 2;
     private static final int SAMPLES_MAX = 5;
     private static final int ENTRY_BYTES = 8;
+    private static final int BULK_ENTRIES_MIN = 64;
+
+    /** See {@link Tree#update}. It must not use the same tree. */
+    @FunctionalInterface
+    public interface Update {
+        byte @Nullable [] apply(byte @Nullable [] old);
+    }
 
     private final PageBuffer pages;
     private Page root;
@@ -201,13 +208,19 @@ public final class Tree {
 
     /** Returns the previous value, or null if the key is new. */
     public byte @Nullable [] put(byte[] key, byte[] value) {
+        return update(key, old -> value);
+    }
+
+    /** Like {@link #put}, for a value that depends on the previous one. If the function returns null, nothing changes. */
+    public byte @Nullable [] update(byte[] key, Update update) {
         TreePath path = find(key);
-        if (!path.isAt(key)) {
+        byte[] old = path.isAt(key) ? value(path) : null;
+        byte[] value = update.apply(old);
+        if (value != null && old == null) {
             insert(path, key, value);
-            return null;
+        } else if (value != null) {
+            setValue(path, value);
         }
-        byte[] old = value(path);
-        setValue(path, value);
         return old;
     }
 
@@ -234,6 +247,7 @@ public final class Tree {
      * belongs at this rank. Such duplicates keep their order, and are found by rank.
      */
     public void insertAll(long rank, List<Entry> entries) {
+        int leafBytes = entries.size() < BULK_ENTRIES_MIN ? pages.pageBytes() : bulkLeafBytes();
         for (int done = 0; done < entries.size(); ) {
             TreePath path = placeOf(rank + done, entries.get(done).key()).writable(pages);
             int index = path.index();
@@ -243,13 +257,20 @@ public final class Tree {
                 path.leaf().insert(index++, entry.key(), entry.value());
                 size++;
             } while (done < entries.size()
-                    && path.leaf().length()
-                            <= (isPaged() ? pages.pageBytes() : rootBytesMax(root)));
+                    && path.leaf().length() <= (isPaged() ? leafBytes : rootBytesMax(root)));
             pages.reserve(
                     path.leaf().length() - length + (long) ENTRY_BYTES * (index - path.index()));
             path.indexes[0] = index - 1;
-            rebalance(path, 0, path.edge(), false);
+            rebalance(path, 0, path.edge(), false, leafBytes);
         }
+    }
+
+    /**
+     * Creating and deleting a row costs more than its bytes, and most bulk writes are never changed. So they leave larger leaves,
+     * each of which is split in four by its first change.
+     */
+    private int bulkLeafBytes() {
+        return pages.pageBytes() * 7 / 2;
     }
 
     /** Sorts entries with distinct keys, and fills an empty tree with them. */
@@ -371,6 +392,11 @@ public final class Tree {
      * @param edge the {@link TreePath#edge} of an insertion
      */
     private void rebalance(TreePath path, int changedLevel, int edge, boolean hasShrunk) {
+        rebalance(path, changedLevel, edge, hasShrunk, pages.pageBytes());
+    }
+
+    private void rebalance(
+            TreePath path, int changedLevel, int edge, boolean hasShrunk, int leafBytes) {
         isChanged = true;
         pages.spend(
                 (long) STEPS_PER_LEVEL * path.pages.length + path.leaf().length() / BYTES_PER_STEP);
@@ -382,7 +408,12 @@ public final class Tree {
                 pages.free(page);
                 parent.remove(index, index + 1);
             } else if (!(hasShrunk && merge(parent, index, page))
-                    && !store(parent, index, page, edge)) {
+                    && !store(
+                            parent,
+                            index,
+                            page,
+                            edge,
+                            level == 0 ? leafBytes : pages.pageBytes())) {
                 return;
             }
         }
@@ -390,9 +421,9 @@ public final class Tree {
     }
 
     /** Links a changed page into its parent, in pieces if it is too large. Returns whether the parent has changed. */
-    private boolean store(Page parent, int index, Page page, int edge) {
+    private boolean store(Page parent, int index, Page page, int edge, int bytesMax) {
         int entriesMin = page.isLeaf() ? 1 : 2;
-        int bytesMax = pages.pageBytes();
+
         if (page.length() <= bytesMax || page.size() < 2 * entriesMin) {
             return parent.link(index, pages.markChanged(page), page.count());
         }
@@ -404,8 +435,8 @@ public final class Tree {
             cut = 1;
         }
         parent.insert(index + 1, page.separatorBefore(cut), Page.EMPTY);
-        store(parent, index + 1, page.splitAt(cut), 0);
-        store(parent, index, page, 0);
+        store(parent, index + 1, page.splitAt(cut), 0, bytesMax);
+        store(parent, index, page, 0, bytesMax);
         return true;
     }
 
@@ -424,7 +455,7 @@ public final class Tree {
         left.append(right, 0, parent.key(leftIndex + 1));
         pages.free(right);
         parent.remove(leftIndex + 1, leftIndex + 2);
-        store(parent, leftIndex, left, 0);
+        store(parent, leftIndex, left, 0, pages.pageBytes());
         return true;
     }
 
@@ -436,7 +467,7 @@ public final class Tree {
             Page child = root;
             root = new Page(child.level() + 1);
             root.insert(0, Page.EMPTY, Page.EMPTY);
-            store(root, 0, child, edge);
+            store(root, 0, child, edge, pages.pageBytes());
         }
         while (!root.isLeaf() && root.size() == 1) {
             Page child = pages.load(root.childId(0));
@@ -456,21 +487,31 @@ public final class Tree {
     /** Gives the tree its own copy of every page, and leaves the original pages as they are. */
     void copyPages(PageBuffer target) {
         isChanged = true;
-        copyChildren(root, target);
+        root = root.isLeaf() ? root : copyOf(root, target);
     }
 
-    private void copyChildren(Page page, PageBuffer target) {
-        long count = page.count();
+    private Page copyOf(Page parent, PageBuffer target) {
+        Page copy = new Page(parent.level());
+        long count = parent.count();
         long rank = 0;
-        for (int i = 0; !page.isLeaf() && i < page.size(); i++) {
-            Page original = page.level() == 1
-                    ? TreePath.toRank(pages, page, count, rank, Long.MAX_VALUE).leaf()
-                    : pages.load(page.childId(i));
-            Page copy = new Page(original.encode());
-            target.reserve(copy.length());
-            copyChildren(copy, target);
-            rank += page.childCount(i);
-            page.link(i, target.markChanged(copy), page.childCount(i));
+        Page last = null;
+        for (int i = 0; i < parent.size(); rank += parent.childCount(i++)) {
+            Page child = parent.level() == 1
+                    ? TreePath.toRank(pages, parent, count, rank, Long.MAX_VALUE)
+                            .leaf()
+                    : copyOf(pages.load(parent.childId(i)), target);
+            target.reserve(child.length());
+            target.spend(child.length() / BYTES_PER_STEP);
+            if (last != null
+                    && child.isLeaf()
+                    && last.length() + child.length() <= bulkLeafBytes()) {
+                last.append(child, 0, Page.EMPTY);
+            } else {
+                last = new Page(child.encode());
+                copy.insert(copy.size(), parent.key(i), Page.EMPTY);
+            }
+            copy.link(copy.size() - 1, target.markChanged(last), last.count());
         }
+        return copy;
     }
 }

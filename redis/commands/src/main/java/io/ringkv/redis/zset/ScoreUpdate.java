@@ -6,6 +6,8 @@ import io.ringkv.redis.command.Args;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 
 /** The options of {@code ZADD}, and what they do to a sorted set. */
@@ -61,27 +63,28 @@ public final class ScoreUpdate {
         }
     }
 
+    /** Returns null if an option forbids the change. A NaN fails the command, which discards its changes. */
+    private @Nullable Double newScore(@Nullable Double old, ScoredMember element) {
+        double score = element.score() + (increments && old != null ? old : 0.0);
+        boolean isForbidden = old == null ? xx : nx || gt && score <= old || lt && score >= old;
+        return isForbidden ? null : score;
+    }
+
     /** Applies the elements and writes the reply. */
     public void apply(SortedSetValue set, List<ScoredMember> elements, RespWriter out)
             throws RespException {
         long counted = 0;
         Double result = null;
         for (ScoredMember element : elements) {
-            Double old = set.score(element.member());
-            if (old == null ? xx : nx) {
-                continue;
-            }
-            double score = element.score() + (increments && old != null ? old : 0.0);
-            if (Double.isNaN(score)) {
+            Double old = set.update(element.member(), current -> newScore(current, element));
+            result = newScore(old, element);
+            if (result != null && result.isNaN()) {
                 throw new RespException("ERR resulting score is not a number (NaN)");
             }
-            if (old != null && (gt && score <= old || lt && score >= old)) {
-                continue;
-            }
-            result = score;
-            if (old == null || old != score) {
-                set.put(element.member(), old, score);
-                counted += old == null || countsChanges ? 1 : 0;
+            if (result != null
+                    && (old == null
+                            || countsChanges && old.doubleValue() != result.doubleValue())) {
+                counted++;
             }
         }
         if (increments) {

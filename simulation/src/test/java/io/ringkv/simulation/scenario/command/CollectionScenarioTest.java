@@ -205,4 +205,47 @@ class CollectionScenarioTest {
         }
         assertThat(connection.replies).hasSize(200).allMatch(Reply::isOk);
     }
+
+    /** Returns the pages that a long script leaves as garbage, if it changes one field, and sets this many keys beside the hash. */
+    private long garbageOfLongScript(boolean isCrossSlot, int moreKeys) {
+        start(StoreLimit.NONE);
+        run("HSET " + KEY, 400);
+        String increment = "for i = 1, 200 do redis.call('HINCRBY', KEYS[1], 6, 1) end"
+                + " for i = 1, ARGV[1] do redis.call('SET', '{' .. KEYS[1] .. '}' .. i, i) end"
+                + " for i = 1, 300000 do end return redis.call('EXISTS', KEYS[2])";
+        String other = isCrossSlot ? script.keyOf(node) : "{" + KEY + "}other";
+
+        assertThat(script.redis(node, "EVAL", increment, "2", KEY, other, "" + moreKeys))
+                .isEqualTo("0");
+
+        assertThat(script.redis(node, "HGET " + KEY + " 6")).isEqualTo("207");
+        script.seconds(1);
+        return script.stat(script.primaryOf(KEY), "pages-freed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_long_script_changes_pages_in_place(boolean isCrossSlot) {
+        assertThat(garbageOfLongScript(isCrossSlot, 0)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_long_script_starts_again_and_copies_its_pages_if_its_rows_are_deferred(
+            boolean isCrossSlot) {
+        assertThat(garbageOfLongScript(isCrossSlot, 5)).isPositive();
+    }
+
+    @Test
+    void a_command_sees_what_earlier_ones_of_its_script_have_changed_in_cached_pages() {
+        start(StoreLimit.NONE);
+        run("HSET " + KEY, 60);
+        String incrementTwice =
+                "redis.call('HINCRBY', KEYS[1], 6, 1) return redis.call('HINCRBY', KEYS[1], 6, 1)";
+
+        for (int i = 1; i <= 5; i++) {
+            assertThat(script.redis(node, "EVAL", incrementTwice, "1", KEY))
+                    .isEqualTo("" + (7 + 2 * i));
+        }
+    }
 }

@@ -1,16 +1,17 @@
 package io.ringkv.simulation.scenario.transaction;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ringkv.hashing.Slots;
-import io.ringkv.simulation.scenario.Script;
-import io.ringkv.simulation.scenario.RedisClient;
-import java.util.ArrayList;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.simulation.cluster.SimCluster;
-import static org.assertj.core.api.Assertions.assertThat;
+import io.ringkv.simulation.scenario.RedisClient;
+import io.ringkv.simulation.scenario.Script;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** On slow machines, a move keeps some slot of a transaction unavailable for longer than a request's timeout. */
@@ -34,7 +35,7 @@ class MovingSlotsScenarioTest {
             words.addAll(keys);
             client.send("EVAL", words.toArray(String[]::new));
             script.waitFor("the reply", () -> !client.received().isEmpty());
-            
+
             assertThat(client.received()).containsExactly("" + count);
         }
         assertThat(script.broken()).isEmpty();

@@ -59,14 +59,14 @@ public record OperationLimits(
         return pageBytes() / 4;
     }
 
-    /** Returns the size of the pages that an operation in the background may change in place: about 1 MiB. */
-    public long overwritableBytes() {
-        return format >= Formats.LARGE_OPERATIONS ? 4L * pagesPerTurn() * pageBytes() : 0;
+    /** Returns the size of the pages that an operation in the background may change in place: about 3 MiB. */
+    long overwritableBytes() {
+        return format >= Formats.LARGE_OPERATIONS ? 12L * pagesPerTurn() * pageBytes() : 0;
     }
 
     /** Returns the size to which those pages may grow. */
     long overwrittenBytesMax() {
-        return 4 * overwritableBytes();
+        return 3 * overwritableBytes() / 2;
     }
 
     public Limits protocol() {

@@ -55,8 +55,7 @@ public final class OperationPages {
         this.copiesOnWrite = copiesOnWrite;
     }
 
-    /** Lets an operation in the background change the first pages that it reads in place, which leaves no garbage. */
-    public void allowOverwriting(long bytesMax) {
+    void allowOverwriting(long bytesMax) {
         overwritableBytes = bytesMax;
     }
 
@@ -96,7 +95,11 @@ public final class OperationPages {
     }
 
     boolean readsCache() {
-        return written.isEmpty() && overwritableBytes <= 0 && rows.readsCache();
+        return rows.readsCache();
+    }
+
+    boolean hasWritten(PageId id) {
+        return !written.isEmpty() && written.containsKey(id);
     }
 
     @Nullable
@@ -112,9 +115,10 @@ public final class OperationPages {
         if (row == null || !row.isPage()) {
             return null;
         }
-        overwritableBytes -= PAGE_OVERHEAD_BYTES + row.length();
-        read.put(id, row.withoutValue());
-        return Page.of(row);
+        if (read.put(id, row.withoutValue()) == null) {
+            overwritableBytes -= PAGE_OVERHEAD_BYTES + row.length();
+        }
+        return rows.pageOf(row);
     }
 
     List<Page> readAhead(List<PageId> ids) {
@@ -144,8 +148,9 @@ public final class OperationPages {
     }
 
     void write(PageId id, Page page) {
-        // Only a time slice bounds the memory of decoded pages.
-        put(id, copiesOnWrite ? new PageContent.Encoded(page.encode()) : page);
+        // Only a time slice bounds the memory of decoded leaves. Their parents are few, and the
+        // next command needs them again.
+        put(id, copiesOnWrite && page.isLeaf() ? new PageContent.Encoded(page.encode()) : page);
     }
 
     /** @param content null to delete the page */
@@ -164,7 +169,9 @@ public final class OperationPages {
         }
         int growth = lengthOf(content) - lengthOf(old == null ? null : old.content());
         bytes += growth;
-        overwrittenBytes += copiesOnWrite && !isOwn(id) ? growth : 0;
+        if (copiesOnWrite && !isOwn(id)) {
+            overwrittenBytes += growth + (old == null ? PAGE_OVERHEAD_BYTES : 0);
+        }
     }
 
     private @Nullable Row replacedRow(PageId id, Key key, @Nullable PageContent content) {

@@ -124,6 +124,11 @@ public final class OperationRows {
         return pages;
     }
 
+    /** Lets an operation in the background change the first pages that it reads in place, which leaves no garbage. */
+    public void allowOverwriting() {
+        pages().allowOverwriting(limits.overwritableBytes());
+    }
+
     /** Removes and returns all remaining writes of pages, with the garbage lists. */
     public List<PageWrite> takePages() {
         return pages == null ? List.of() : pages.takeAll();
@@ -175,10 +180,12 @@ public final class OperationRows {
 
     /** Whether the operation has too many pages for one entry of the log, so that they are appended before it. */
     public boolean needsStaging() {
-        return limits.inBackground()
-                && pages != null
-                && pages.count() > 0
-                && pages.bytes() > (long) limits.pageBytes() * limits.pagesPerTurn();
+        if (!limits.inBackground() || pages == null || pages.count() == 0) {
+            return false;
+        }
+        return pages.bytes() - pages.overwrittenBytes()
+                        > (long) limits.pageBytes() * limits.pagesPerTurn()
+                || pages.overwrittenBytes() > limits.overwrittenBytesMax();
     }
 
     public WriteSize size() {

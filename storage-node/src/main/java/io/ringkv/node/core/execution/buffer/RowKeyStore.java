@@ -225,6 +225,16 @@ public final class RowKeyStore implements OperationStore {
     }
 
     @Override
+    public boolean hasWritten() {
+        return rows.pages().count() > 0;
+    }
+
+    @Override
+    public boolean hasWritten(PageId id) {
+        return rows.pages().hasWritten(id);
+    }
+
+    @Override
     public boolean readsAhead() {
         return limits.inBackground();
     }

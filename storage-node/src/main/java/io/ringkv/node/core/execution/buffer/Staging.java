@@ -35,7 +35,7 @@ public final class Staging {
     private final List<PageWrite> lastPages;
     private final boolean defersRows;
     private final boolean needsSpace;
-    private final boolean overwritesPages;
+
     private @Nullable PageWrite garbage;
 
     private Staging(OperationRows rows, boolean defersRows) {
@@ -44,7 +44,7 @@ public final class Staging {
         this.defersRows = defersRows;
         this.needsSpace = rows.needsSpace();
         this.lastPages = rows.pages().takeOverwritten();
-        this.overwritesPages = !lastPages.isEmpty();
+
         lastPages.addAll(rows.pages().takeGarbageLists());
         if (defersRows) {
             List<OperationRows.Written> all = new ArrayList<>(rows.written());
@@ -66,12 +66,16 @@ public final class Staging {
         if (!rows.limits().inBackground() || rows.count() == 0) {
             return null;
         }
+        boolean defersRows = mustDefer(rows, deferral);
+        return defersRows || rows.needsStaging() ? new Staging(rows, defersRows) : null;
+    }
+
+    private static boolean mustDefer(OperationRows rows, Deferral deferral) {
         boolean isLarge = rows.count() > rows.limits().bounds().rowsPerTurn()
                 || rows.count() > 1 && rows.bytes() > 8L * BYTES_PER_TURN;
-        boolean defersRows = deferral == Deferral.IF_LARGE && isLarge
+        return deferral == Deferral.IF_LARGE && isLarge
                 || deferral != Deferral.NEVER
                         && !rows.size().fitsIntoEntry(rows.limits().protocol());
-        return defersRows || rows.needsStaging() ? new Staging(rows, defersRows) : null;
     }
 
     /** Whether only the last entry remains. */
@@ -97,9 +101,10 @@ public final class Staging {
      * Whether the operation must be evaluated again, without changing pages in place: they would be visible before their
      * deferred heads, or have grown too large for one entry.
      */
-    public boolean mustCopyPages() {
-        return defersRows && overwritesPages
-                || rows.pages().overwrittenBytes() > rows.limits().overwrittenBytesMax();
+    public static boolean mustCopyPages(OperationRows rows) {
+        long overwritten = rows.pages().overwrittenBytes();
+        return overwritten > rows.limits().overwrittenBytesMax()
+                || overwritten > 0 && mustDefer(rows, Deferral.IF_LARGE);
     }
 
     public boolean defersRows() {

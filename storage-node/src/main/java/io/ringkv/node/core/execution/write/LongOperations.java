@@ -4,7 +4,6 @@ import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodePorts;
-import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.SlotLogPosition;
 import io.ringkv.node.core.execution.buffer.Staging;
@@ -211,16 +210,12 @@ public final class LongOperations {
             Action action = slotLock.operation.action();
             try {
                 // The rows of few keys are rarely deferred, which would take a second evaluation.
-                decision = evaluate(
-                        core,
-                        action.writes()
-                                && !action.hasScript()
-                                && action.keyCount() <= bounds.rowsPerTurn());
-                Staging staging = decision.staging();
-                if (staging != null && staging.mustCopyPages()) {
-                    decision = null;
-                    decision = evaluate(core, false);
-                }
+                CommandEvaluator.Decision evaluated =
+                        action.writes() && action.keyCount() <= bounds.rowsPerTurn()
+                                ? evaluateInPlace(core)
+                                : null;
+                decision = (evaluated == null ? evaluate(core, newRows(core)) : evaluated)
+                        .staged(action);
                 if (!decision.hasLeftSlot()
                         && (decision.isRefused() || !slotLock.operation.isWrite())) {
                     expired.addAll(decision.rows().expired().entrySet());
@@ -232,28 +227,42 @@ public final class LongOperations {
             }
         }
 
-        private CommandEvaluator.Decision evaluate(
-                Background.CoreAccess core, boolean overwritesPages) {
-            OperationLimits limits = beginPass();
-            OperationRows operationRows = new OperationRows(
+        /** Returns null if the operation must copy the pages that it changes. */
+        private CommandEvaluator.@Nullable Decision evaluateInPlace(Background.CoreAccess core) {
+            OperationRows buffer = newRows(core);
+            buffer.allowOverwriting();
+            try {
+                CommandEvaluator.Decision result = evaluate(core, buffer);
+                return !result.isRefused() && Staging.mustCopyPages(buffer) ? null : result;
+            } catch (StoppedException e) {
+                if (Staging.mustCopyPages(buffer)) {
+                    return null;
+                }
+                throw e;
+            }
+        }
+
+        private OperationRows newRows(Background.CoreAccess core) {
+            OperationRows buffer = new OperationRows(
                     new BackgroundRowReader(rows, keyLists, slotLock.role.slot(), core),
                     slotLock.position,
                     nowMs,
-                    limits,
+                    beginPass(),
                     audience(core));
-            operationRows
-                    .pages()
-                    .allowOverwriting(overwritesPages ? limits.overwritableBytes() : 0);
             if (findsStoreFull) {
-                operationRows.markFull();
+                buffer.markFull();
             }
+            return buffer;
+        }
+
+        private CommandEvaluator.Decision evaluate(
+                Background.CoreAccess core, OperationRows buffer) {
             return CommandEvaluator.evaluate(
-                            slotLock.operation,
-                            mayLeaveSlot,
-                            operationRows,
-                            engine,
-                            new BackgroundBudget(core))
-                    .staged(slotLock.operation.action());
+                    slotLock.operation,
+                    mayLeaveSlot,
+                    buffer,
+                    engine,
+                    new BackgroundBudget(core, () -> Staging.mustCopyPages(buffer)));
         }
 
         @Override

@@ -146,6 +146,9 @@ public final class SlotLog {
         int last = records.size() - 1;
         int bytes = 0;
         long tombstonesBefore = role.slot().counts().unpurged();
+        for (int i = 1; i <= last; i++) {
+            prefetchSink += rows.prefetchDeltas(entry.keyOf(i));
+        }
         for (int i = 0; i <= last; i++) {
             Key key = entry.keyOf(i);
             ReplicatedRecord record = withAcknowledgedIdsDropped(role, key, records.get(i));

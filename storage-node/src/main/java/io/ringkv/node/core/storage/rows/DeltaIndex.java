@@ -52,6 +52,11 @@ final class DeltaIndex {
         return found;
     }
 
+    /** The array is not aligned to cache lines, so a key's buckets may be in two. */
+    long prefetch(long hash) {
+        return table.length == 0 ? 0 : table[bucket(hash, 0)] + table[bucket(hash, WAYS - 1) + 1];
+    }
+
     boolean has(long hash) {
         for (int way = 0; way < WAYS && table.length > 0; way++) {
             if (table[bucket(hash, way)] == hash) {

@@ -106,6 +106,10 @@ final class DeltaLog {
         }
     }
 
+    long prefetch(Key key) {
+        return index.prefetch(key.hash());
+    }
+
     /** Returns whether the key was written recently too. For a cold row, a delta would only add a read. */
     boolean recordWrite(Key key, Row row) {
         if (bytesMax == 0 || row.length() < Math.min(ROW_BYTES_MIN, bytesMax / 32)) {
@@ -119,8 +123,8 @@ final class DeltaLog {
     }
 
     /** Returns false if the whole row must be written instead. */
-    boolean tryAppend(StoreBatch batch, int slot, Key key, Row row, byte[] delta) {
-        HotPage page = HotPage.originalOf(row);
+    boolean tryAppend(
+            StoreBatch batch, int slot, Key key, Row row, byte[] delta, @Nullable HotPage page) {
         int bucket = isFull
                 ? DeltaIndex.NO_BUCKET
                 : findOrAdd(key, page == null ? DeltaBlocks.NONE : page.newestDelta);

@@ -34,11 +34,6 @@ final class HotRows {
         private HotPage(Row row) {
             super(row);
         }
-
-        /** See {@link CachedPage#replacedBy}. */
-        static @Nullable HotPage originalOf(Row row) {
-            return replacedBy(row) instanceof HotPage page ? page : null;
-        }
     }
 
     /** It has either a row or a page. */
@@ -130,12 +125,20 @@ final class HotRows {
         return page;
     }
 
+    /** Returns the page that a new row replaces; null unless it is here. */
+    @Nullable
+    HotPage replacedBy(int slot, Key key, Row row) {
+        if (CachedPage.replacedBy(row) instanceof HotPage original) {
+            return original;
+        }
+        return row.isPage() ? findPage(slot, key) : null;
+    }
+
     /**
-     * Replaces the page from which the row was made. Returns false if there is none, or the row is too long. Pages that grow may
-     * exceed the capacity until the next {@link #resize}.
+     * Returns false if there is no page, or its new row is too long. Pages that grow may exceed the capacity until the next
+     * {@link #resize}.
      */
-    boolean tryUpdate(Row row) {
-        HotPage page = HotPage.originalOf(row);
+    boolean tryUpdate(@Nullable HotPage page, Row row) {
         if (page == null || row.length() > capacity / 8) {
             return false;
         }

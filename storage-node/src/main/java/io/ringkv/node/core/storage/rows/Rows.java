@@ -193,6 +193,11 @@ public final class Rows {
         return cache.prefetchRow(key);
     }
 
+    /** Loads what {@link #deltaTo} first needs for this key into the CPU cache. The result is meaningless. */
+    public long prefetchDeltas(Key key) {
+        return deltas.prefetch(key);
+    }
+
     /** See {@link KeyValueStore#prefetch}. */
     public void prefetchStored(int[] slots, byte[][] keys, int count) {
         store.prefetch(slots, keys, count);
@@ -258,11 +263,11 @@ public final class Rows {
     /** Writes a row as primary. It goes into the cache, because reads are likely to follow. */
     public void put(int slot, Key key, Row row) {
         write(slot, key, row);
-        cacheWritten(slot, key, row);
+        cacheWritten(slot, key, row, hot.replacedBy(slot, key, row));
     }
 
-    private void cacheWritten(int slot, Key key, Row row) {
-        if (!hot.tryUpdate(row)) {
+    private void cacheWritten(int slot, Key key, Row row, @Nullable HotPage replaced) {
+        if (!hot.tryUpdate(replaced, row)) {
             hot.remove(slot, key);
             addToCache(slot, key, row);
         }
@@ -273,7 +278,7 @@ public final class Rows {
         if (!isPageOrHead(row) || !deltas.recordWrite(key, row)) {
             return null;
         }
-        HotPage page = HotPage.originalOf(row);
+        HotPage page = hot.replacedBy(slot, key, row);
         if (page != null) {
             return page.deltaTo(row);
         }
@@ -298,14 +303,15 @@ public final class Rows {
 
     /** Writes a row that has a delta. Replicas cache it too, as the base of the next one. */
     public void change(int slot, Key key, Row row, byte[] delta) {
-        if (deltas.tryAppend(batch(slot), slot, key, row, delta)) {
+        HotPage replaced = hot.replacedBy(slot, key, row);
+        if (deltas.tryAppend(batch(slot), slot, key, row, delta, replaced)) {
             writtenThisTurn.add(key, row);
             bytesOfChangedRows += row.length();
             ticksSinceDelta = 0;
         } else {
             write(slot, key, row);
         }
-        cacheWritten(slot, key, row);
+        cacheWritten(slot, key, row, replaced);
     }
 
     /** Returns how many rows this process has stored as deltas. */

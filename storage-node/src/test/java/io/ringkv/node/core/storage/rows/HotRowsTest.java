@@ -180,4 +180,14 @@ class HotRowsTest {
         other.releaseAll();
         rows.shrinkCache(0);
     }
+
+    @Test
+    void a_page_stays_decoded_when_it_is_written_in_the_background() {
+        writeAndRead(1);
+        CachedPage cached = readPage(key(0)).cachedOriginal();
+
+        rows.put(SLOT, key(0), page(key(0)));
+
+        assertThat(readPage(key(0)).cachedOriginal()).isNotNull().isSameAs(cached);
+    }
 }

@@ -17,6 +17,7 @@ import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
@@ -24,7 +25,7 @@ import java.util.List;
  * Runs one long transaction on a background thread. It is suspended while a missing row is fetched. After many such keys
  * it guesses that the next ones are absent, only to learn their names, and then runs again (rule X7). Each run is suspended
  * twice as often as the last, so the time stays linear even if no guess helps.
- * The event loop uses the batch's slots only during a suspension.
+ * The event loop uses the batch's slots only while the thread waits for it.
  */
 final class BackgroundEvaluation extends BackgroundRunner.Job implements Evaluation {
     private static final Reply TOO_LONG = Reply.error(
@@ -186,13 +187,30 @@ final class BackgroundEvaluation extends BackgroundRunner.Job implements Evaluat
         @Override
         void fetch(LockedSlot slot, Key key) {
             idleChecks = 0;
-            boolean isPage = PageKeys.isReserved(key.bytes());
-            if (!isPage && suspensionsLeft-- <= 0) {
+            if (PageKeys.isReserved(key.bytes())) {
+                fetchIfLocal(slot, List.of(key));
+                while (!slot.isUnavailable && !slot.has(key)) {
+                    awaitFetch();
+                }
+            } else if (suspensionsLeft-- > 0) {
+                do {
+                    awaitFetch();
+                } while (!slot.isUnavailable && slots.needsFetch());
+            }
+        }
+
+        @Override
+        void fetchIfLocal(LockedSlot slot, List<Key> pages) {
+            if (slot.isUnavailable || !services.fetcher().isLocal(slot)) {
                 return;
             }
-            do {
-                awaitFetch();
-            } while (!slot.isUnavailable && (isPage ? !slot.has(key) : slots.needsFetch()));
+            List<Key> missing = new ArrayList<>(pages);
+            missing.removeIf(slot::has);
+            if (!missing.isEmpty()) {
+                idleChecks = 0;
+                core.read(
+                        () -> services.fetcher().fetchLocalPages(advancedAt, slots, slot, missing));
+            }
         }
 
         @Override

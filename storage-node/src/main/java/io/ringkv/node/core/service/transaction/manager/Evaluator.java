@@ -3,6 +3,7 @@ package io.ringkv.node.core.service.transaction.manager;
 import io.ringkv.node.core.cluster.peer.MessageLimit;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.buffer.OperationRows;
+import io.ringkv.node.core.execution.buffer.Staging;
 import io.ringkv.node.core.execution.write.CommandEvaluator;
 import io.ringkv.node.core.request.model.BatchAction;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -24,7 +25,7 @@ final class Evaluator {
     enum Outcome {
         /** The transaction has its reply, and its changes are in the batch. */
         DONE,
-        /** It lacked rows, and must run again. */
+        /** It lacked rows, or has wrongly expected to change pages in place, and must run again. */
         GUESSED,
         /** It needs a slot that could not be locked. */
         BLOCKED,
@@ -80,6 +81,10 @@ final class Evaluator {
         }
         if (reply == null) {
             return Outcome.STOPPED;
+        }
+        if (run.limits.inBackground() && run.allRows.stream().anyMatch(Staging::mustCopyPages)) {
+            transaction.overwritesPages = false;
+            return Outcome.GUESSED;
         }
         transaction.slots = List.copyOf(run.usedSlots());
         TransactionResult result = new TransactionResult(run);

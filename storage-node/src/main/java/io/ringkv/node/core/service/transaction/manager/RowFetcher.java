@@ -1,5 +1,6 @@
 package io.ringkv.node.core.service.transaction.manager;
 
+import io.ringkv.node.core.execution.buffer.NewestRows;
 import io.ringkv.node.core.request.pending.RequestIds;
 import io.ringkv.node.core.service.transaction.wire.LockReply;
 import io.ringkv.node.core.service.transaction.wire.LockRequest;
@@ -64,7 +65,7 @@ public final class RowFetcher {
             if (slot.node == null) {
                 slot.node = participants.primaryOf(slot.number);
                 slot.wanted.addAll(hints.getOrDefault(slot.number, List.of()));
-            } else {
+            } else if (!isLocal(slot)) {
                 slots.readAhead(slot);
             }
             slot.isUnavailable = slot.node == null;
@@ -88,16 +89,37 @@ public final class RowFetcher {
         if (slot.node == null && participants.isLocal(slot.number)) {
             slot.node = participants.self();
         }
-        if (participants.self().equals(slot.node)) {
-            List<LockRequest> requests = List.of(request(slot, List.of()));
-            participants.lock(
-                    now,
-                    participants.self(),
-                    slots.batch,
-                    requests,
-                    slots.nextFetchBytes(),
-                    result -> accept(now, slots, requests, result, Collections.emptyMap()));
+        if (isLocal(slot)) {
+            fetchLocally(now, slots, request(slot, List.of()), slots.nextFetchBytes());
         }
+    }
+
+    /** Whether this node has been asked for the slot's lock. Its pages need no round trip, and so no guesses by {@link ReadAhead}. */
+    boolean isLocal(LockedSlot slot) {
+        return participants.self().equals(slot.node);
+    }
+
+    /** Fetches the first of a local slot's pages at once, unless memory is short. */
+    void fetchLocalPages(long now, LockedSlots slots, LockedSlot slot, List<Key> pages) {
+        if (slots.tryReserveFetch()) {
+            fetchLocally(
+                    now,
+                    slots,
+                    new LockRequest(slot.number, pages, List.of()),
+                    NewestRows.READ_AHEAD_BYTES);
+            slots.endFetch();
+        }
+    }
+
+    private void fetchLocally(long now, LockedSlots slots, LockRequest request, long bytesMax) {
+        List<LockRequest> requests = List.of(request);
+        participants.lock(
+                now,
+                participants.self(),
+                slots.batch,
+                requests,
+                bytesMax,
+                result -> accept(now, slots, requests, result, Collections.emptyMap()));
     }
 
     /** The replies are in the order of the requests. */
@@ -166,7 +188,7 @@ public final class RowFetcher {
     void learnFrom(LockedSlots slots) {
         for (LockedSlot slot : slots.all()) {
             hints.remove(slot.number);
-            if (!participants.self().equals(slot.node)
+            if (!isLocal(slot)
                     && !slot.usedPages.isEmpty()
                     && slot.usedPages.size() <= HINTED_PAGES_MAX) {
                 hints.put(slot.number, List.copyOf(slot.usedPages));

@@ -78,6 +78,9 @@ abstract class Run implements ExecutionBudget {
     /** Locks the slot and fetches a wanted row, if this run can. It may throw {@link StoppedException}. */
     abstract void fetch(LockedSlot slot, Key key);
 
+    /** May fetch the first of these pages together, if this node is their primary. */
+    void fetchIfLocal(LockedSlot slot, List<Key> pages) {}
+
     /** Fetches all wanted rows and locks, or throws {@link StoppedException}. */
     abstract void fetchAll();
 
@@ -167,6 +170,9 @@ abstract class Run implements ExecutionBudget {
     private RowKeyStore newStore(LockedSlot slot, NewestRows source) {
         OperationRows rows =
                 new OperationRows(source, slot.position(rules), nowMs, limits, audience);
+        if (limits.inBackground() && transaction.overwritesPages) {
+            rows.allowOverwriting();
+        }
         return new RowKeyStore(rows, this::isExhausted, transaction.seed);
     }
 
@@ -177,10 +183,15 @@ abstract class Run implements ExecutionBudget {
                 return Run.this.find(slot, key);
             }
 
+            @Override
+            public List<Row> findFirst(List<Key> pages) {
+                fetchIfLocal(slot, pages);
+                return NewestRows.super.findFirst(pages);
+            }
+
             /** The lock keeps a fetched page current for as long as the batch has it. */
             @Override
-            public @Nullable Page readPage(Key key) {
-                Row row = find(key);
+            public @Nullable Page pageOf(@Nullable Row row) {
                 return row != null && row.isPage() && readsCache()
                         ? row.decoded(CachedPage.class, CachedPage::new).copy()
                         : Page.of(row);

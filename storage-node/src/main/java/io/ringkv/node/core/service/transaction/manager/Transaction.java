@@ -61,6 +61,9 @@ public final class Transaction {
     /** Whether its flushes lock the empty slots too, because it uses undeclared keys after them. */
     boolean locksAllSlots;
 
+    /** Whether a run in the background may change existing pages in place. */
+    boolean overwritesPages;
+
     Wait waitsFor = Wait.TURN;
 
     /** The slots in which it has met a long operation. */
@@ -110,6 +113,7 @@ public final class Transaction {
         this.timeoutNanos = deadline - arrivedAt;
         this.seed = operation.seed();
         this.respond = respond;
+        this.overwritesPages = request.action().writes();
         this.isLong = request.action().isLarge()
                 || request.route().scope() == Route.Scope.CROSS_SLOT_BACKGROUND
                 || request.isFlush()

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-class BulkWritesTest {
+class BulkRequestsTest {
     private final ScriptedPrimary primary = ScriptedPrimary.create();
 
     private static Request.Builder zadd(String key, int members, int memberBytes) {
@@ -55,11 +55,27 @@ class BulkWritesTest {
 
     @Test
     void a_pipeline_of_such_writes_is_not_tried_as_a_group() {
-        assertThat(add(KEY, 64, 14_000)).isTrue();
+        assertThat(add(KEY, 400, 2_000)).isTrue();
         primary.node.client(Request.builder(Verb.CALL).argument("DEL").argument(KEY));
 
-        primary.node.pipeline(List.of(zadd(KEY, 64, 0), zadd(KEY, 64, 0)));
+        primary.node.pipeline(List.of(zadd(KEY, 400, 0), zadd(KEY, 400, 0)));
 
         assertThat(primary.node.background.waiting()).isOne();
+    }
+
+    @Test
+    void moving_a_few_hundred_members_of_a_cached_set_stays_on_the_event_loop() {
+        add(KEY, 20_000, 10);
+        Request.Builder move = Request.builder(Verb.CALL).argument("ZADD").argument(KEY);
+        for (int i = 0; i < 250; i++) {
+            String member = 80 * i + "m".repeat(10);
+            primary.node.client(
+                    Request.builder(Verb.CALL).argument("ZRANK").argument(KEY).argument(member));
+            move.argument("2").argument(member);
+        }
+
+        primary.node.client(move);
+
+        assertThat(primary.node.background.waiting()).isZero();
     }
 }
