@@ -216,18 +216,22 @@ class CollectionsTest {
 
     @ParameterizedTest
     @CsvSource({"COPY k r", "ZUNIONSTORE r 1 k"})
-    void a_bulk_write_leaves_few_pages_which_are_split_when_they_change(String command)
+    void a_bulk_write_leaves_few_pages_which_are_split_only_when_they_grow(String command)
             throws RespException {
         fill("ZADD k", "# member:#", 20_000);
         int original = store.pages();
 
         run(command);
         int packed = store.pages() - original;
-        run("ZREM r member:7000");
-
         assertThat(packed).isLessThan(original / 3);
-        assertThat(store.pages() - original - packed).isBetween(4, 8);
-        assertThat(run("ZRANK r member:7001").text()).isEqualTo("7000");
+
+        run("ZREM r member:7000");
+        int afterRemoval = store.pages();
+        assertThat(afterRemoval).isLessThanOrEqualTo(original + packed);
+
+        run("ZADD r 7000 member:7000");
+        assertThat(store.pages() - afterRemoval).isBetween(4, 8);
+        assertThat(run("ZRANK r member:7001").text()).isEqualTo("7001");
     }
 
     @Test

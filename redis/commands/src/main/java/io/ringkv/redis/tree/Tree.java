@@ -19,6 +19,9 @@ public final class Tree {
     private static final int ENTRY_BYTES = 8;
     private static final int BULK_ENTRIES_MIN = 64;
 
+    /** For a leaf that has not grown. Splitting it would take space, and a full store must still take removals. */
+    private static final int NO_SPLIT = Integer.MAX_VALUE;
+
     /** See {@link Tree#update}. It must not use the same tree. */
     @FunctionalInterface
     public interface Update {
@@ -233,7 +236,7 @@ public final class Tree {
         byte[] old = value(path);
         path.writable(pages).leaf().remove(path.index(), path.index() + 1);
         size--;
-        rebalance(path, 0, 0, true);
+        rebalance(path, 0, 0, true, NO_SPLIT);
         return old;
     }
 
@@ -267,7 +270,7 @@ public final class Tree {
 
     /**
      * Creating and deleting a row costs more than its bytes, and most bulk writes are never changed. So they leave larger leaves,
-     * each of which is split in four by its first change.
+     * each of which is split in four when it first grows.
      */
     private int bulkLeafBytes() {
         return pages.pageBytes() * 7 / 2;
@@ -304,7 +307,7 @@ public final class Tree {
         }
         path.leaf().insert(path.index(), key, value);
         size++;
-        rebalance(path, 0, path.edge(), false);
+        rebalance(path, 0, path.edge(), false, pages.pageBytes());
     }
 
     /** Whether a split would only take the new entry out again, and rewrite a leaf that may hold a long element. */
@@ -340,7 +343,8 @@ public final class Tree {
         pages.reserve(value.length);
         int length = path.leaf().length();
         path.writable(pages).leaf().setValue(path.index(), value);
-        rebalance(path, 0, 0, path.leaf().length() < length);
+        int growth = path.leaf().length() - length;
+        rebalance(path, 0, 0, growth < 0, growth > 0 ? pages.pageBytes() : NO_SPLIT);
     }
 
     /** Removes the ranks from {@code from} to before {@code to}. Whole subtrees are freed without being read. */
@@ -358,7 +362,7 @@ public final class Tree {
             long removed = removeFrom(path, level, remaining);
             remaining -= removed;
             size -= removed;
-            rebalance(path, level, 0, true);
+            rebalance(path, level, 0, true, NO_SPLIT);
         }
     }
 
@@ -390,11 +394,8 @@ public final class Tree {
      * Restores the tree's invariants from a changed page upwards.
      *
      * @param edge the {@link TreePath#edge} of an insertion
+     * @param leafBytes the size above which the leaf is split
      */
-    private void rebalance(TreePath path, int changedLevel, int edge, boolean hasShrunk) {
-        rebalance(path, changedLevel, edge, hasShrunk, pages.pageBytes());
-    }
-
     private void rebalance(
             TreePath path, int changedLevel, int edge, boolean hasShrunk, int leafBytes) {
         isChanged = true;
@@ -423,7 +424,6 @@ public final class Tree {
     /** Links a changed page into its parent, in pieces if it is too large. Returns whether the parent has changed. */
     private boolean store(Page parent, int index, Page page, int edge, int bytesMax) {
         int entriesMin = page.isLeaf() ? 1 : 2;
-
         if (page.length() <= bytesMax || page.size() < 2 * entriesMin) {
             return parent.link(index, pages.markChanged(page), page.count());
         }

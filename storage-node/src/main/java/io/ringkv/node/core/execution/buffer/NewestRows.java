@@ -23,12 +23,7 @@ public interface NewestRows {
 
     /** See {@link PageReader#read}. */
     default @Nullable Page readPage(Key key) {
-        return pageOf(find(key));
-    }
-
-    /** Decodes a row that {@link #find} has returned; null unless it holds a page. */
-    default @Nullable Page pageOf(@Nullable Row row) {
-        return Page.of(row);
+        return Page.of(find(key));
     }
 
     /** See {@link PageReader#readsCache}. */

@@ -95,7 +95,8 @@ public final class OperationPages {
     }
 
     boolean readsCache() {
-        return rows.readsCache();
+        // A page can be changed in place only if it has passed through read().
+        return overwritableBytes <= 0 && rows.readsCache();
     }
 
     boolean hasWritten(PageId id) {
@@ -118,7 +119,7 @@ public final class OperationPages {
         if (read.put(id, row.withoutValue()) == null) {
             overwritableBytes -= PAGE_OVERHEAD_BYTES + row.length();
         }
-        return rows.pageOf(row);
+        return Page.of(row);
     }
 
     List<Page> readAhead(List<PageId> ids) {

@@ -35,7 +35,6 @@ public final class Staging {
     private final List<PageWrite> lastPages;
     private final boolean defersRows;
     private final boolean needsSpace;
-
     private @Nullable PageWrite garbage;
 
     private Staging(OperationRows rows, boolean defersRows) {
@@ -44,7 +43,6 @@ public final class Staging {
         this.defersRows = defersRows;
         this.needsSpace = rows.needsSpace();
         this.lastPages = rows.pages().takeOverwritten();
-
         lastPages.addAll(rows.pages().takeGarbageLists());
         if (defersRows) {
             List<OperationRows.Written> all = new ArrayList<>(rows.written());

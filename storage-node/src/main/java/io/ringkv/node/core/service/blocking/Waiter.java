@@ -170,7 +170,7 @@ final class Waiter extends RetryQueue.Entry<Waiter> {
         return Slots.of(route.database(), args.keys().get(index));
     }
 
-    /** Replaces the only part by one for each key. These keep the client's place in the queues. */
+    /** Replaces the only part by one for each key. These keep its ticket, but not an element that was reserved for it. */
     private void splitByKey() {
         Part all = parts.remove(0);
         isInGroup = false;

@@ -191,7 +191,8 @@ abstract class Run implements ExecutionBudget {
 
             /** The lock keeps a fetched page current for as long as the batch has it. */
             @Override
-            public @Nullable Page pageOf(@Nullable Row row) {
+            public @Nullable Page readPage(Key key) {
+                Row row = find(key);
                 return row != null && row.isPage() && readsCache()
                         ? row.decoded(CachedPage.class, CachedPage::new).copy()
                         : Page.of(row);
