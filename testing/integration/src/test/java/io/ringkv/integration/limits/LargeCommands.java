@@ -70,7 +70,9 @@ final class LargeCommands {
             case "key", "key1", "key2", "source" -> key;
             case "destination", "newkey" -> key + "-result";
             case "member", "field", "element", "pivot" -> 1 + PADDING;
-            case "count", "radius", "seconds", "milliseconds" -> Integer.toString(ELEMENTS);
+            case "count", "radius", "milliseconds" -> Integer.toString(ELEMENTS);
+            // The expiry schedule holds memory for a key until it has expired.
+            case "seconds" -> "2";
             case "start" -> "0";
             case "stop", "end" -> command.startsWith("x") ? "+" : "-1";
             case "min" -> command.contains("lex") ? "-" : "0";
