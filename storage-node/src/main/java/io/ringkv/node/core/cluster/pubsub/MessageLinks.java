@@ -311,17 +311,20 @@ final class MessageLinks {
         return stream;
     }
 
-    /** Tells a node that it has missed a message. The next update starts a new stream to it. */
+    /** Tells a node by a new stream that it has missed a message. One that counts as dead is told when it returns. */
     void reportGap(String node) {
         Link link = links.get(node);
-        if (link != null && link.out != null) {
-            link.hasGap = true;
+        if (link == null) {
+            return;
+        }
+        link.hasGap = true;
+        if (link.out != null) {
             link.out.fail();
         }
     }
 
     void reportGapToAll() {
-        living.forEach(link -> reportGap(link.peer.id()));
+        links.keySet().forEach(this::reportGap);
     }
 
     /** Records that a message was published without regard to the nodes that count as dead, which may still be alive. */

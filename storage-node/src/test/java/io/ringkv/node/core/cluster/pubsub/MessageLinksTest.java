@@ -2,6 +2,8 @@ package io.ringkv.node.core.cluster.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.TestViews;
 import io.ringkv.protocol.ErrorCode;
@@ -14,10 +16,13 @@ import io.ringkv.protocol.view.EpochGaps;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
+import io.ringkv.redis.RedisCommands;
+import io.ringkv.redis.wire.RespException;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Node n2 sends frames of messages to n1, and sends them again if it gets no acknowledgement (rule P3). */
 class MessageLinksTest {
@@ -40,14 +45,15 @@ class MessageLinksTest {
                 .withFormat(Formats.NEWEST);
     }
 
+    private static Request.Builder firstFrame(long stream) {
+        return Request.builder(Verb.MESSAGES)
+                .option(Option.ROUND, stream)
+                .option(Option.POS, 1)
+                .value(new byte[] {'C'});
+    }
+
     private Reply sendFirstFrame(long stream) {
-        return node.requestFrom(
-                "n2",
-                Request.builder(Verb.MESSAGES)
-                        .option(Option.ROUND, stream)
-                        .option(Option.POS, 1)
-                        .value(new byte[] {'C'})
-                        .build());
+        return node.requestFrom("n2", firstFrame(stream).build());
     }
 
     @Test
@@ -61,5 +67,28 @@ class MessageLinksTest {
 
         assertThat(sendFirstFrame(1).isError(ErrorCode.STALE_EPOCH)).isTrue();
         assertThat(sendFirstFrame(2).isOk()).isTrue();
+    }
+
+    @Test
+    void a_gap_is_reported_after_two_nodes_have_taken_each_other_for_dead() throws RespException {
+        sendFirstFrame(1);
+        node.requestFrom("n3", firstFrame(1).build());
+        node.seconds(0.1);
+        List<byte[]> publish = Stream.of("PUBLISH", "news", "1")
+                .map(word -> word.getBytes(UTF_8))
+                .toList();
+        node.client(Request.call(RedisCommands.TABLE.parse(publish)).toBuilder());
+        assertThat(node.lastClientReply()).matches(Reply::isOk);
+        node.disconnect(node.to("n2"));
+        node.push(view(6, MemberState.DOWN));
+        node.seconds(0.5);
+
+        node.requestFrom("n2", firstFrame(2).option(Option.RESEND).build());
+        node.push(view(7, MemberState.UP));
+        node.seconds(0.5);
+        node.connectPeer("n2");
+        node.seconds(0.1);
+
+        assertThat(node.newestTo("n2", Verb.MESSAGES).has(Option.GAP)).isTrue();
     }
 }
