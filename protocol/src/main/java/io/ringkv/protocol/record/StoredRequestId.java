@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
 public record StoredRequestId(
         RequestId id, Version version, RequestResult result, byte @Nullable [] reply) {
     /** The size of a row without a reply: id, version, kind. */
-    private static final int FIXED_BYTES = RequestId.BYTES + 17;
+    public static final int FIXED_BYTES = RequestId.BYTES + 17;
 
     private static final int LENGTH_BYTES = 4;
     private static final int CHECKSUM_BYTES = 4;

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BoundedQueuesTest {
     private static final long SLACK_BYTES = 64 << 10;
     private static final NodeBounds BOUNDS = NodeBounds.DEFAULT;
+    private static final long IDS_BYTES = 500_000L * 41;
 
     private final BoundedQueues invariant = new BoundedQueues(BOUNDS);
 
@@ -22,7 +23,7 @@ class BoundedQueuesTest {
                         BOUNDS.openOperationsMax() + requests,
                         BOUNDS.memoryBytes() + SLACK_BYTES + reserved,
                         BOUNDS.peerBacklogBytes() + SLACK_BYTES + toPeer,
-                        BOUNDS.transferInFlightBytes() + SLACK_BYTES + transfers));
+                        BOUNDS.transferInFlightBytes() + SLACK_BYTES + IDS_BYTES + transfers));
     }
 
     @ParameterizedTest
