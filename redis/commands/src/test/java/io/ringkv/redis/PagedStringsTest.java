@@ -65,9 +65,11 @@ class PagedStringsTest {
         assertThat(isPaged()).isFalse();
     }
 
-    @Test
-    void a_long_string_whose_expiry_is_refreshed_is_not_rewritten_each_time() throws RespException {
-        String value = "x".repeat(500_000);
+    @ParameterizedTest
+    @ValueSource(ints = {12_000, 500_000})
+    void a_long_string_whose_expiry_is_refreshed_is_not_rewritten_each_time(int length)
+            throws RespException {
+        String value = "x".repeat(length);
         run("SET k", value);
         run("EXPIRE k 100");
         assertThat(isPaged()).as("after the first expiry").isFalse();

@@ -16,9 +16,6 @@ public record StringLimits(Limits protocol, int pageBytes, boolean mayPage) {
 
     private static final int EDITED_FLAT_PAGES_MAX = 8;
 
-    /** Above this length, reading a paged string takes no longer than reading a flat one. */
-    private static final int REFRESHED_FLAT_PAGES_MAX = 32;
-
     public int lengthMax() {
         return mayPage ? protocol.stringBytesMax() : protocol.valueBytesMax();
     }
@@ -30,10 +27,9 @@ public record StringLimits(Limits protocol, int pageBytes, boolean mayPage) {
                         || new Extent(0, value).isSparse(ExtentTree.holeBytesMin(pageBytes)));
     }
 
-    /** Whether a key is paged when its expiry is set. One that has an expiry already is likely to get many more, like a session. */
+    /** Whether a key is paged when its expiry is set, as it would be by an edit. One that has an expiry already is likely to get many more, like a session. */
     public boolean pagesOnExpire(Row row) {
-        return mayPage
-                && row.length() > REFRESHED_FLAT_PAGES_MAX * pageBytes
+        return pagesEdited(row.valueBytes())
                 && row.expiryMs() != Row.NEVER
                 && row.type() == ValueType.STRING
                 && !row.hasPages();
