@@ -40,10 +40,11 @@ function wordsOf(text, size, number) {
     $F: () => padded(Math.random() * 10_000, 4),
     $H: () => size / 2,
     $V: () => "v".repeat(100),
+    $L: () => "v".repeat(12_000),
     $S: () => "1234,".repeat(size),
     $_: () => " ",
   };
-  return text.split(" ").map((word) => word.replace(/\$[RQFHVS_]/g, (name) => values[name]()));
+  return text.split(" ").map((word) => word.replace(/\$[RQFHVLS_]/g, (name) => values[name]()));
 }
 
 /** RingKV or Valkey: the port for clients, and all processes. */

@@ -452,16 +452,25 @@ public final class Row {
     /** Returns the row without its value, to save memory where many rows that are about to be replaced are held. */
     public Row withoutValue() {
         // A head is needed to free its pages.
-        return hasPages() || bytes.length == valueOffset()
+        return hasPages() || lacksValue()
                 ? this
                 : new Row(Arrays.copyOf(bytes, valueOffset()), length);
     }
 
     /** Copies a row from an array, but only the part that {@link #withoutValue} keeps. */
     public static Row copyWithoutValue(byte[] from, int at, int length) {
-        int flags = from[at + 17];
-        int kept = (flags & HAS_PAGES) != 0 ? length : valueOffset(flags);
+        int kept = (from[at + 17] & HAS_PAGES) != 0 ? length : valueOffset(from, at);
         return new Row(Arrays.copyOfRange(from, at, at + kept), length);
+    }
+
+    /** Whether {@link #withoutValue} has left out the value. */
+    public boolean lacksValue() {
+        return bytes.length == valueOffset();
+    }
+
+    /** Whether the row at this position of an array has a string or a JSON document without pages. */
+    public static boolean isFlatValue(byte[] from, int at) {
+        return (from[at + 16] == PUT || from[at + 16] == JSON) && (from[at + 17] & HAS_PAGES) == 0;
     }
 
     /** Returns the length of the complete row, even after {@link #withoutValue}. */
@@ -469,9 +478,9 @@ public final class Row {
         return length;
     }
 
-    /** Returns the length of {@link #value}. */
+    /** Returns the length of {@link #value}, even after {@link #withoutValue}. */
     public int valueBytes() {
-        return bytes.length - CHECKSUM_BYTES - valueOffset();
+        return (isFlushed() ? bytes.length : length) - CHECKSUM_BYTES - valueOffset();
     }
 
     /** Returns a copy of the value. */
@@ -505,10 +514,12 @@ public final class Row {
 
     /** Returns where the value starts in {@link #bytes}. */
     public int valueOffset() {
-        return valueOffset(bytes[17]);
+        return valueOffset(bytes, 0);
     }
 
-    private static int valueOffset(int flags) {
+    /** Returns the length of the header of the row at this position of an array. */
+    public static int valueOffset(byte[] from, int at) {
+        int flags = from[at + 17];
         return FIXED_BYTES
                 + ((flags & HAS_EXPIRY) == 0 ? 0 : Long.BYTES)
                 + ((flags & HAS_REQUEST_ID) == 0 ? 0 : RequestId.BYTES)

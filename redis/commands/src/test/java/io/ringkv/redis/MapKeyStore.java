@@ -154,6 +154,13 @@ final class MapKeyStore implements KeyStore {
     }
 
     @Override
+    public Row findMetadata(byte[] key) {
+        Row row = rows.get(ByteBuffer.wrap(key));
+        rowPages++;
+        return row == null || row.hasExpiredAt(nowMs) ? null : row.withoutValue();
+    }
+
+    @Override
     public void forEachPossibleKey(KeyFilter filter, byte[] from, Predicate<byte[]> action) {
         for (byte[] key : rows.keySet().stream()
                 .map(ByteBuffer::array)

@@ -54,6 +54,10 @@ public interface KeyStore extends PageStore {
     @Nullable
     Row find(byte[] key);
 
+    /** Like {@link #find}, but the row may {@linkplain Row#lacksValue lack its value}, so that a long one is not copied. */
+    @Nullable
+    Row findMetadata(byte[] key);
+
     /**
      * Passes on the keys of the database that have the prefix, each once and in unsigned byte order, until the action
      * returns false. They include the operation's own writes, and maybe keys that no longer exist. The action may read keys.
@@ -65,7 +69,7 @@ public interface KeyStore extends PageStore {
 
     /** Whether a key that {@link #forEachPossibleKey} has just passed on exists, and has the filter's type. */
     default boolean listedKeyExists(KeyFilter filter, byte[] key) {
-        Row row = find(key);
+        Row row = findMetadata(key);
         return row != null && (filter.type() == null || row.type() == filter.type());
     }
 

@@ -191,7 +191,7 @@ public final class Keyspace {
     }
 
     public boolean exists(byte[] key) {
-        return store.find(key) != null;
+        return store.findMetadata(key) != null;
     }
 
     public KeyUsage usageOf(byte[] key) {
@@ -200,7 +200,7 @@ public final class Keyspace {
 
     /** Returns null if the key does not exist. */
     public @Nullable ValueType type(byte[] key) {
-        Row row = store.find(key);
+        Row row = store.findMetadata(key);
         return row == null ? null : row.type();
     }
 
@@ -306,13 +306,13 @@ public final class Keyspace {
 
     /** Returns the length of the string without copying it; 0 if the key does not exist. */
     public int length(byte[] key) throws RespException {
-        Row row = find(key, ValueType.STRING);
+        Row row = ofType(store.findMetadata(key), ValueType.STRING);
         return row == null ? 0 : StringValue.lengthOf(row);
     }
 
     /** Estimates the size of an existing key's value. */
     public long estimateBytes(byte[] key) {
-        Row row = existing(key);
+        Row row = Objects.requireNonNull(store().findMetadata(key));
         return row.hasPages() ? new Head(pages(key), row).estimateBytes() : row.valueBytes();
     }
 
@@ -351,7 +351,7 @@ public final class Keyspace {
 
     /** Returns when the key expires; {@link #NO_EXPIRY} if it does not expire or does not exist. */
     public long expiryMs(byte[] key) {
-        Row row = store.find(key);
+        Row row = store.findMetadata(key);
         return row == null ? NO_EXPIRY : row.expiryMs();
     }
 
@@ -627,7 +627,10 @@ public final class Keyspace {
     }
 
     private @Nullable Row find(byte[] key, ValueType type) throws RespException {
-        Row row = store.find(key);
+        return ofType(store.find(key), type);
+    }
+
+    private static @Nullable Row ofType(@Nullable Row row, ValueType type) throws RespException {
         if (row != null && row.type() != type) {
             throw RespException.wrongType();
         }

@@ -59,6 +59,11 @@ public abstract class MultiSlotStore implements OperationStore {
     }
 
     @Override
+    public @Nullable Row findMetadata(byte[] key) {
+        return pagesOf(key).findMetadata(key);
+    }
+
+    @Override
     public void put(byte[] key, StoredValue value, long expiryMs) {
         pagesOf(key).put(key, value, expiryMs);
     }

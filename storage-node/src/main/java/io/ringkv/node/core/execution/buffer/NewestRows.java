@@ -21,6 +21,11 @@ public interface NewestRows {
     @Nullable
     Row find(Key key);
 
+    /** Like {@link #find}, but the row may {@linkplain Row#lacksValue lack its value}. */
+    default @Nullable Row findMetadata(Key key) {
+        return find(key);
+    }
+
     /** See {@link PageReader#read}. */
     default @Nullable Page readPage(Key key) {
         return Page.of(find(key));
@@ -46,7 +51,7 @@ public interface NewestRows {
     }
 
     default @Nullable Row findWithoutValue(Key key) {
-        Row row = find(key);
+        Row row = findMetadata(key);
         return row == null ? null : row.withoutValue();
     }
 

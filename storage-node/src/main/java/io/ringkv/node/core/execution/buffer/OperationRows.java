@@ -1,5 +1,6 @@
 package io.ringkv.node.core.execution.buffer;
 
+import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.keys.KeyRange;
@@ -272,7 +273,7 @@ public final class OperationRows {
         if (known != null) {
             return known;
         }
-        Row row = rows.find(key);
+        Row row = rows.findMetadata(key);
         bytesRead += ENTRY_BYTES + bytes.length + length(row);
         Entry entry = new Entry(key, row);
         entries.add(entry);
@@ -284,9 +285,25 @@ public final class OperationRows {
         } else if (row != null
                 && row.hasUnrecordedExpiryAt(nowMs)
                 && position.rules().isEnabled(Rule.G6)) {
-            write(entry, StoredValue.of(row).withFieldsExpiredThrough(nowMs), row.expiryMs());
+            StoredValue hash = StoredValue.of(withValue(entry, row));
+            write(entry, hash.withFieldsExpiredThrough(nowMs), row.expiryMs());
         }
         return entry;
+    }
+
+    /** Loads the value of an entry's current row, if it was left out. */
+    private Row withValue(Entry entry, Row current) {
+        if (!current.lacksValue()) {
+            return current;
+        }
+        Row whole = Objects.requireNonNull(rows.find(entry.key));
+        InvariantViolation.require(
+                whole.version().equals(current.version()),
+                "rows do not change during an operation");
+        bytesRead += length(whole);
+        entry.before = whole;
+        entry.current = whole;
+        return whole;
     }
 
     /**
@@ -417,6 +434,13 @@ public final class OperationRows {
     /** Returns the key's row as the operation sees it; null if the key is absent. */
     @Nullable
     Row find(byte[] key) {
+        Row row = findMetadata(key);
+        return row == null || !row.lacksValue() ? row : withValue(entry(key), row);
+    }
+
+    /** Like {@link #find}, but the row may {@linkplain Row#lacksValue lack its value}. */
+    @Nullable
+    Row findMetadata(byte[] key) {
         if (bytesRead > READ_BYTES_MAX) {
             dropReadOnlyEntries();
         }

@@ -159,6 +159,11 @@ public final class RowKeyStore implements OperationStore {
     }
 
     @Override
+    public @Nullable Row findMetadata(byte[] key) {
+        return rows.findMetadata(key);
+    }
+
+    @Override
     public void forEachPossibleKey(KeyFilter filter, byte[] from, Predicate<byte[]> action)
             throws RespException {
         requireWholeDatabase();

@@ -76,8 +76,9 @@ final class LocalReads {
      * so long that the primary must execute it.
      */
     boolean readAsReplica(long now, Operation operation) {
-        Row row =
-                operation.verb() == Verb.CALL ? null : rows.find(operation.slot(), operation.key());
+        Row row = operation.verb() == Verb.CALL
+                ? null
+                : rows.find(operation.slot(), operation.key(), needOf(operation));
         Reply reply = needsEvaluator(operation, row)
                 ? writes.commands.readReplica(now, operation, config.rules())
                 : readReply(now, operation, row);
@@ -94,7 +95,7 @@ final class LocalReads {
 
     /** Reads the newest state. The reply waits for its read confirmation, because this node may have been replaced. */
     void readAsPrimary(long now, Operation operation, PrimaryRole role) {
-        Row row = readRow(now, role, operation.key(), operation.verb() == Verb.CALL);
+        Row row = readRow(now, role, operation.key(), needOf(operation));
         if (operation.level() == Level.ALL) {
             readRepairQueue.request(operation.slot());
         }
@@ -110,10 +111,15 @@ final class LocalReads {
         }
     }
 
+    /** A command loads the value later if it needs it. */
+    private static Rows.Need needOf(Operation read) {
+        return read.verb() == Verb.GET ? Rows.Need.VALUE : Rows.Need.METADATA;
+    }
+
     @Nullable
-    Row readRow(long now, PrimaryRole role, Key key, boolean readsInPlace) {
+    Row readRow(long now, PrimaryRole role, Key key, Rows.Need need) {
         Row row = writes.internal.expireIfDue(
-                now, role, key, rows.find(role.slotNumber(), key, readsInPlace));
+                now, role, key, rows.find(role.slotNumber(), key, need));
         countRead(row != null && row.holdsKey());
         return row;
     }

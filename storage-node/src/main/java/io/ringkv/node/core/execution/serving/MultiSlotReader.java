@@ -13,6 +13,7 @@ import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.PageKeys;
@@ -109,6 +110,7 @@ final class MultiSlotReader {
         MultiSlotConfirmation confirmed = new MultiSlotConfirmation(
                 views, confirmation, operation, withCommits && operation.isConfirmedBySender());
         boolean returnsValues = part.command().merge() == Declaration.Merge.ARRAY;
+        Rows.Need need = returnsValues ? Rows.Need.VALUE : Rows.Need.METADATA;
         boolean touches = operation.touchesKeys();
         long found = 0;
         long bytes = 0;
@@ -118,8 +120,8 @@ final class MultiSlotReader {
         }
         for (int i = 0; i < keys.size(); i++) {
             PrimaryRole role = serving.get(i);
-            Row row = executor.readRow(now, role, keys.get(i).key(), touches);
-            bytes += row == null ? 0 : row.length();
+            Row row = executor.readRow(now, role, keys.get(i).key(), need, touches);
+            bytes += row == null ? 0 : row.bytes().length;
             if (bytes > ROW_BYTES_MAX || returnsValues && !tryWriteValue(row)) {
                 onReply.accept(Reply.conflict());
                 return;

@@ -11,6 +11,7 @@ import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Row;
@@ -115,7 +116,7 @@ final class MultiSlotWriter {
             if (role == null || delete.bySlot().keyCountOf(part) > 1) {
                 continue;
             }
-            Row row = storage.rows().find(slot, keys[part]);
+            Row row = storage.rows().find(slot, keys[part], Rows.Need.METADATA);
             if (row == null || row.isTombstone()) {
                 absent.set(part);
                 load.countRequests(slot, 1);

@@ -134,11 +134,11 @@ final class PrimaryExecutor {
     }
 
     @Nullable
-    Row readRow(long now, PrimaryRole role, Key key, boolean touches) {
+    Row readRow(long now, PrimaryRole role, Key key, Rows.Need need, boolean touches) {
         if (touches) {
             accessTimes.recordAccess(now, key);
         }
-        return localReads.readRow(now, role, key, false);
+        return localReads.readRow(now, role, key, need);
     }
 
     void readChunk(long now, Operation operation) {

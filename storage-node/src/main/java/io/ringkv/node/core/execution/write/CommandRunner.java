@@ -90,7 +90,7 @@ public final class CommandRunner {
     /**
      * Evaluates the operation now. If it exceeds its time slice, locks the slot and runs it in the background.
      *
-     * @param first the newest row of its first key, which the caller has read already
+     * @param first the newest row of its first key, which the caller has read already; it may lack its value
      */
     public void execute(long now, Operation operation, PrimaryRole role, @Nullable Row first) {
         if (operation.request().isOfWaiter()) {
@@ -106,7 +106,15 @@ public final class CommandRunner {
         NewestRows newest = new LocalRows(rows, operation.slot()) {
             @Override
             public @Nullable Row find(Key key) {
-                return key.equals(operation.key()) ? first : super.find(key);
+                boolean mayReadPart = !operation.isWrite() && key.equals(operation.key());
+                return mayReadPart
+                        ? rows.find(operation.slot(), key, Rows.Need.PART_OF_VALUE)
+                        : super.find(key);
+            }
+
+            @Override
+            public @Nullable Row findMetadata(Key key) {
+                return key.equals(operation.key()) ? first : super.findMetadata(key);
             }
 
             @Override

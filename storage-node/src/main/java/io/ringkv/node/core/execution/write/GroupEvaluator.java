@@ -181,7 +181,8 @@ public final class GroupEvaluator {
          * expired value, to wait for a commit, and for a value that may be changed.
          */
         @Override
-        public @Nullable Row readUnbuffered(int slot, byte[] name, boolean hasBuffer) {
+        public @Nullable Row readUnbuffered(
+                int slot, byte[] name, boolean hasBuffer, Rows.Need need) {
             PrimaryRole role =
                     hasBuffer && !isRead || slot == first.slot() || PageKeys.isReserved(name)
                             ? null
@@ -190,7 +191,7 @@ public final class GroupEvaluator {
                 return null;
             }
             Key key = new Key(slot, name);
-            lastRow = charged(rows.find(slot, key));
+            lastRow = charged(rows.find(slot, key, need));
             lastKey = key;
             Row row = Objects.requireNonNullElse(lastRow, ABSENT);
             boolean hasExpired = row.hasExpiredAt(first.nowMs());
@@ -247,7 +248,14 @@ public final class GroupEvaluator {
 
                 @Override
                 public @Nullable Row find(Key key) {
-                    return key.equals(lastKey) ? lastRow : charged(rows.find(slot, key));
+                    return key.equals(lastKey) && (lastRow == null || !lastRow.lacksValue())
+                            ? lastRow
+                            : charged(super.find(key));
+                }
+
+                @Override
+                public @Nullable Row findMetadata(Key key) {
+                    return key.equals(lastKey) ? lastRow : charged(super.findMetadata(key));
                 }
 
                 @Override

@@ -7,6 +7,7 @@ import io.ringkv.node.core.execution.buffer.OperationStore;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.buffer.WriteSize;
 import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.command.KeyFilter;
 import io.ringkv.redis.wire.RespException;
@@ -35,7 +36,7 @@ final class GroupStore extends MultiSlotStore {
 
         /** Returns the key's row, or a tombstone, if the operation needs no buffer for it; otherwise null. */
         @Nullable
-        Row readUnbuffered(int slot, byte[] key, boolean hasBuffer);
+        Row readUnbuffered(int slot, byte[] key, boolean hasBuffer, Rows.Need need);
     }
 
     private static final class UsedSlot {
@@ -89,10 +90,19 @@ final class GroupStore extends MultiSlotStore {
 
     @Override
     public @Nullable Row find(byte[] key) {
+        return find(key, Rows.Need.VALUE);
+    }
+
+    @Override
+    public @Nullable Row findMetadata(byte[] key) {
+        return find(key, Rows.Need.METADATA);
+    }
+
+    private @Nullable Row find(byte[] key, Rows.Need need) {
         select(key);
-        Row row = source.readUnbuffered(lastNumber, key, lastSlot != null);
+        Row row = source.readUnbuffered(lastNumber, key, lastSlot != null, need);
         if (row == null) {
-            return super.find(key);
+            return need == Rows.Need.METADATA ? super.findMetadata(key) : super.find(key);
         }
         return row.isTombstone() ? null : row;
     }

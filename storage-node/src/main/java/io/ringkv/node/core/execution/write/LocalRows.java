@@ -24,6 +24,11 @@ class LocalRows implements NewestRows {
     }
 
     @Override
+    public @Nullable Row findMetadata(Key key) {
+        return source.find(slotNumber, key, Rows.Need.METADATA);
+    }
+
+    @Override
     public @Nullable Page readPage(Key key) {
         return source.readPage(slotNumber, key);
     }

@@ -48,11 +48,7 @@ public final class Writes {
         if (!committer.admit(now, write, role)) {
             return;
         }
-        boolean readsOldValue = write.verb() != Verb.PUT || !write.request().isPlain();
-        Row stored = readsOldValue
-                ? rows.find(write.slot(), write.key())
-                : rows.peekWithoutValue(write.slot(), write.key());
-        Row previous = internal.expireIfDue(now, role, write.key(), stored);
+        Row previous = internal.expireIfDue(now, role, write.key(), storedRowOf(write));
         RequestId id = write.request().id();
         if (!committer.admitRequestId(now, write, role, previous, id)) {
             return;
@@ -62,12 +58,20 @@ public final class Writes {
                 && !needsPages(verb, previous, id)) {
             evaluateVerb(now, write, verb, role, previous, id);
         } else {
-            commands.execute(
-                    now,
-                    write,
-                    role,
-                    readsOldValue ? previous : rows.find(write.slot(), write.key()));
+            commands.execute(now, write, role, previous);
         }
+    }
+
+    /** A command loads the value later if it needs it. */
+    private @Nullable Row storedRowOf(Operation write) {
+        if (write.verb() == Verb.PUT && write.request().isPlain()) {
+            return rows.peekWithoutValue(write.slot(), write.key());
+        }
+        boolean needsValue = write.action() instanceof VerbAction verb
+                && (verb.verb() != Verb.PUT && verb.verb() != Verb.DELETE
+                        || verb.options().returnsOldValue());
+        return rows.find(
+                write.slot(), write.key(), needsValue ? Rows.Need.VALUE : Rows.Need.METADATA);
     }
 
     /** With a request id, the reply to a conflict has no value. */

@@ -21,7 +21,11 @@ import java.util.Arrays;
  * <p>The cache grows while the memory budget has space for caches, and drops its oldest blocks when others need that. It
  * first compacts a block that is half dead, so that deletes and overwrites do not make it grow.
  *
- * <p>Format of a row: {@code hash of the key 8 | dead flag and spare bytes 2 | length of the key 2 | length of the row 4 | key | row |
+ * <p>When a long value is evicted, its row's header stays for a while as a <em>stub</em>. Deleting, overwriting or expiring the
+ * key then needs no disk read, and nor does {@code EXISTS}. In place of the value, a stub has
+ * {@code length of the whole row 4 | evictions left 4}.
+ *
+ * <p>Format of a row: {@code hash of the key 8 | flags and spare bytes 2 | length of the key 2 | length of the row 4 | key | row |
  * spare}.
  */
 final class RowCache {
@@ -35,6 +39,12 @@ final class RowCache {
 
     private static final int HEADER_BYTES = 16;
     private static final int DEAD = Integer.MIN_VALUE;
+    private static final int STUB = 1 << 30;
+    private static final int STUB_TRAILER_BYTES = 2 * Integer.BYTES;
+
+    /** Over all the evictions that it survives, a stub takes this many times less space than its row did for one. */
+    private static final int STUB_SHARE_DIVISOR = 8;
+
     private static final int CACHE_LINE_BYTES = 64;
 
     /** Most changes of a collection change the lengths of its rows a little. With spare bytes they stay in place. */
@@ -57,6 +67,9 @@ final class RowCache {
     /** A cache that followed every change of the load would fill the old generation with dropped blocks. */
     private static final long REGROW_NANOS = 5_000_000_000L;
 
+    /** Copying a shorter row costs less than looking it up again for its value. The tiny caches of tests have a lower threshold. */
+    private static final int COPIED_BYTES_MAX = 1 << 10;
+
     private static final int DROPS_PER_TURN = 16;
     private static final byte[] NO_BLOCK = {};
     private static final int UNUSED = -1;
@@ -64,6 +77,7 @@ final class RowCache {
     private final MemoryAccount account;
     private final Reservation memory;
     private final int blockBytes;
+    private final int copiedBytesMax;
 
     /** Has a place for each block of the largest cache. */
     private final byte[][] blocks;
@@ -100,6 +114,7 @@ final class RowCache {
         this.account = account;
         this.memory = account.reservation(Purpose.ROW_CACHE);
         this.blockBytes = Math.min(bytes / BLOCKS_MIN, BLOCK_BYTES_MAX);
+        this.copiedBytesMax = Math.min(COPIED_BYTES_MAX, blockBytes / 64);
         this.filled = new int[Math.max(BLOCKS_MIN, bytes / BLOCK_BYTES_MAX)];
         this.live = new int[filled.length];
         this.ages = new int[filled.length];
@@ -108,8 +123,9 @@ final class RowCache {
         Arrays.fill(blocks, NO_BLOCK);
     }
 
+    /** @param needsValue false to leave out a long string or JSON document */
     @Nullable
-    Row find(Key key) {
+    Row find(Key key, boolean needsValue) {
         int bucket = bucketOf(key);
         if (bucket < 0) {
             return null;
@@ -118,7 +134,14 @@ final class RowCache {
         byte[] block = blocks[position / blockBytes];
         int at = position % blockBytes;
         int from = at + HEADER_BYTES + key.bytes().length;
-        Row row = Row.of(Arrays.copyOfRange(block, from, from + Bytes.getInt(block, at + 12)));
+        int length = rowLength(block, at);
+        if (isStub(block, at)) {
+            return needsValue ? null : Row.copyWithoutValue(block, from, length);
+        }
+        if (!needsValue && length > copiedBytesMax && Row.isFlatValue(block, from)) {
+            return Row.copyWithoutValue(block, from, length);
+        }
+        Row row = Row.of(Arrays.copyOfRange(block, from, from + length));
         if (isOld(position / blockBytes)) {
             put(key, row, bucket);
         }
@@ -136,7 +159,7 @@ final class RowCache {
         byte[] block = blocks[position / blockBytes];
         int at = position % blockBytes;
         return Row.copyWithoutValue(
-                block, at + HEADER_BYTES + key.bytes().length, Bytes.getInt(block, at + 12));
+                block, at + HEADER_BYTES + key.bytes().length, rowLength(block, at));
     }
 
     long prefetchBucket(Key key) {
@@ -227,7 +250,17 @@ final class RowCache {
     }
 
     private static int spareBytes(byte[] block, int at) {
-        return (Bytes.getInt(block, at + 8) & ~DEAD) >>> Short.SIZE;
+        return (Bytes.getInt(block, at + 8) & ~(DEAD | STUB)) >>> Short.SIZE;
+    }
+
+    private static boolean isStub(byte[] block, int at) {
+        return (Bytes.getInt(block, at + 8) & STUB) != 0;
+    }
+
+    /** Returns the length of the row with its value. */
+    private static int rowLength(byte[] block, int at) {
+        return Bytes.getInt(
+                block, isStub(block, at) ? at + sizeOf(block, at) - STUB_TRAILER_BYTES : at + 12);
     }
 
     private static int sizeOf(byte[] block, int at) {
@@ -274,12 +307,12 @@ final class RowCache {
             if (bucketsFor(blockCount) > index.length) {
                 tryResize(blockCount);
             }
-            compact(next, true);
+            compact(next, true, 0);
         } else if (tryGrow()) {
             next = blockOfAge(blockCount - 1);
         } else if (blockCount > 0) {
             next = blockOfAge(blockCount - 1);
-            compact(next, false);
+            compact(next, false, Math.min(blockBytes / 4, blockBytes - rowBytes));
             oldAge = Math.max(1, blockCount / 2);
         } else {
             return false;
@@ -369,33 +402,58 @@ final class RowCache {
 
     private void dropOldest() {
         int oldest = blockOfAge(--blockCount);
-        compact(oldest, false);
+        compact(oldest, false, 0);
         blocks[oldest] = NO_BLOCK;
         ages[oldest] = UNUSED;
     }
 
-    /** Moves the live rows of a block to its start, or evicts them. */
-    private void compact(int number, boolean keepsRows) {
+    /**
+     * Moves the live rows of a block to its start, or evicts them.
+     *
+     * @param stubBytesMax the space for the stubs of evicted rows
+     */
+    private void compact(int number, boolean keepsRows, int stubBytesMax) {
         byte[] block = blocks[number];
         int start = number * blockBytes;
         int kept = 0;
         for (int at = 0, size; at < filled[number]; at += size) {
             size = sizeOf(block, at);
             long hash = Bytes.getLong(block, at);
-            boolean isLive = (Bytes.getInt(block, at + 8) & DEAD) == 0;
-            if (isLive) {
+            int keptBytes = 0;
+            if ((Bytes.getInt(block, at + 8) & DEAD) == 0) {
+                keptBytes = keepsRows ? size : shrinkToStub(block, at, stubBytesMax - kept);
                 index[bucketWith(entry(hash, start + at))] =
-                        keepsRows ? entry(hash, start + kept) : 0;
+                        keptBytes > 0 ? entry(hash, start + kept) : 0;
             }
-            if (isLive && keepsRows) {
-                System.arraycopy(block, at, block, kept, size);
-                kept += size;
+            if (keptBytes > 0) {
+                System.arraycopy(block, at, block, kept, keptBytes);
+                kept += keptBytes;
             } else {
                 rows--;
             }
         }
         filled[number] = kept;
         live[number] = kept;
+    }
+
+    /** Returns the size of the stub; 0 if the row gets none, or its stub has lasted long enough. */
+    private static int shrinkToStub(byte[] block, int at, int bytesMax) {
+        int keyLength = keyLength(block, at);
+        int from = at + HEADER_BYTES + keyLength;
+        int length = rowLength(block, at);
+        int stubLength = Row.valueOffset(block, from) + STUB_TRAILER_BYTES;
+        int size = HEADER_BYTES + keyLength + stubLength;
+        int evictionsLeft = isStub(block, at)
+                ? Bytes.getInt(block, at + size - Integer.BYTES) - 1
+                : length / (STUB_SHARE_DIVISOR * size);
+        if (evictionsLeft == 0 || size > bytesMax || !Row.isFlatValue(block, from)) {
+            return 0;
+        }
+        Bytes.putInt(block, at + 8, STUB | keyLength);
+        Bytes.putInt(block, at + 12, stubLength);
+        Bytes.putInt(block, at + size - STUB_TRAILER_BYTES, length);
+        Bytes.putInt(block, at + size - Integer.BYTES, evictionsLeft);
+        return size;
     }
 
     private int bucketWith(long entry) {

@@ -36,6 +36,15 @@ import java.util.function.IntFunction;
  * the batch has a key's newest row, the batch is flushed before the key is read.
  */
 public final class Rows {
+    /** What a reader needs of a row. */
+    public enum Need {
+        /** A long string or JSON document may {@linkplain Row#lacksValue lack its value}. */
+        METADATA,
+        VALUE,
+        /** Maybe only a part of the value, so a long one is worth keeping as an object. */
+        PART_OF_VALUE
+    }
+
     /** The key of a slot's metadata (its synced term, position and watermarks) in {@code RowSpace.SLOT}. */
     private static final byte[] METADATA_KEY = {'l'};
 
@@ -122,20 +131,19 @@ public final class Rows {
      * is returned {@linkplain Row#asFlushed as expired}. Cursors and snapshots return rows as they are stored.
      */
     public @Nullable Row find(int slot, Key key) {
-        return find(slot, key, false);
+        return find(slot, key, Need.VALUE);
     }
 
-    /** @param readsInPlace whether the reader may need only a part of a long value, which is then worth keeping as an object */
-    public @Nullable Row find(int slot, Key key, boolean readsInPlace) {
+    public @Nullable Row find(int slot, Key key, Need need) {
         Row row = hot.find(slot, key);
-        return visible(slot, key, row != null ? row : load(slot, key, readsInPlace));
+        return visible(slot, key, row != null ? row : load(slot, key, need));
     }
 
     /** Returns a page of a tree, which is valid until the next write; null if there is none. */
     public @Nullable Page readPage(int slot, Key key) {
         HotPage page = hot.findPage(slot, key);
         if (page == null) {
-            Row row = load(slot, key, false);
+            Row row = load(slot, key, Need.VALUE);
             page = row == null || !row.isPage() ? null : hot.offerPage(slot, key, row);
             if (page == null) {
                 return Page.of(row);
@@ -147,8 +155,8 @@ public final class Rows {
         return page.copy();
     }
 
-    private @Nullable Row load(int slot, Key key, boolean readsInPlace) {
-        Row row = cached(key);
+    private @Nullable Row load(int slot, Key key, Need need) {
+        Row row = cached(key, need != Need.METADATA);
         if (row == null) {
             row = stored(slot, key);
             if (row == null) {
@@ -156,7 +164,8 @@ public final class Rows {
             }
             addToCache(slot, key, row);
         }
-        hot.offer(slot, key, row, readsInPlace);
+        // A command that gets the value along with the metadata will not ask again for a part.
+        hot.offer(slot, key, row, need != Need.VALUE && !row.lacksValue());
         return row;
     }
 
@@ -221,11 +230,11 @@ public final class Rows {
 
     private @Nullable Row inMemory(int slot, Key key) {
         Row row = hot.find(slot, key);
-        return row != null ? row : cached(key);
+        return row != null ? row : cached(key, true);
     }
 
-    private @Nullable Row cached(Key key) {
-        Row cached = cache.find(key);
+    private @Nullable Row cached(Key key, boolean needsValue) {
+        Row cached = cache.find(key, needsValue);
         return cached != null ? cached : writtenThisTurn.find(key);
     }
 

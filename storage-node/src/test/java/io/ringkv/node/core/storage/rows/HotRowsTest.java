@@ -60,7 +60,7 @@ class HotRowsTest {
 
     private Row read(Key key) {
         rows.flush();
-        return Objects.requireNonNull(rows.find(SLOT, key, true));
+        return Objects.requireNonNull(rows.find(SLOT, key, Rows.Need.PART_OF_VALUE));
     }
 
     /** Rows are equal only if they are the same object. */

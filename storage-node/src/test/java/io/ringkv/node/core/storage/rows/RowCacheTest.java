@@ -38,7 +38,7 @@ class RowCacheTest {
     }
 
     private @Nullable Long sequenceOf(int number) {
-        Row found = cache.find(key(number));
+        Row found = cache.find(key(number), true);
         return found == null ? null : found.sequence();
     }
 
@@ -71,13 +71,17 @@ class RowCacheTest {
                         newest.put(number, row);
                     }
                     default -> {
-                        Row found = cache.find(key);
+                        Row header = cache.findWithoutValue(key);
+                        if (header != null) {
+                            assertThat(header.bytes())
+                                    .isEqualTo(newest.get(number).withoutValue().bytes());
+                            assertThat(header.length())
+                                    .isEqualTo(newest.get(number).length());
+                        }
+                        Row found = cache.find(key, true);
                         if (found != null) {
                             hits++;
-                            Row header = Objects.requireNonNull(cache.findWithoutValue(key));
-                            assertThat(header.bytes())
-                                    .isEqualTo(found.withoutValue().bytes());
-                            assertThat(header.length()).isEqualTo(found.length());
+                            assertThat(header).isNotNull();
                             assertThat(found.bytes())
                                     .isEqualTo(newest.get(number).bytes());
                         }
@@ -90,6 +94,64 @@ class RowCacheTest {
     }
 
     @Test
+    void it_copies_a_long_value_only_if_that_is_needed() {
+        Row row = row(key(0), 7, 3_000);
+        cache.put(key(0), row);
+
+        Row header = Objects.requireNonNull(cache.find(key(0), false));
+
+        assertThat(header.lacksValue()).isTrue();
+        assertThat(header.valueBytes()).isEqualTo(3_000);
+        assertThat(Objects.requireNonNull(cache.find(key(0), true)).bytes()).isEqualTo(row.bytes());
+    }
+
+    @Test
+    void the_header_of_an_evicted_long_value_stays_for_a_while() {
+        cache.put(key(0), row(key(0), 7, 3_000));
+
+        IntStream.range(1, 1_000).forEach(i -> cache.put(key(i), row(key(i), i, 140)));
+
+        assertThat(cache.find(key(0), true)).isNull();
+        Row header = Objects.requireNonNull(cache.find(key(0), false));
+        assertThat(header.sequence()).isEqualTo(7);
+        assertThat(header.valueBytes()).isEqualTo(3_000);
+
+        IntStream.range(1, 5_000).forEach(i -> cache.put(key(i), row(key(i), i, 140)));
+        assertThat(cache.find(key(0), false)).isNull();
+    }
+
+    @Test
+    void a_shorter_row_replaces_the_header_of_an_evicted_value() {
+        cache.put(key(0), row(key(0), 7, 3_000));
+        IntStream.range(1, 400).forEach(i -> cache.put(key(i), row(key(i), i, 140)));
+        assertThat(cache.find(key(0), true)).isNull();
+        Row shorter = row(key(0), 8, 1);
+
+        cache.replace(key(0), shorter);
+
+        assertThat(Objects.requireNonNull(cache.find(key(0), true)).bytes())
+                .isEqualTo(shorter.bytes());
+    }
+
+    @Test
+    void headers_leave_most_of_the_cache_to_values() {
+        RowCache large = new RowCache(1 << 20, new MemoryBudget(64 << 20).openAccount());
+        int rows = 100_000;
+
+        IntStream.range(0, rows).forEach(i -> large.put(key(i), row(key(i), i, 4_000)));
+
+        long headers = IntStream.range(0, rows)
+                .filter(i -> large.find(key(i), false) != null)
+                .count();
+        long values = IntStream.range(0, rows)
+                .map(i -> rows - 1 - i)
+                .filter(i -> large.find(key(i), true) != null)
+                .count();
+        assertThat(values * 4_000).isGreaterThan(3 * (1 << 20) / 4);
+        assertThat(headers).isGreaterThan(8 * values);
+    }
+
+    @Test
     void it_keeps_small_rows_while_it_has_space_for_them() {
         RowCache large = new RowCache(8 << 20, new MemoryBudget(64 << 20).openAccount());
         int rows = 100_000;
@@ -98,7 +160,7 @@ class RowCacheTest {
         }
 
         assertThat(IntStream.range(0, rows)
-                        .filter(i -> large.find(key(i)) == null)
+                        .filter(i -> large.find(key(i), true) == null)
                         .count())
                 .isLessThan(rows / 100);
     }
@@ -147,7 +209,8 @@ class RowCacheTest {
         for (int i = 1; i <= 10_000; i++) {
             Row page = Row.page(0, key(1).bytes(), new Version(1, i), new byte[700 + i % 100]);
             cache.put(key(1), page);
-            assertThat(Objects.requireNonNull(cache.find(key(1))).bytes()).isEqualTo(page.bytes());
+            assertThat(Objects.requireNonNull(cache.find(key(1), true)).bytes())
+                    .isEqualTo(page.bytes());
         }
         assertThat(sequenceOf(0)).isEqualTo(7);
     }
@@ -164,7 +227,7 @@ class RowCacheTest {
             }
         }
 
-        assertThat(IntStream.range(0, 100)).allMatch(i -> large.find(key(i)) != null);
+        assertThat(IntStream.range(0, 100)).allMatch(i -> large.find(key(i), true) != null);
         assertThat(ample.used(Purpose.ROW_CACHE)).isLessThan(6L * BYTES);
     }
 
@@ -177,7 +240,7 @@ class RowCacheTest {
 
         IntStream.range(0, rows).forEach(i -> large.put(key(i), row(key(i), i, 3)));
 
-        assertThat(IntStream.range(0, rows).filter(i -> large.find(key(i)) == null))
+        assertThat(IntStream.range(0, rows).filter(i -> large.find(key(i), true) == null))
                 .hasSizeLessThan(rows / 20);
     }
 
@@ -190,8 +253,8 @@ class RowCacheTest {
             large.put(key(i), row(key(i), i, 1_000_000));
         }
 
-        assertThat(large.find(key(2))).isNull();
-        assertThat(large.find(key(3))).isNotNull();
+        assertThat(large.find(key(2), true)).isNull();
+        assertThat(large.find(key(3), true)).isNotNull();
     }
 
     private static void fill(RowCache filled) {
@@ -230,6 +293,6 @@ class RowCacheTest {
     void its_capacity_may_be_zero() {
         RowCache none = new RowCache(0, account);
         none.put(key(1), row(key(1), 1, 1));
-        assertThat(none.find(key(1))).isNull();
+        assertThat(none.find(key(1), true)).isNull();
     }
 }
