@@ -243,6 +243,15 @@ public final class Keyspace {
         return row == null || row.type() != ValueType.STRING ? null : whole(key, row);
     }
 
+    /** Like {@link #getIfString}, without copying a flat string. The result must not be changed. */
+    public @Nullable ByteBuffer viewIfString(byte[] key) throws RespException {
+        Row row = store.find(key);
+        if (row == null || row.type() != ValueType.STRING) {
+            return null;
+        }
+        return row.hasPages() ? ByteBuffer.wrap(whole(key, row)) : row.valueBuffer();
+    }
+
     private byte[] whole(byte[] key, Row row) throws RespException {
         if (!row.hasPages()) {
             return row.value();

@@ -20,6 +20,7 @@ import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /** The commands on strings, except for the counters. */
@@ -226,7 +227,12 @@ public final class StringCommands {
     private static void mget(Args args, Keyspace keys, RespWriter out) throws RespException {
         out.array(args.keys().size());
         for (byte[] key : args.keys()) {
-            out.bulkOrNil(keys.getIfString(key));
+            ByteBuffer value = keys.viewIfString(key);
+            if (value == null) {
+                out.nil();
+            } else {
+                out.bulk(value);
+            }
         }
     }
 
