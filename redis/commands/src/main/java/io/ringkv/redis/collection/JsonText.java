@@ -66,20 +66,28 @@ public record JsonText(byte[] bytes, int from, int to) {
 
     /** Passes on the elements of an array, or the members of an object. */
     public void forEachChild(Consumer<JsonText> action) {
+        forEachChild(JsonOutline.NONE, action);
+    }
+
+    void forEachChild(JsonOutline outline, Consumer<JsonText> action) {
         for (int at = from + 1; at < to - 1; ) {
-            int end = endOfChild(at);
+            int end = endOfChild(at, outline);
             action.accept(new JsonText(bytes, at, end));
             at = end + 1;
         }
     }
 
-    private int endOfChild(int start) {
+    private int endOfChild(int start, JsonOutline outline) {
         int depth = 0;
         int at = start;
         for (; at < to - 1 && (depth > 0 || bytes[at] != ','); at++) {
             switch (bytes[at]) {
                 case '"' -> at = endOfString(at) - 1;
-                case '{', '[' -> depth++;
+                case '{', '[' -> {
+                    int end = depth == 0 ? outline.endOf(at) : -1;
+                    at = Math.max(at, end);
+                    depth += end < 0 ? 1 : 0;
+                }
                 case '}', ']' -> depth--;
                 default -> {}
             }
@@ -87,7 +95,7 @@ public record JsonText(byte[] bytes, int from, int to) {
         return at;
     }
 
-    private int endOfString(int quote) {
+    int endOfString(int quote) {
         int at = endOfPlainText(bytes, quote + 1);
         while (bytes[at] != '"') {
             at = endOfPlainText(bytes, at + 2);

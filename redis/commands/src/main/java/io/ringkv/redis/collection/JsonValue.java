@@ -10,6 +10,8 @@ import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.redis.tree.Tree;
 import io.ringkv.redis.tree.Varints;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,6 +41,10 @@ public final class JsonValue {
 
     private static final int EDITED_FLAT_PAGES_MAX = 8;
     private static final int INLINE_PAGES_MAX = 2;
+
+    /** A shorter row is not kept as an object, so no other command could use its outline. */
+    private static final int OUTLINED_PAGES_MIN = 4;
+
     private static final int CHILDREN_PER_INSERT = 512;
     private static final int SCANNED_BYTES_PER_STEP = 128;
 
@@ -54,6 +60,10 @@ public final class JsonValue {
     private final PageBuffer pages;
     private final Head head;
     private final JsonText root;
+
+    /** Null unless the document is flat. */
+    private final @Nullable Row flatRow;
+
     private long length;
     private long nextId;
 
@@ -63,6 +73,7 @@ public final class JsonValue {
     public JsonValue(PageBuffer pages, Row row) {
         this.pages = pages;
         this.head = new Head(pages, row.hasPages() ? row : null);
+        this.flatRow = row.hasPages() ? null : row;
         if (row.hasPages()) {
             Entry summary = head.tree(SUMMARY).at(0);
             root = new JsonText(summary.key());
@@ -78,6 +89,7 @@ public final class JsonValue {
     private JsonValue(PageBuffer pages, JsonText text) {
         this.pages = pages;
         this.head = new Head(pages, null);
+        this.flatRow = null;
         this.root = newContainer(text);
     }
 
@@ -105,6 +117,15 @@ public final class JsonValue {
 
     public JsonText root() {
         return root;
+    }
+
+    /** Like {@link JsonText#forEachChild(Consumer)}, for a value of this document. The row of a long, flat one keeps its outline. */
+    public void forEachChild(JsonText container, Consumer<JsonText> action) {
+        container.forEachChild(
+                flatRow == null || root.length() < OUTLINED_PAGES_MIN * pages.pageBytes()
+                        ? JsonOutline.NONE
+                        : flatRow.decoded(JsonOutline.class, any -> JsonOutline.of(root)),
+                action);
     }
 
     /** Returns the length of the whole text. */

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /** Makes the nodes of text in the stored form. Each is decoded when a command first looks into it, and only one level deep. */
 final class StoredNodes {
@@ -128,16 +129,23 @@ final class StoredNodes {
 
     private List<JsonNode> elements(JsonText array) {
         List<JsonNode> elements = new ArrayList<>();
-        cost.addScanned(array.length());
-        array.forEachChild(element -> elements.add(node(element)));
+        forEachChild(array, element -> elements.add(node(element)));
         return elements;
     }
 
     private Map<String, JsonNode> members(JsonText object) {
         Map<String, JsonNode> members = new LinkedHashMap<>();
-        cost.addScanned(object.length());
-        object.forEachChild(member -> members.put(string(member.name()), node(member.value())));
+        forEachChild(object, member -> members.put(string(member.name()), node(member.value())));
         return members;
+    }
+
+    private void forEachChild(JsonText container, Consumer<JsonText> action) {
+        cost.addScanned(container.length());
+        if (document == null) {
+            container.forEachChild(action);
+        } else {
+            document.forEachChild(container, action);
+        }
     }
 
     private static Number integer(String digits) {
