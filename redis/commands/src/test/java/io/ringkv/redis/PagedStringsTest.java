@@ -83,6 +83,17 @@ class PagedStringsTest {
         assertThat(run("GET k").text()).isEqualTo(value);
     }
 
+    @Test
+    void a_dense_hyperloglog_stays_flat_when_its_expiry_is_refreshed() throws RespException {
+        run("PFADD k", IntStream.range(0, 5_000).boxed().toArray());
+        assertThat(number("STRLEN k")).isEqualTo(12_304);
+
+        run("EXPIRE k 100");
+        run("EXPIRE k 200");
+
+        assertThat(store.pagesWritten()).isZero();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"PERSIST k", "EXPIRE k 0"})
     void ending_the_expiry_of_a_long_string_writes_no_pages(String command) throws RespException {

@@ -1,5 +1,6 @@
 package io.ringkv.redis.bits;
 
+import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ final class HyperLogLog {
     /** Splitting a run of zeros adds at most this much. */
     private static final int SPLIT_BYTES_MAX = 3;
 
-    private static final int MAGIC = 'H' << 24 | 'Y' << 16 | 'L' << 8 | 'L';
+    private static final int MAGIC = StringLimits.HYPERLOGLOG_MAGIC;
     private static final byte STALE = (byte) 0x80;
     private static final byte[] ZEROS = new byte[REGISTERS];
     private static final long TOP_BITS = 0x8080808080808080L;

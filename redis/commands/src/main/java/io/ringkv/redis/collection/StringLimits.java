@@ -16,6 +16,9 @@ public record StringLimits(Limits protocol, int pageBytes, boolean mayPage) {
 
     private static final int EDITED_FLAT_PAGES_MAX = 8;
 
+    /** The first bytes of a HyperLogLog. */
+    public static final int HYPERLOGLOG_MAGIC = 'H' << 24 | 'Y' << 16 | 'L' << 8 | 'L';
+
     public int lengthMax() {
         return mayPage ? protocol.stringBytesMax() : protocol.valueBytesMax();
     }
@@ -32,7 +35,13 @@ public record StringLimits(Limits protocol, int pageBytes, boolean mayPage) {
         return pagesEdited(row.valueBytes())
                 && row.expiryMs() != Row.NEVER
                 && row.type() == ValueType.STRING
-                && !row.hasPages();
+                && !row.hasPages()
+                && !isHyperLogLog(row);
+    }
+
+    /** Each change writes it whole, so it would alternate between the two forms if its expiry is refreshed too. */
+    private static boolean isHyperLogLog(Row string) {
+        return string.valueBuffer().getInt() == HYPERLOGLOG_MAGIC;
     }
 
     /** Whether a string of this length is paged when a part of it is written. */
