@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.Collections;
 import java.util.List;
 
 /** A small command such as {@code MGET} or {@code DEL} of several slots reaches the node as one request. */
@@ -182,9 +183,23 @@ class PerPrimaryScenarioTest {
     }
 
     @Test
-    void paged_and_large_strings_are_read_slot_by_slot() {
+    void a_short_paged_string_is_read_with_the_other_keys_of_its_primary() {
+        List<String> keys = script.keys("key", 30);
+        keys.forEach(key -> script.redis(node, "SETRANGE " + key + " 2000 end"));
+        String mget = "MGET " + String.join(" ", keys);
+        String values = Collections.nCopies(30, "\0".repeat(2_000) + "end").toString();
+        assertThat(script.redis(node, mget)).isEqualTo(values);
+        long forwarded = script.stat(node, "forwarded");
+
+        assertThat(script.redis(node, mget)).isEqualTo(values);
+
+        assertThat(script.stat(node, "forwarded")).isEqualTo(forwarded + 2);
+    }
+
+    @Test
+    void large_strings_are_read_slot_by_slot() {
         String large = "x".repeat(300_000);
-        script.redis(node, "SETRANGE " + a + " 20000 end");
+        script.redis(node, "SETRANGE " + a + " 300000 end");
         script.redis(node, "SET " + b, large);
         String missing = keysOf(node, 1).get(0);
 

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.execution.buffer.WholeStrings;
 import io.ringkv.node.core.execution.read.KeyPrefetch;
 import io.ringkv.node.core.execution.read.KeyPrefetch.Use;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
@@ -52,6 +53,8 @@ final class MultiSlotReader {
 
     private final DurableView views;
     private final RoleTable roles;
+    private final Rows rows;
+    private final int valueBytesMax;
     private final KeyPrefetch prefetch;
     private final HeldSlots held;
     private final PrimaryExecutor executor;
@@ -68,10 +71,13 @@ final class MultiSlotReader {
             PrimaryExecutor executor,
             ReadConfirmation confirmation,
             OperationReplies replies,
-            LoadMeter load) {
+            LoadMeter load,
+            int valueBytesMax) {
         this.views = views;
         this.roles = storage.roles();
-        this.prefetch = new KeyPrefetch(roles, storage.rows());
+        this.rows = storage.rows();
+        this.valueBytesMax = valueBytesMax;
+        this.prefetch = new KeyPrefetch(roles, rows);
         this.held = held;
         this.executor = executor;
         this.confirmation = confirmation;
@@ -122,7 +128,7 @@ final class MultiSlotReader {
             PrimaryRole role = serving.get(i);
             Row row = executor.readRow(now, role, keys.get(i).key(), need, touches);
             bytes += row == null ? 0 : row.bytes().length;
-            if (bytes > ROW_BYTES_MAX || returnsValues && !tryWriteValue(row)) {
+            if (bytes > ROW_BYTES_MAX || returnsValues && !tryWriteValue(role, row)) {
                 onReply.accept(Reply.conflict());
                 return;
             }
@@ -152,11 +158,16 @@ final class MultiSlotReader {
         });
     }
 
-    private boolean tryWriteValue(@Nullable Row row) {
+    private boolean tryWriteValue(PrimaryRole role, @Nullable Row row) {
         if (row == null || row.type() != ValueType.STRING) {
             writer.nil();
         } else if (row.hasPages()) {
-            return false;
+            int bytesMax = Math.min(valueBytesMax, ROW_BYTES_MAX - block.writerIndex());
+            byte[] value = new WholeStrings(rows, bytesMax).read(role.slotNumber(), row);
+            if (value == null) {
+                return false;
+            }
+            writer.bulk(value);
         } else {
             writer.bulk(row.valueBuffer());
         }

@@ -98,8 +98,15 @@ public final class RequestPath implements StatsSource {
                 cluster.clock());
         PrimaryExecutor executor = new PrimaryExecutor(
                 storage.rows(), storage.accessTimes(), views, writes, localReads, gate);
-        MultiSlotReader multiSlotReader =
-                new MultiSlotReader(views, storage, held, executor, reads, replies, load);
+        MultiSlotReader multiSlotReader = new MultiSlotReader(
+                views,
+                storage,
+                held,
+                executor,
+                reads,
+                replies,
+                load,
+                config.bounds().limits().valueBytesMax());
         CombinedAttempts combined = new CombinedAttempts(
                 views,
                 forwarder,
