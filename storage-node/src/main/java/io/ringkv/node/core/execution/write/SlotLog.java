@@ -277,7 +277,11 @@ public final class SlotLog {
                         || record.row().isWatermark()
                         || views.view().format() < EXTENDED_RECORDS_FORMAT
                 ? List.of()
-                : role.storedIds().takeAcknowledged(key, requestIds::isAcknowledged);
+                : role.storedIds()
+                        .takeAcknowledged(
+                                key,
+                                requestIds::isAcknowledged,
+                                id -> rows.findRequestId(role.slotNumber(), key, id));
         if (record.storedId() != null) {
             role.storedIds().add(key, record.storedId());
         }

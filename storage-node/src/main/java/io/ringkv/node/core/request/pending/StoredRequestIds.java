@@ -2,6 +2,8 @@ package io.ringkv.node.core.request.pending;
 
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.record.ReplicatedRecord;
+import io.ringkv.protocol.record.RequestId;
+import io.ringkv.protocol.record.RequestResult;
 import io.ringkv.protocol.record.StoredRequestId;
 
 import org.jspecify.annotations.Nullable;
@@ -13,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -24,19 +27,35 @@ public final class StoredRequestIds {
     /** Ids beyond this number are not tracked, and stay until their session expires. */
     static final int IDS_MAX = 10_000;
 
+    /** A slot that is not written again tracks its last ids for minutes, so longer replies stay only in the store. */
+    private static final int REPLY_BYTES_MAX = 256;
+
     private final Map<Key, Deque<StoredRequestId>> idsByKey = new LinkedHashMap<>(0);
     private int count;
 
     public void add(Key key, StoredRequestId id) {
         if (count < IDS_MAX) {
-            idsByKey.computeIfAbsent(key, any -> new ArrayDeque<>(2)).add(id);
+            idsByKey.computeIfAbsent(key, any -> new ArrayDeque<>(2)).add(withoutLongReply(id));
             count++;
         }
     }
 
-    /** Removes and returns some of the key's acknowledged ids, whose rows are no longer needed. */
+    private static StoredRequestId withoutLongReply(StoredRequestId id) {
+        byte[] reply = id.reply();
+        return reply == null || reply.length <= REPLY_BYTES_MAX
+                ? id
+                : new StoredRequestId(id.id(), id.version(), id.result());
+    }
+
+    /**
+     * Removes and returns some of the key's acknowledged ids, whose rows are no longer needed.
+     *
+     * @param findRow reads an id with its reply from the store
+     */
     public List<StoredRequestId> takeAcknowledged(
-            Key key, Predicate<StoredRequestId> isAcknowledged) {
+            Key key,
+            Predicate<StoredRequestId> isAcknowledged,
+            Function<RequestId, @Nullable StoredRequestId> findRow) {
         Deque<StoredRequestId> stored = count == 0 ? null : idsByKey.get(key);
         if (stored == null) {
             return List.of();
@@ -45,7 +64,11 @@ public final class StoredRequestIds {
         for (int i = Math.min(stored.size(), ReplicatedRecord.DROPPED_IDS_MAX); i > 0; i--) {
             StoredRequestId id = stored.remove();
             if (isAcknowledged.test(id)) {
-                acknowledged.add(id);
+                boolean lacksReply = id.result() == RequestResult.REPLIED && id.reply() == null;
+                StoredRequestId whole = lacksReply ? findRow.apply(id.id()) : id;
+                if (whole != null) {
+                    acknowledged.add(whole);
+                }
                 count--;
             } else {
                 stored.add(id);
