@@ -16,9 +16,8 @@ import java.util.List;
 
 /** Executes commands, whether they come alone, in a transaction or from a script. It reuses a buffer, so each thread needs its own. */
 public final class CommandExecutor {
-    /** A buffer that has grown beyond this size is dropped after its reply. */
-    /** Enough for a chunk. Growing the buffer again would cost a long reply more than writing it. */
-    private static final int BUFFER_BYTES_RETAINED = 512 << 10;
+    /** A buffer that has grown beyond this size is dropped after its reply. Growing one costs more than writing the reply. */
+    private static final int BUFFER_BYTES_RETAINED = 256 << 10;
 
     /** Below half a region of the garbage collector, so that a chunk is an ordinary object. */
     private static final int CHUNK_BYTES = 448 << 10;

@@ -113,7 +113,11 @@ final class LocalReads {
 
     /** A command loads the value later if it needs it. */
     private static Rows.Need needOf(Operation read) {
-        return read.verb() == Verb.GET ? Rows.Need.VALUE : Rows.Need.METADATA;
+        return switch (read.verb()) {
+            case GET -> Rows.Need.VALUE;
+            case CALL -> Rows.Need.METADATA_THEN_PART;
+            default -> Rows.Need.METADATA;
+        };
     }
 
     @Nullable

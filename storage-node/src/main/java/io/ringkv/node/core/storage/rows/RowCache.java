@@ -21,7 +21,7 @@ import java.util.Arrays;
  * <p>The cache grows while the memory budget has space for caches, and drops its oldest blocks when others need that. It
  * first compacts a block that is half dead, so that deletes and overwrites do not make it grow.
  *
- * <p>When a long value is evicted, its row's header stays for a while as a <em>stub</em>. Deleting, overwriting or expiring the
+ * <p>When a long value is evicted, its row's header stays for a while as a <em>stub</em>. Deleting or overwriting the
  * key then needs no disk read, and nor does {@code EXISTS}. In place of the value, a stub has
  * {@code length of the whole row 4 | evictions left 4}.
  *

@@ -40,9 +40,11 @@ public final class Rows {
     public enum Need {
         /** A long string or JSON document may {@linkplain Row#lacksValue lack its value}. */
         METADATA,
-        VALUE,
+        /** Like {@link #METADATA}, and then maybe {@link #PART_OF_VALUE}, unless the value comes with the metadata. */
+        METADATA_THEN_PART,
         /** Maybe only a part of the value, so a long one is worth keeping as an object. */
-        PART_OF_VALUE
+        PART_OF_VALUE,
+        VALUE
     }
 
     /** The key of a slot's metadata (its synced term, position and watermarks) in {@code RowSpace.SLOT}. */
@@ -156,7 +158,7 @@ public final class Rows {
     }
 
     private @Nullable Row load(int slot, Key key, Need need) {
-        Row row = cached(key, need != Need.METADATA);
+        Row row = cached(key, need == Need.VALUE || need == Need.PART_OF_VALUE);
         if (row == null) {
             row = stored(slot, key);
             if (row == null) {
@@ -164,8 +166,8 @@ public final class Rows {
             }
             addToCache(slot, key, row);
         }
-        // A command that gets the value along with the metadata will not ask again for a part.
-        hot.offer(slot, key, row, need != Need.VALUE && !row.lacksValue());
+        boolean mayReadPart = need == Need.PART_OF_VALUE || need == Need.METADATA_THEN_PART;
+        hot.offer(slot, key, row, mayReadPart && !row.lacksValue());
         return row;
     }
 
