@@ -197,6 +197,18 @@ class PerPrimaryScenarioTest {
     }
 
     @Test
+    void paged_and_flat_strings_count_toward_the_same_limit_of_a_batch() {
+        List<String> keys = keysOf(cluster.nodeOfB, 3);
+        script.redis(node, "SETRANGE " + keys.get(0) + " 200000 end");
+        script.redis(node, "SET " + keys.get(1), "x".repeat(200_000));
+        long forwarded = script.stat(node, "forwarded");
+
+        assertThat(script.redis(node, "MGET " + String.join(" ", keys))).endsWith("x, nil]");
+
+        assertThat(script.stat(node, "forwarded")).isGreaterThanOrEqualTo(forwarded + keys.size());
+    }
+
+    @Test
     void large_strings_are_read_slot_by_slot() {
         String large = "x".repeat(300_000);
         script.redis(node, "SETRANGE " + a + " 300000 end");

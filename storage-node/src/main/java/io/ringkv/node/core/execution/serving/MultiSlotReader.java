@@ -21,6 +21,7 @@ import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.collection.StringValue;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.wire.RespWriter;
@@ -127,7 +128,7 @@ final class MultiSlotReader {
         for (int i = 0; i < keys.size(); i++) {
             PrimaryRole role = serving.get(i);
             Row row = executor.readRow(now, role, keys.get(i).key(), need, touches);
-            bytes += row == null ? 0 : row.bytes().length;
+            bytes += row == null ? 0 : bytesToRead(row, returnsValues);
             if (bytes > ROW_BYTES_MAX || returnsValues && !tryWriteValue(role, row)) {
                 onReply.accept(Reply.conflict());
                 return;
@@ -158,12 +159,17 @@ final class MultiSlotReader {
         });
     }
 
+    private static long bytesToRead(Row row, boolean returnsValue) {
+        return returnsValue && row.holdsPagedString()
+                ? StringValue.lengthOf(row)
+                : row.bytes().length;
+    }
+
     private boolean tryWriteValue(PrimaryRole role, @Nullable Row row) {
         if (row == null || row.type() != ValueType.STRING) {
             writer.nil();
         } else if (row.hasPages()) {
-            int bytesMax = Math.min(valueBytesMax, ROW_BYTES_MAX - block.writerIndex());
-            byte[] value = new WholeStrings(rows, bytesMax).read(role.slotNumber(), row);
+            byte[] value = new WholeStrings(rows, valueBytesMax).read(role.slotNumber(), row);
             if (value == null) {
                 return false;
             }
