@@ -154,6 +154,10 @@ public record SimSettings(
         return new SimSettings(seed, newCluster, network, workload, faults, seconds, rules, hunted);
     }
 
+    public SimSettings network(NetworkSettings newNetwork) {
+        return new SimSettings(seed, cluster, newNetwork, workload, faults, seconds, rules, hunted);
+    }
+
     /** Returns the same run under other rules. */
     public SimSettings rules(Rules newRules) {
         return new SimSettings(seed, cluster, network, workload, faults, seconds, newRules, hunted);

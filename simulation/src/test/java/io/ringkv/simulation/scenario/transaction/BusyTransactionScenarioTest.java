@@ -247,6 +247,25 @@ class BusyTransactionScenarioTest {
     }
 
     @Test
+    void a_transaction_whose_slot_has_returned_during_a_long_batch_is_tried_again() {
+        String local = script.keyOf(manager);
+        script.cluster().coordinators().kill();
+        script.cut(manager, cluster.nodeOfB);
+        script.seconds(3);
+        RedisClient client = cluster.transfer(script.redis(manager));
+        script.seconds(3);
+        String slow = LOOP.repeat(8) + "for i = 1, 1000 do redis.call('KEYS', 'z*') end";
+        RedisClient other = script.redis(manager).send("EVAL", slow, "2", a, local);
+        script.seconds(0.1);
+
+        script.heal();
+        script.seconds(2.1);
+
+        assertThat(other.received()).isEmpty();
+        assertThat(cluster.replyOf(client)).isEqualTo("1");
+    }
+
+    @Test
     void requests_wait_for_a_transaction_that_runs_for_longer_than_their_timeout() {
         String slow =
                 "redis.call('INCR', KEYS[2]) for i = 1, 2500 do redis.call('KEYS', 'z*') end return 0";

@@ -7,9 +7,11 @@ import io.ringkv.node.core.config.Rules;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;
+import io.ringkv.simulation.settings.NetworkSettings;
 
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -18,25 +20,34 @@ import java.util.List;
 @Tag("thorough")
 class MovingSlotsScenarioTest {
     private static final String INCREMENT_ALL =
-            "local n for _, key in ipairs(KEYS) do n = redis.call('INCR', key) end return n";
+            "local n for _, key in ipairs(KEYS) do n = redis.call('INCR', key) end"
+                    + " redis.call('SET', 'job' .. n, 1) return n";
 
-    @Test
-    void a_transaction_waits_while_its_slots_move_one_after_another() {
-        Script script = new Script(Script.withSlots(Rules.ALL, Slots.COUNT));
+    @ParameterizedTest
+    @CsvSource({"1, 1", "8, 200"})
+    void transactions_wait_while_their_slots_move_one_after_another(
+            int pipelineDepth, long delayMs) {
+        NetworkSettings network =
+                new NetworkSettings(delayMs * 1_000_000, 0, 0, 1, 15_000_000_000L);
+        Script script = new Script(Script.withSlots(Rules.ALL, Slots.COUNT).network(network));
         SimCluster cluster = script.cluster();
         List<String> keys = script.keys("account", 100);
         cluster.nodes().forEach(node -> cluster.disks().of(node).delaySyncs(600_000_000));
 
         cluster.coordinators().colocate("on");
 
-        for (int count = 1; !cluster.view().group().isOpen(); count++) {
+        List<String> words = new ArrayList<>(List.of(INCREMENT_ALL, "" + keys.size()));
+        words.addAll(keys);
+        for (int count = 0; !cluster.view().group().isOpen(); ) {
             RedisClient client = script.redis(cluster.nodes().get(0));
-            List<String> words = new ArrayList<>(List.of(INCREMENT_ALL, "" + keys.size()));
-            words.addAll(keys);
-            client.send("EVAL", words.toArray(String[]::new));
-            script.waitFor("the reply", () -> !client.received().isEmpty());
+            List<String> expected = new ArrayList<>();
+            while (expected.size() < pipelineDepth) {
+                client.send("EVAL", words.toArray(String[]::new));
+                expected.add("" + ++count);
+            }
+            script.waitFor("the replies", () -> client.received().size() == pipelineDepth);
 
-            assertThat(client.received()).containsExactly("" + count);
+            assertThat(client.received()).isEqualTo(expected);
         }
         assertThat(script.broken()).isEmpty();
     }

@@ -126,6 +126,11 @@ public final class Transaction {
         extendDeadline(now + timeoutNanos - deadline);
     }
 
+    /** A transaction gets no turn before the earlier ones of its connection, so it must not time out before them. */
+    void waitBehind(Transaction predecessor) {
+        extendDeadline(predecessor.deadline - deadline);
+    }
+
     /** Extends it at most as far as the sender allows. */
     void extendDeadline(long nanos) {
         long latest = arrivedAt + header.queueNanos();

@@ -11,6 +11,9 @@ import java.util.List;
  * they return to the queue.
  */
 final class TransactionBatch {
+    private static final long SLOW_EVALUATION_NANOS = 500_000_000L;
+
+    private final long openedAt;
     private final ManagerServices services;
     private final PrimaryRole logRole;
 
@@ -26,6 +29,7 @@ final class TransactionBatch {
             ManagerServices services,
             PrimaryRole logRole,
             List<Transaction> transactions) {
+        this.openedAt = now;
         this.services = services;
         this.logRole = logRole;
 
@@ -59,6 +63,10 @@ final class TransactionBatch {
 
     List<Transaction> transactions() {
         return transactions;
+    }
+
+    boolean isEvaluatingSlowly(long now) {
+        return commit == null && now - openedAt > SLOW_EVALUATION_NANOS;
     }
 
     /** Whether the transactions that have a reply may take effect, whatever the manager does from now on. */

@@ -16,8 +16,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -135,7 +137,11 @@ public final class TransactionManager implements StatsSource {
                 && services.log().isWritable(now, role)
                 && (inheritedGroup == null || !inheritedGroup.isStalled())
                 && (committing.isEmpty() || role.majorityInSync());
+        // A stalled transaction cannot find out whether its slots have returned until the batch
+        // ends.
+        boolean delaysRetries = canCommit && batch != null && batch.isEvaluatingSlowly(now);
         Set<Transaction.Stream> stalled = new LinkedHashSet<>();
+        Map<Transaction.Stream, Transaction> predecessors = new LinkedHashMap<>();
         for (Transaction each : List.copyOf(queue)) {
             if (!canCommit
                     || each.epoch() > views.epoch()
@@ -143,8 +149,13 @@ public final class TransactionManager implements StatsSource {
                 stalled.add(each.stream);
             }
             if (advancing.contains(each.stream)
+                    || delaysRetries && each.isStalled()
                     || !stalled.contains(each.stream) && (!each.isInBatch || isProgressing(each))) {
                 each.keepWaiting(now);
+            }
+            Transaction predecessor = predecessors.put(each.stream, each);
+            if (predecessor != null) {
+                each.waitBehind(predecessor);
             }
             checkTimeout(now, each, stalled.contains(each.stream));
         }
