@@ -128,7 +128,19 @@ public final class WriteAdmission {
 
     /** Like {@link #refuseIfFull}, but lets operations pass that only delete. */
     boolean refuseIfNoSpace(Operation operation, PrimaryRole role) {
-        return mayNeedSpace(operation.action()) && refuseIfFull(operation, role);
+        Action action = operation.action();
+        return mayNeedSpace(action)
+                ? refuseIfFull(operation, role)
+                : changesOnlyExpiry(action) && refuseIfCannotRewrite(operation, role);
+    }
+
+    /** A string that is stored again, with another expiry or name, adds nothing to the size of the data. It still needs disk space. */
+    private boolean refuseIfCannotRewrite(Operation operation, PrimaryRole role) {
+        boolean lacksSpace = diskIsFull();
+        for (Follower follower : role.followers()) {
+            lacksSpace |= follower.peer().storeOverLimit().isExhausted();
+        }
+        return lacksSpace ? refuseIfFull(operation, role) : refuseIfReserveIsLow(operation);
     }
 
     /** A full store still runs the scripts that release a lock or remove jobs. */
@@ -154,7 +166,14 @@ public final class WriteAdmission {
         }
         return action instanceof CommandAction command
                 ? command.args().command().has(Flag.DENYOOM)
-                : action instanceof VerbAction verb && verb.writes() && verb.verb() != Verb.DELETE;
+                : action instanceof VerbAction verb
+                        && verb.writes()
+                        && verb.verb() != Verb.DELETE
+                        && !changesOnlyExpiry(verb);
+    }
+
+    private static boolean changesOnlyExpiry(Action action) {
+        return action.verb() == Verb.EXPIRE || action.verb() == Verb.PERSIST;
     }
 
     /** Whether a replica of the slot exceeds its size limit, despite any eviction. */
@@ -214,7 +233,7 @@ public final class WriteAdmission {
             hasCollection |= each.row().holdsCollection();
         }
         // Commands such as XREADGROUP are accepted by a full store, so that a queue can drain.
-        return hasString && refuseIfFull(operation, role)
+        return hasString && refuseIfCannotRewrite(operation, role)
                 || hasCollection && result.growth() > 0 && refuseIfReserveIsLow(operation)
                 || overwritesId
                         && refuseIfTooManyIds(operation, role, 2 * bounds.slotRequestIdsMax());
