@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 /** The rows on a {@link SimDisk}. Makes each change readable at once, and tracks it until it is synced. */
 final class SimStore implements KeyValueStore {
@@ -82,6 +83,11 @@ final class SimStore implements KeyValueStore {
     @Override
     public KeyCursor scanKeyList(int database, byte @Nullable [] from, boolean backwards) {
         return live.scanKeyList(database, from, backwards);
+    }
+
+    @Override
+    public byte @Nullable [] randomListedKey(int database, RandomGenerator random) {
+        return live.randomListedKey(database, random);
     }
 
     @Override

@@ -5,6 +5,8 @@ import io.ringkv.protocol.view.SlotSet;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.random.RandomGenerator;
+
 /**
  * A node's rows on one disk. One thread writes; another thread may sync. Every error is a {@link StoreException}, never
  * an absent row. Slots are below {@link Slots#ALL}; keys and rows may be empty. Neither side modifies an array after passing it.
@@ -55,6 +57,12 @@ public interface KeyValueStore extends AutoCloseable {
      * @param from inclusive; exclusive if backwards. Null starts at the first key, or at the last one if backwards
      */
     KeyCursor scanKeyList(int database, byte @Nullable [] from, boolean backwards);
+
+    /** Returns a random key of a database's key list; null if that is empty. The choice need not be uniform. */
+    default byte @Nullable [] randomListedKey(int database, RandomGenerator random) {
+        return KeyBisection.randomKey(
+                (from, backwards) -> scanKeyList(database, from, backwards), random);
+    }
 
     /** Returns an approximate size. */
     long bytesOnDisk();

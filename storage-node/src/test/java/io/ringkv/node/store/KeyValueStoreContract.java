@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -52,6 +53,46 @@ public abstract class KeyValueStoreContract extends RowSnapshotContract {
         }
         assertThat(get(store, 1, "a")).isNull();
         assertThat(scan(store, 1)).isEmpty();
+    }
+
+    @Test
+    void random_keys_come_from_all_parts_of_the_current_key_list() {
+        assertThat(store.randomListedKey(0, new SplittableRandom(1))).isNull();
+        changeKeyList("cache:", true);
+        changeKeyList("user:", true);
+        assertThat(sampledRanges()).containsOnly("cache:1", "cache:2", "user:1", "user:2");
+
+        changeKeyList("cache:", false);
+        changeKeyList("session:", true);
+        assertThat(sampledRanges()).containsOnly("session:1", "session:2", "user:1", "user:2");
+
+        changeKeyList("session:", false);
+        changeKeyList("user:", false);
+        assertThat(store.randomListedKey(0, new SplittableRandom(1))).isNull();
+    }
+
+    private void changeKeyList(String prefix, boolean adds) {
+        try (StoreBatch batch = store.newBatch()) {
+            for (int i = 1_000; i < 3_000; i++) {
+                if (adds) {
+                    batch.addToKeyList(1, bytes(prefix + i));
+                } else {
+                    batch.removeFromKeyList(1, bytes(prefix + i));
+                }
+            }
+            store.write(batch);
+        }
+    }
+
+    /** Returns different random keys without their last three digits. */
+    private List<String> sampledRanges() {
+        SplittableRandom random = new SplittableRandom(1);
+        List<String> keys = IntStream.range(0, 100)
+                .mapToObj(i -> Rows.text(Objects.requireNonNull(store.randomListedKey(0, random))))
+                .distinct()
+                .toList();
+        assertThat(keys).hasSizeGreaterThan(80);
+        return keys.stream().map(key -> key.substring(0, key.length() - 3)).toList();
     }
 
     @Test

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.random.RandomGenerator;
 
 /**
  * Rows on disk, in an append-only log with an index in memory. A write is one write to a file and a few changes of the
@@ -188,6 +189,12 @@ public final class LogStore implements KeyValueStore {
     public KeyCursor scanKeyList(int database, byte @Nullable [] from, boolean backwards) {
         guard.check();
         return logState.keyList(database).cursor(from, backwards);
+    }
+
+    @Override
+    public byte @Nullable [] randomListedKey(int database, RandomGenerator random) {
+        guard.check();
+        return logState.keyList(database).randomKey(random);
     }
 
     @Override

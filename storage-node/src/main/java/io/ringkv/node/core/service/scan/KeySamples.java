@@ -14,7 +14,6 @@ import io.ringkv.protocol.record.Row;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -24,12 +23,6 @@ final class KeySamples {
     private static final int KEYS_MAX = 100;
     private static final int ATTEMPTS = 4;
     private static final int GUESSES_MAX = 64;
-    private static final int HALVINGS_MAX = 64;
-
-    /** The halves of a range are weighted by their keys, up to this many. */
-    private static final int WEIGHT_MAX = 32;
-
-    private static final int WEIGHT_BYTES_MAX = 4 << 10;
 
     /** Sampling gives up after this many deleted or expired rows. */
     private static final int ROWS_MAX = 2_000;
@@ -121,26 +114,15 @@ final class KeySamples {
     }
 
     private byte @Nullable [] sampleDatabase(int slot, long nowMs) {
-        byte[] first = boundaryKey(slot, false);
-        byte[] last = boundaryKey(slot, true);
-        if (first == null || last == null) {
-            return null;
-        }
         byte[] chosen = null;
         for (int i = 0; i < ATTEMPTS && chosen == null; i++) {
-            chosen = firstLive(
-                    slot, randomKeyBetween(slot, first, last), ROWS_MAX / 2 / ATTEMPTS, nowMs);
+            byte[] start = lists.randomKey(Slots.databaseOf(slot), random);
+            chosen = firstLive(slot, start, ROWS_MAX / 2 / ATTEMPTS, nowMs);
         }
-        return chosen == null ? firstLive(slot, first, rowsLeft, nowMs) : chosen;
+        return chosen == null ? firstLive(slot, null, rowsLeft, nowMs) : chosen;
     }
 
-    private byte @Nullable [] boundaryKey(int slot, boolean last) {
-        try (KeyCursor keys = lists.open(Slots.databaseOf(slot), null, last)) {
-            return keys.next() ? keys.key() : null;
-        }
-    }
-
-    private byte @Nullable [] firstLive(int slot, byte[] from, int rowsMax, long nowMs) {
+    private byte @Nullable [] firstLive(int slot, byte @Nullable [] from, int rowsMax, long nowMs) {
         try (KeyCursor keys = lists.open(Slots.databaseOf(slot), from, false)) {
             for (int i = 0; i < rowsMax && keys.next(); i++) {
                 byte[] key = keys.key();
@@ -156,42 +138,5 @@ final class KeySamples {
         boolean isLive = row != null && row.holdsKey() && !row.hasExpiredAt(nowMs);
         rowsLeft -= isLive ? 0 : 1;
         return isLive;
-    }
-
-    /** Halves the range until one key is left. A single seek would almost always end at the first key of a prefix. */
-    private byte[] randomKeyBetween(int slot, byte[] first, byte[] last) {
-        byte[] low = first;
-        byte[] high = last;
-        for (int i = 0; i < HALVINGS_MAX && !Arrays.equals(low, high); i++) {
-            int at = Arrays.mismatch(low, high);
-            int lowByte = at < low.length ? low[at] & 0xff : -1;
-            byte[] middle = Arrays.copyOf(high, at + 1);
-            middle[at] = (byte) ((lowByte + (high[at] & 0xff) + 1) / 2);
-            List<byte[]> below = keysUpTo(slot, middle, low, true);
-            List<byte[]> above = keysUpTo(slot, middle, high, false);
-            if (random.nextInt(below.size() + above.size()) < below.size()) {
-                high = below.get(0);
-            } else {
-                low = above.get(0);
-            }
-        }
-        return low;
-    }
-
-    private List<byte[]> keysUpTo(int slot, byte[] from, byte[] last, boolean backwards) {
-        List<byte[]> found = new ArrayList<>();
-        try (KeyCursor keys = lists.open(Slots.databaseOf(slot), from, backwards)) {
-            boolean hasEnded = false;
-            int bytes = 0;
-            while (!hasEnded && keys.next()) {
-                byte[] key = keys.key();
-                found.add(key);
-                bytes += key.length;
-                hasEnded = found.size() == WEIGHT_MAX
-                        || bytes >= WEIGHT_BYTES_MAX
-                        || Arrays.equals(key, last);
-            }
-        }
-        return found;
     }
 }

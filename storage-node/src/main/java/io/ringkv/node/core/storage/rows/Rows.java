@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.random.RandomGenerator;
 
 /**
  * Access to the current rows: a cache in front of the store, and one batch with everything that an event loop turn
@@ -457,6 +458,12 @@ public final class Rows {
     public KeyCursor listed(int database, byte @Nullable [] from, boolean backwards) {
         flush();
         return store.scanKeyList(database, from, backwards);
+    }
+
+    /** Returns a random one of the {@link #listed} keys; null if there is none. */
+    public byte @Nullable [] randomListedKey(int database, RandomGenerator random) {
+        flush();
+        return store.randomListedKey(database, random);
     }
 
     boolean hasUnwritten() {

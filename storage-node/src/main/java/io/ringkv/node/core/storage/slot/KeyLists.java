@@ -3,6 +3,7 @@ package io.ringkv.node.core.storage.slot;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.port.KeyBisection;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.Purpose;
@@ -18,6 +19,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 
 /**
  * Lists the keys of a database in order. The store's key list has flushed keys until their rows are deleted, which may take
@@ -86,10 +88,8 @@ public final class KeyLists {
 
     /** Like {@link Rows#listed}, but may leave out flushed keys and those of other primaries. */
     public KeyCursor open(int database, byte @Nullable [] from, boolean backwards) {
-        NewKeys keys = sinceFlush[database];
-        if (keys == null
-                || keys.epoch != epoch.getAsLong()
-                || keys.slotsByKey.size() != totals.ofDatabase(database).keys()) {
+        NewKeys keys = completeSinceFlush(database);
+        if (keys == null) {
             return rows.listed(database, from, backwards);
         }
         NavigableMap<byte[], Integer> ordered =
@@ -97,6 +97,22 @@ public final class KeyLists {
         return new Cursor((from == null ? ordered : ordered.tailMap(from, !backwards))
                 .entrySet()
                 .iterator());
+    }
+
+    /** Returns a random one of the keys that {@link #open} lists; null if there is none. */
+    public byte @Nullable [] randomKey(int database, RandomGenerator random) {
+        return completeSinceFlush(database) == null
+                ? rows.randomListedKey(database, random)
+                : KeyBisection.randomKey(
+                        (from, backwards) -> open(database, from, backwards), random);
+    }
+
+    private @Nullable NewKeys completeSinceFlush(int database) {
+        NewKeys keys = sinceFlush[database];
+        boolean isComplete = keys != null
+                && keys.epoch == epoch.getAsLong()
+                && keys.slotsByKey.size() == totals.ofDatabase(database).keys();
+        return isComplete ? keys : null;
     }
 
     private static final class Cursor implements KeyCursor {

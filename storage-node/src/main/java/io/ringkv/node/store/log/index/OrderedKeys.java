@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.random.RandomGenerator;
 
 /**
  * Keys in unsigned byte order, each with its slot. They are stored in off-heap leaves of 8 KiB, or more for long keys.
@@ -26,6 +27,11 @@ public final class OrderedKeys {
     private final TreeMap<byte[], Integer> leaves = new TreeMap<>(Arrays::compareUnsigned);
     private UnreadPages unread = UnreadPages.NONE;
     private long modCount;
+
+    /** The separators as of some modifications ago, since the map has no access by position. */
+    private byte[][] sampledSeparators = {};
+
+    private long sampledAt;
 
     public OrderedKeys(PageMemory memory) {
         this.memory = memory;
@@ -214,6 +220,23 @@ public final class OrderedKeys {
         modCount++;
         leaves.values().forEach(this::freeLeaf);
         leaves.clear();
+        sampledSeparators = new byte[0][];
+    }
+
+    /** Returns a random key of a random leaf; null if there are no keys. */
+    public byte @Nullable [] randomKey(RandomGenerator random) {
+        if (leaves.isEmpty()) {
+            return null;
+        }
+        // Copying one separator for each modification adds little to their cost.
+        if (modCount - sampledAt >= sampledSeparators.length) {
+            sampledSeparators = leaves.keySet().toArray(byte[][]::new);
+            sampledAt = modCount;
+        }
+        Cursor cursor =
+                new Cursor(sampledSeparators[random.nextInt(sampledSeparators.length)], false);
+        cursor.next = random.nextInt(Math.max(1, cursor.currentLeaf.count()));
+        return cursor.next() ? cursor.key() : null;
     }
 
     /** Returns a modification count. */
