@@ -48,6 +48,16 @@ class FullStoreScenarioTest {
     }
 
     @Test
+    void a_script_can_extend_a_lock() {
+        String extend =
+                "return redis.call('GET', KEYS[1]) == 'value' and redis.call('PEXPIRE', KEYS[1], 30000)";
+
+        assertThat(script.redis(node, "EVAL", extend, "1", key)).isEqualTo("1");
+        String otherSlot = script.keyOf(script.cluster().nodes().get(1));
+        assertThat(script.redis(node, "EVAL", extend, "2", key, otherSlot)).isEqualTo("1");
+    }
+
+    @Test
     void a_full_disk_has_no_space_for_that() {
         script.cluster().diskFull(node, true);
 

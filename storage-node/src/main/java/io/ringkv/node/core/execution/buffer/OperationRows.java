@@ -12,6 +12,7 @@ import io.ringkv.redis.command.KeyUsage;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,6 +55,9 @@ public final class OperationRows {
         Version position;
 
         boolean isExpiryRecorded;
+
+        /** Whether its writes have changed at most the expiry of its row. */
+        boolean keepsValue;
 
         Entry(Key key, @Nullable Row before) {
             this.key = key;
@@ -171,11 +175,13 @@ public final class OperationRows {
         return isFull;
     }
 
-    /** A full store still takes deletes, and commands that shrink a collection. Staging the pages makes this wrong. */
+    /** A full store still takes deletes, changes of an expiry, and commands that shrink a collection. Staging the pages makes this wrong. */
     public boolean needsSpace() {
         boolean grows = growth() > 0;
-        return written().stream()
-                .map(Written::row)
+        boolean pagesGrow = pages().growth() > 0;
+        return written.stream()
+                .filter(entry -> pagesGrow || !entry.keepsValue)
+                .map(entry -> Objects.requireNonNull(entry.current))
                 .anyMatch(row -> row.holdsKey() && (grows || !row.holdsCollection()));
     }
 
@@ -415,6 +421,7 @@ public final class OperationRows {
         bytes += row.bytes().length - (isFirstWrite ? 0L : length(entry.current));
         bytesProduced += row.bytes().length;
         entry.current = row;
+        entry.keepsValue = false;
         if (isFirstWrite && entry.before != null) {
             // Drop the old value, because a few keys with large values would exhaust the memory.
             entry.before = entry.before.withoutValue();
@@ -492,7 +499,13 @@ public final class OperationRows {
     /** Writes a value that takes over the pages of the old one. Returns the key's new version. */
     Version update(byte[] key, StoredValue value, long expiryMs) {
         Entry entry = entry(key);
+        Row old = entry.current;
+        boolean keepsValue = old != null
+                && (old == entry.before || entry.keepsValue)
+                && !old.lacksValue()
+                && old.valueBuffer().equals(ByteBuffer.wrap(value.bytes()));
         write(entry, value, expiryMs);
+        entry.keepsValue = keepsValue;
         return position(entry);
     }
 
