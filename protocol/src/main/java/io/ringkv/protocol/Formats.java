@@ -139,6 +139,9 @@ public final class Formats {
     /** The first format whose members can change a sorted set that has no index, and is longer than a page. */
     public static final int LONG_SORTED_SET_HEADS = 5;
 
+    /** The first format whose members can store a Bloom filter in Redis' layout. */
+    public static final int CLASSIC_FILTERS = 5;
+
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 
     private Formats() {}

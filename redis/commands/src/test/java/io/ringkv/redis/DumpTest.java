@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -90,7 +91,7 @@ class DumpTest {
                 // Only the deadlines of fields can make a restored key vanish.
                 assertThat((int) payload[0])
                         .as(HexFormat.of().formatHex(payload))
-                        .isIn(22, 24, 25);
+                        .isIn(22, 23, 24, 25);
             } else {
                 assertThat(run("RESTORE k 0 # REPLACE", run("DUMP k").bytes()).text())
                         .as(HexFormat.of().formatHex(payload))
@@ -176,6 +177,59 @@ class DumpTest {
     void wrongArgumentsAreRefused(String command, String error) {
         run("SET k v");
         assertThat(run(command, run("DUMP k").bytes()).firstError()).contains(error);
+    }
+
+    /** Returns the payload of Redis 8.8 for a document. */
+    private static byte[] cborPayload(String cbor) {
+        String length = HexFormat.of().toHexDigits((short) (0x4000 | cbor.length() / 2));
+        return withChecksum(HexFormat.of()
+                .parseHex("078145e25238df912c0405" + length + cbor + "000e00"
+                        + "00".repeat(Long.BYTES)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            86001718641903e81a000f42401bffffffffffffffff | [0,23,100,1000,1000000,18446744073709551615]
+            823903e73b7fffffffffffffff                   | [-1000,-9223372036854775808]
+            84f93c00f90001fa47c35000fb3ff199999999999a   | [1.0,5.960464477539063e-8,100000.0,1.1]
+            81fa3dcccccd                                 | [0.10000000149011612]
+            85f4f5f6f97c0080                             | [false,true,null,null,[]]
+            a26161a060660a1b225cc3bc                     | {"a":{},"":"\\n\\u001b\\"\\\\ü"}
+            82d8404200ffd8484280ff                       | [[0,255],[-128,-1]]
+            82d84542ffffd84d42feff                       | [[65535],[-2]]
+            82d84644ffffffffd84e44feffffff               | [[4294967295],[-2]]
+            82d84748ffffffffffffffffd84f48feffffffffffffff | [[18446744073709551615],[-2]]
+            d8544a662e48c2ff7b01000080                   | [0.1,-3.14,65504.0,6e-8,-0.0]
+            da0001000044cd3d4940                         | [0.1,3.14]
+            d85548cdcccc3d0000c07f                       | [0.1,null]
+            d856489a9999999999b93f                       | [0.1]
+            """)
+    void theCborOfRedisBecomesTheDocumentThatRedisShows(String cbor, String document) {
+        assertThat(run("RESTORE k 0 #", cborPayload(cbor)).text()).isEqualTo("OK");
+        assertThat(run("JSON.GET k").text()).isEqualTo(document);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "0101",
+                "9f01ff",
+                "a10101",
+                "c14100",
+                "d855430000c0",
+                "4100",
+                "9bffffffffffffffff",
+                "3bffffffffffffffff"
+            })
+    void otherCborIsRefusedByName(String cbor) {
+        assertThat(run("RESTORE k 0 #", cborPayload(cbor)).firstError()).contains("unknown CBOR");
+    }
+
+    @Test
+    void nestedCborIsRefusedBeforeItOverflowsTheStack() {
+        assertThat(run("RESTORE k 0 #", cborPayload("81".repeat(16_000) + "00")).firstError())
+                .contains("128 levels");
     }
 
     @Test

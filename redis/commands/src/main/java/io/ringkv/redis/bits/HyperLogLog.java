@@ -1,5 +1,6 @@
 package io.ringkv.redis.bits;
 
+import io.ringkv.protocol.value.Murmur64;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.wire.RespException;
 
@@ -38,6 +39,9 @@ final class HyperLogLog {
     private static final byte STALE = (byte) 0x80;
     private static final byte[] ZEROS = new byte[REGISTERS];
     private static final long TOP_BITS = 0x8080808080808080L;
+    /** Part of Redis' format. */
+    private static final long SEED = 0xadc83b19L;
+
     private static final VarHandle LONGS =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
@@ -124,7 +128,7 @@ final class HyperLogLog {
     /** Splits the run of zeros that has the element's register. Only a value that may join its neighbours needs all registers. */
     private static byte @Nullable [] addToSparse(ByteBuffer stored, byte[] element)
             throws RespException {
-        long hash = murmur64a(element);
+        long hash = hash(element);
         int rank = rankOf(hash);
         Runs run = new Runs(stored);
         do {
@@ -159,7 +163,7 @@ final class HyperLogLog {
         }
         boolean changes = stored == null;
         for (byte[] element : elements) {
-            long hash = murmur64a(element);
+            long hash = hash(element);
             changes |= decoded.raise(indexOf(hash), rankOf(hash));
         }
         return changes ? decoded.encode() : null;
@@ -169,7 +173,7 @@ final class HyperLogLog {
     private static byte @Nullable [] addToDense(ByteBuffer stored, List<byte[]> elements) {
         byte[] changed = null;
         for (byte[] element : elements) {
-            long hash = murmur64a(element);
+            long hash = hash(element);
             int at = HEADER_BYTES + indexOf(hash) / 4 * 3;
             int shift = indexOf(hash) % 4 * 6;
             int four = getFour(changed == null ? stored : ByteBuffer.wrap(changed), at);
@@ -373,22 +377,7 @@ final class HyperLogLog {
         }
     }
 
-    /** Austin Appleby's MurmurHash64A, with the seed that is part of Redis' format. */
-    private static long murmur64a(byte[] bytes) {
-        long multiplier = 0xc6a4a7935bd1e995L;
-        ByteBuffer input = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        long hash = 0xadc83b19L ^ bytes.length * multiplier;
-        while (input.remaining() >= Long.BYTES) {
-            long word = input.getLong() * multiplier;
-            hash = (hash ^ (word ^ word >>> 47) * multiplier) * multiplier;
-        }
-        if (input.hasRemaining()) {
-            for (int shift = 0; input.hasRemaining(); shift += Byte.SIZE) {
-                hash ^= (input.get() & 0xffL) << shift;
-            }
-            hash *= multiplier;
-        }
-        hash = (hash ^ hash >>> 47) * multiplier;
-        return hash ^ hash >>> 47;
+    private static long hash(byte[] element) {
+        return Murmur64.hash(element, SEED);
     }
 }

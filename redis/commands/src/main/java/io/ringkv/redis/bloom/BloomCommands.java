@@ -8,15 +8,21 @@ import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.redis.collection.BloomFilter;
-import io.ringkv.redis.collection.BloomLayer;
+import io.ringkv.redis.collection.bloom.BloomFilter;
+import io.ringkv.redis.collection.bloom.BloomFilter.Layer;
+import io.ringkv.redis.collection.bloom.ClassicHeader;
+import io.ringkv.redis.collection.bloom.FilterChunk;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -63,11 +69,7 @@ public final class BloomCommands {
                     })
                     .key(1, READ)
                     .summary("Looks for several items."),
-            read(
-                            "BF.CARD key",
-                            2,
-                            (args, keys, out) -> out.integer(
-                                    sum(keys.openBloomFilter(args.bytes(1)), BloomLayer::items)))
+            read("BF.CARD key", 2, BloomCommands::count)
                     .key(1, READ)
                     .flags(FAST)
                     .summary("Returns the number of items that were added."),
@@ -91,8 +93,8 @@ public final class BloomCommands {
     private static final List<String> INFO_NAMES = List.of(
             "Capacity", "Size", "Number of filters", "Number of items inserted", "Expansion rate");
 
-    /** Looking at a layer's block takes about as long as reading a kilobyte. */
-    private static final int STEPS_PER_LAYER = 4;
+    /** Looking at a block takes about as long as reading a kilobyte. */
+    private static final int STEPS_PER_BLOCK = 4;
 
     private static final int BYTES_PER_STEP = 256;
 
@@ -100,11 +102,11 @@ public final class BloomCommands {
 
     private static void reserve(Args args, Keyspace keys, RespWriter out) throws RespException {
         FilterOptions options = FilterOptions.ofReserve(args);
-        BloomFilter filter = keys.openBloomFilter(args.bytes(1));
-        if (filter.exists()) {
+        Head head = keys.openBloomFilter(args.bytes(1));
+        if (!head.isEmpty()) {
             throw new RespException("ERR item exists");
         }
-        options.create(filter);
+        options.create(head);
         out.ok();
     }
 
@@ -123,9 +125,10 @@ public final class BloomCommands {
     private static void add(
             Args args, int first, FilterOptions options, Keyspace keys, RespWriter out)
             throws RespException {
-        BloomFilter filter = keys.openBloomFilter(args.bytes(1));
-        if (!filter.exists()) {
-            options.create(filter);
+        Head head = keys.openBloomFilter(args.bytes(1));
+        BloomFilter filter = BloomFilter.open(head);
+        if (filter == null) {
+            filter = options.create(head);
         }
         for (byte[] item : args.from(first)) {
             spend(filter, item, keys);
@@ -144,24 +147,37 @@ public final class BloomCommands {
     }
 
     private static void spend(BloomFilter filter, byte[] item, Keyspace keys) {
-        keys.spend((long) STEPS_PER_LAYER * filter.layers().size() + item.length / BYTES_PER_STEP);
+        List<? extends Layer> layers = filter.layers();
+        long blocks = (long) layers.size() + layers.get(layers.size() - 1).hashes();
+        keys.spend(STEPS_PER_BLOCK * blocks + item.length / BYTES_PER_STEP);
     }
 
     private static void exists(Args args, Keyspace keys, RespWriter out) throws RespException {
-        BloomFilter filter = keys.openBloomFilter(args.bytes(1));
+        BloomFilter filter = find(args, keys);
         for (byte[] item : args.from(2)) {
-            spend(filter, item, keys);
-            out.bool(filter.contains(item));
+            if (filter != null) {
+                spend(filter, item, keys);
+            }
+            out.bool(filter != null && filter.contains(item));
         }
     }
 
-    private static long sum(BloomFilter filter, ToLongFunction<BloomLayer> amount) {
+    private static void count(Args args, Keyspace keys, RespWriter out) throws RespException {
+        BloomFilter filter = find(args, keys);
+        out.integer(filter == null ? 0 : sum(filter, Layer::items));
+    }
+
+    private static @Nullable BloomFilter find(Args args, Keyspace keys) throws RespException {
+        return BloomFilter.open(keys.openBloomFilter(args.bytes(1)));
+    }
+
+    private static long sum(BloomFilter filter, ToLongFunction<Layer> amount) {
         return filter.layers().stream().mapToLong(amount).sum();
     }
 
     private static BloomFilter existing(Args args, Keyspace keys) throws RespException {
-        BloomFilter filter = keys.openBloomFilter(args.bytes(1));
-        if (!filter.exists()) {
+        BloomFilter filter = find(args, keys);
+        if (filter == null) {
             throw FilterOptions.notFound();
         }
         return filter;
@@ -178,10 +194,10 @@ public final class BloomCommands {
             throw new RespException("ERR Invalid information value");
         }
         long[] values = {
-            sum(filter, BloomLayer::capacity),
-            sum(filter, BloomLayer::bytes),
+            sum(filter, Layer::capacity),
+            filter.bytes(),
             filter.layers().size(),
-            sum(filter, BloomLayer::items),
+            sum(filter, Layer::items),
             filter.expansion()
         };
         int count = isAll ? values.length : 1;
@@ -203,32 +219,39 @@ public final class BloomCommands {
     private static void debug(Args args, Keyspace keys, RespWriter out) throws RespException {
         BloomFilter filter = existing(args, keys);
         out.array(1 + filter.layers().size());
-        out.bulk("size:" + sum(filter, BloomLayer::items));
-        for (BloomLayer layer : filter.layers()) {
-            out.bulk("bytes:" + layer.bytes() + " hashes:" + layer.hashes() + " capacity:"
-                    + layer.capacity() + " size:" + layer.items());
-        }
+        out.bulk("size:" + sum(filter, Layer::items));
+        filter.layers().forEach(layer -> out.bulk(layer.describe()));
     }
 
     private static void dump(Args args, Keyspace keys, RespWriter out) throws RespException {
-        BloomFilter.Chunk chunk = existing(args, keys).dump(args.notNegative(2));
+        FilterChunk chunk = existing(args, keys).dump(args.notNegative(2));
         out.array(2);
         out.integer(chunk.cursor());
         out.bulk(chunk.bytes());
     }
 
     private static void load(Args args, Keyspace keys, RespWriter out) throws RespException {
-        boolean isHeader = args.integer(2) == BloomFilter.HEADER_CURSOR;
-        byte[] chunk = args.bytes(3);
-        // Fails for a key of another type.
-        keys.openBloomFilter(args.bytes(1));
-        boolean fits = isHeader
-                ? new BloomFilter(keys.replace(args.bytes(1), ValueType.BLOOM)).loadHeader(chunk)
-                : existing(args, keys).loadBlocks(chunk);
-        if (!fits) {
-            throw new RespException(
-                    "ERR received bad data: this is no chunk of RingKV's BF.SCANDUMP for this filter. Those of Redis cannot be loaded");
+        FilterChunk chunk = new FilterChunk(args.integer(2), args.bytes(3));
+        keys.spend(chunk.bytes().length / BYTES_PER_STEP);
+        if (chunk.isHeader()) {
+            loadHeader(args.bytes(1), chunk.bytes(), keys);
+        } else if (!existing(args, keys).loadBits(chunk)) {
+            throw new RespException("ERR received bad data: the chunk does not fit this filter");
         }
         out.ok();
+    }
+
+    private static void loadHeader(byte[] key, byte[] header, Keyspace keys) throws RespException {
+        // Fails for a key of another type.
+        keys.openBloomFilter(key);
+        if (!BloomFilter.isHeader(header)) {
+            throw new RespException(
+                    "ERR received bad data: this is not the first chunk of BF.SCANDUMP from RingKV, or from RedisBloom 2.2 or later");
+        }
+        if (keys.format() < Formats.CLASSIC_FILTERS && ClassicHeader.decode(header) != null) {
+            throw new RespException(
+                    "ERR this filter needs a cluster whose members are all upgraded; nothing was applied");
+        }
+        BloomFilter.loadHeader(keys.replace(key, ValueType.BLOOM), header);
     }
 }

@@ -1,7 +1,8 @@
 package io.ringkv.redis.bloom;
 
-import io.ringkv.redis.collection.BloomFilter;
+import io.ringkv.redis.collection.bloom.BloomFilter;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.wire.Doubles;
 import io.ringkv.redis.wire.RespException;
 
@@ -84,14 +85,16 @@ final class FilterOptions {
         return at + 2;
     }
 
-    void create(BloomFilter filter) throws RespException {
+    BloomFilter create(Head head) throws RespException {
         if (!creates) {
             throw notFound();
         }
-        filter.create(
+        return BloomFilter.create(
+                head,
                 capacity,
                 Math.min(errorRate, ERROR_RATE_MAX),
-                isNonscaling ? BloomFilter.NONSCALING : expansion);
+                expansion,
+                !isNonscaling && expansion != BloomFilter.NONSCALING);
     }
 
     static RespException notFound() {

@@ -5,7 +5,7 @@ import io.ringkv.protocol.keys.ExpiringField;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
-import io.ringkv.protocol.value.WholeNumber;
+import io.ringkv.redis.collection.bloom.BloomFilter;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.redis.tree.PageReader;
@@ -51,7 +51,7 @@ public final class CollectionDump {
         this.elements = switch (type) {
             case STREAM -> new StreamDump(key, new StreamValue(trees));
             case JSON -> document(new JsonValue(new PageBuffer(pages), row));
-            case BLOOM -> chunks(key, new BloomFilter(trees));
+            case BLOOM -> chunks(key, Objects.requireNonNull(BloomFilter.open(trees)));
             case STRING -> ranges(key, new StringValue(new PageBuffer(pages), row));
             default ->
                 (command.isEmpty() ? fields(key, new HashValue(trees)) : elements(type, trees))
@@ -78,14 +78,11 @@ public final class CollectionDump {
     }
 
     private static Iterator<List<byte[]>> chunks(byte[] key, BloomFilter filter) {
-        byte[] name = CollectionPart.commandNames(ValueType.BLOOM)
-                .get(0)
-                .getBytes(StandardCharsets.US_ASCII);
         return Stream.iterate(
                         filter.dump(0),
-                        chunk -> chunk.cursor() != 0,
+                        chunk -> !chunk.isEnd(),
                         chunk -> filter.dump(chunk.cursor()))
-                .map(chunk -> List.of(name, key, WholeNumber.text(chunk.cursor()), chunk.bytes()))
+                .map(chunk -> CollectionPart.withKey(chunk.toCommand(), key))
                 .iterator();
     }
 

@@ -8,7 +8,6 @@ import io.ringkv.protocol.record.FieldExpiry;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.redis.collection.BloomFilter;
 import io.ringkv.redis.collection.ByteString;
 import io.ringkv.redis.collection.HashValue;
 import io.ringkv.redis.collection.JsonValue;
@@ -17,6 +16,7 @@ import io.ringkv.redis.collection.SortedSetValue;
 import io.ringkv.redis.collection.StreamValue;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.collection.StringValue;
+import io.ringkv.redis.collection.bloom.BloomFilter;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.redis.tree.PageStore;
@@ -465,8 +465,9 @@ public final class Keyspace {
         return new StreamValue(open(key, ValueType.STREAM));
     }
 
-    public BloomFilter openBloomFilter(byte[] key) throws RespException {
-        return new BloomFilter(open(key, ValueType.BLOOM));
+    /** Returns what {@link BloomFilter} opens or creates a filter in. */
+    public Head openBloomFilter(byte[] key) throws RespException {
+        return open(key, ValueType.BLOOM);
     }
 
     /** Returns null if the key does not exist. */

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /**
  * Validates a client's JSON text (RFC 8259), and brings it into the {@linkplain JsonText stored form}. Most text has that form already,
@@ -38,6 +39,7 @@ final class JsonReader {
 
     private final byte[] text;
     private final Cost cost;
+    private final BiConsumer<String, String> onNumber;
     private final JsonBuffer out;
     private int at;
 
@@ -51,7 +53,8 @@ final class JsonReader {
 
     private int nameCount;
 
-    private JsonReader(byte[] text, Cost cost) {
+    private JsonReader(byte[] text, Cost cost, BiConsumer<String, String> onNumber) {
+        this.onNumber = onNumber;
         this.text = text;
         this.cost = cost;
         this.out = new JsonBuffer(cost);
@@ -59,11 +62,15 @@ final class JsonReader {
 
     /** The node is decoded only if a command looks into it. */
     static JsonNode parse(byte[] text, Cost cost) throws RespException {
-        cost.addSteps(1 + text.length / BYTES_PER_STEP);
-        requireUtf8(text);
-        JsonReader reader = new JsonReader(text, cost);
+        JsonReader reader = new JsonReader(text, cost, (given, stored) -> {});
         JsonText stored = reader.readAll();
         return StoredNodes.ofArgument(reader.levels, cost).node(stored);
+    }
+
+    /** @param onNumber is told each floating-point number, as it is given and as it is stored */
+    static JsonText normalize(byte[] text, Cost cost, BiConsumer<String, String> onNumber)
+            throws RespException {
+        return new JsonReader(text, cost, onNumber).readAll();
     }
 
     /** Call this method for a client's text, but not for a stored document. */
@@ -87,6 +94,8 @@ final class JsonReader {
     }
 
     private JsonText readAll() throws RespException {
+        cost.addSteps(1 + text.length / BYTES_PER_STEP);
+        requireUtf8(text);
         readValue(0);
         if (nextToken() != END) {
             throw invalidHere("trailing characters");
@@ -291,7 +300,9 @@ final class JsonReader {
             at = start;
             throw invalidHere("number out of range");
         }
-        return JsonWriter.digits(value).getBytes(StandardCharsets.US_ASCII);
+        String digits = JsonWriter.digits(value);
+        onNumber.accept(number, digits);
+        return digits.getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Drops white space, and returns the next character. */

@@ -9,6 +9,7 @@ import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.StreamId;
 import io.ringkv.redis.collection.StringLimits;
+import io.ringkv.redis.collection.bloom.ClassicHeader;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
@@ -87,6 +88,12 @@ public final class DumpCommands {
         public void counters(StreamId lastId, StreamId maxDeletedId, long entriesAdded) {
             isEmpty = false;
         }
+
+        @Override
+        public void filterHeader(ClassicHeader header) {
+            isEmpty = false;
+            format = Formats.CLASSIC_FILTERS;
+        }
     }
 
     private DumpCommands() {}
@@ -106,7 +113,9 @@ public final class DumpCommands {
             }
         };
         ValueWriter value = new ValueWriter(
-                buffer, type == ValueType.HASH && keys.openHash(args.bytes(1)).hasDeadlines());
+                buffer,
+                RdbTarget.DEFAULT,
+                type == ValueType.HASH && keys.openHash(args.bytes(1)).hasDeadlines());
         KeyspaceValues.read(keys, args.bytes(1), type, value);
         Limits limits = keys.stringLimits().protocol();
         if (buffer.size() > limits.commandBytesMax() - 2L * limits.keyBytesMax()) {

@@ -22,6 +22,10 @@ enum Encoding {
     SET_LISTPACK(20),
     STREAM_WITH_ACTIVE_TIMES(21),
     VALKEY_HASH_WITH_EXPIRY(22),
+
+    /** This one and the next are those of the release candidates of Redis 7.4. */
+    EARLY_HASH_WITH_EXPIRY(22),
+    EARLY_HASH_LISTPACK_WITH_EXPIRY(23),
     HASH_WITH_EXPIRY(24),
     HASH_LISTPACK_WITH_EXPIRY(25),
     STREAM_WITH_PRODUCERS(26),

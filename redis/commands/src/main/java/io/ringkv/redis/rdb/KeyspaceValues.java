@@ -11,6 +11,10 @@ import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;
 import io.ringkv.redis.collection.StreamValue;
 import io.ringkv.redis.collection.StringValue;
+import io.ringkv.redis.collection.bloom.BloomFilter;
+import io.ringkv.redis.collection.bloom.ClassicFilter;
+import io.ringkv.redis.collection.bloom.ClassicHeader;
+import io.ringkv.redis.collection.bloom.FilterChunk;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.wire.RespException;
@@ -51,9 +55,20 @@ final class KeyspaceValues {
                 keys.reserve(document.length());
                 sink.element(document.text());
             }
-            case BLOOM ->
-                throw new RespException(
-                        "ERR Redis could not restore this Bloom filter; copy it with BF.SCANDUMP or COPY");
+            case BLOOM -> read(BloomFilter.open(keys.openBloomFilter(key)), sink);
+        }
+    }
+
+    private static void read(@Nullable BloomFilter filter, ValueSink sink) throws RespException {
+        if (!(filter instanceof ClassicFilter classic)) {
+            throw new RespException(
+                    "ERR this Bloom filter has the layout of RingKV 0.4, which Redis could not restore; copy it with BF.SCANDUMP or COPY");
+        }
+        sink.filterHeader(classic.header());
+        for (FilterChunk chunk = classic.dump(FilterChunk.HEADER_CURSOR);
+                !chunk.isEnd();
+                chunk = classic.dump(chunk.cursor())) {
+            sink.filterBits(chunk);
         }
     }
 
@@ -193,6 +208,16 @@ final class KeyspaceValues {
                     owner == null ? current.touch(pending.consumer(), keys.nowMs(), false) : owner,
                     pending.deliveredMs(),
                     pending.deliveries());
+        }
+
+        @Override
+        public void filterHeader(ClassicHeader header) {
+            ClassicFilter.create(head(), header);
+        }
+
+        @Override
+        public void filterBits(FilterChunk chunk) {
+            ClassicFilter.loadBits(head(), chunk);
         }
     }
 }

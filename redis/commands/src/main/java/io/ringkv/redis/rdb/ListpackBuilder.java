@@ -8,7 +8,12 @@ final class ListpackBuilder {
 
     private final ByteArrayOutputStream elements = new ByteArrayOutputStream();
     private final RdbOutput out = new RdbOutput(elements);
+    private final RdbTarget target;
     private int count;
+
+    ListpackBuilder(RdbTarget target) {
+        this.target = target;
+    }
 
     int bytes() {
         return elements.size();
@@ -42,7 +47,8 @@ final class ListpackBuilder {
     /** Appends the element's length in groups of seven bits. */
     private ListpackBuilder endElement(int start) {
         int length = bytes() - start;
-        int groups = PackedList.backLengthBytes(length);
+        boolean mayPad = target.padsLengths() && length > Byte.MAX_VALUE;
+        int groups = PackedList.backLengthBytes(mayPad ? length + 1 : length);
         for (int i = groups - 1; i >= 0; i--) {
             out.unsignedByte((length >>> 7 * i & 0x7F) | (i == groups - 1 ? 0 : 0x80));
         }

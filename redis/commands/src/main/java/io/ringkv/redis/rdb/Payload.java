@@ -34,7 +34,7 @@ public final class Payload {
     /** Returns what {@code DUMP} would for this JSON text. */
     public static byte[] ofDocument(byte[] text) {
         ByteArrayOutputStream buffer = new ByteArrayOutputStream();
-        ValueWriter value = new ValueWriter(buffer, false);
+        ValueWriter value = new ValueWriter(buffer, RdbTarget.DEFAULT, false);
         value.begin(ValueType.JSON);
         value.element(text);
         return of(value, buffer);

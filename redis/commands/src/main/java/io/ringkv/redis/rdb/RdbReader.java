@@ -111,9 +111,7 @@ public final class RdbReader {
             case EXPIRY_MS -> expiryMs = Math.max(1, in.littleEndian(Long.BYTES));
             case EXPIRY_SECONDS -> expiryMs = Math.max(1, 1_000 * in.littleEndian(Integer.BYTES));
             case FUNCTION -> library();
-            case MODULE_DATA ->
-                handler.omitted("the global data of the module type "
-                        + ForeignTypes.skipModule(in, in.number()));
+            case MODULE_DATA -> moduleData();
             case PROPERTY -> property();
             case FREQUENCY -> in.skip(1);
             case IDLE_TIME -> skipNumbers(1);
@@ -121,6 +119,12 @@ public final class RdbReader {
             case SLOT_SIZES -> skipNumbers(3);
             default -> key(Encoding.of(code, version));
         }
+    }
+
+    private void moduleData() throws IOException {
+        ModuleData data = new ModuleData(in);
+        data.skipRest();
+        handler.omitted("the global data of the module type " + data.typeName());
     }
 
     private void property() throws IOException {

@@ -21,11 +21,13 @@ public final class RdbWriter {
     private final RdbOutput out;
     private int selected = -1;
 
-    public RdbWriter(OutputStream file) {
+    public RdbWriter(OutputStream file, RdbTarget target) {
         checked = new CheckedOutputStream(file, checksum);
         out = new RdbOutput(checked);
-        out.bytes(String.format(Locale.ROOT, "REDIS%04d", RdbOutput.VERSION)
-                .getBytes(StandardCharsets.US_ASCII));
+        String magic = target.hasValkeyFormat()
+                ? String.format(Locale.ROOT, "VALKEY%03d", Encoding.VALKEY_VERSION_MIN)
+                : String.format(Locale.ROOT, "REDIS%04d", RdbOutput.VERSION);
+        out.bytes(magic.getBytes(StandardCharsets.US_ASCII));
     }
 
     public void library(byte[] source) {

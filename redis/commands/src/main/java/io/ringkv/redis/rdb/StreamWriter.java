@@ -28,8 +28,9 @@ final class StreamWriter {
             Map<ByteString, Consumer> consumers) {}
 
     private final RdbOutput body;
+    private final RdbTarget target;
     private long nodes;
-    private ListpackBuilder node = new ListpackBuilder();
+    private ListpackBuilder node;
     private List<byte[]> nodeFields = List.of();
     private StreamId nodeId = StreamId.MIN;
     private int nodeEntries;
@@ -37,8 +38,10 @@ final class StreamWriter {
     private long entries;
     private final List<Group> groups = new ArrayList<>();
 
-    StreamWriter(RdbOutput body) {
+    StreamWriter(RdbOutput body, RdbTarget target) {
         this.body = body;
+        this.target = target;
+        node = new ListpackBuilder(target);
     }
 
     void entry(StreamEntry entry) {
@@ -70,12 +73,12 @@ final class StreamWriter {
 
     private void endNode() {
         ListpackBuilder header =
-                new ListpackBuilder().add(nodeEntries).add(0).add(nodeFields.size());
+                new ListpackBuilder(target).add(nodeEntries).add(0).add(nodeFields.size());
         nodeFields.forEach(header::add);
         body.number(StreamReader.ID_BYTES);
         fixedId(nodeId);
         header.add(0).writeWith(node, body);
-        node = new ListpackBuilder();
+        node = new ListpackBuilder(target);
         nodeEntries = 0;
         nodes++;
     }

@@ -19,6 +19,10 @@ final class ValueReader {
     private static final byte[] EMPTY = {};
     private static final int PLAIN_NODE = 1;
     private static final int PACKED_NODE = 2;
+    private static final int ARRAY_INTEGER = 1;
+    private static final int ARRAY_DOUBLE = 2;
+    private static final int ARRAY_SHORT_STRING = 3;
+    private static final String VALKEY_FILTER = "bloomfltr";
     private static final int SCORE_NAN = 253;
     private static final int SCORE_INFINITE = 254;
 
@@ -71,8 +75,17 @@ final class ValueReader {
             case HASH -> begin(ValueType.HASH).repeat(this::field);
             case HASH_ZIPLIST -> begin(ValueType.HASH).packed(Layout.ZIPLIST, this::field);
             case HASH_LISTPACK -> begin(ValueType.HASH).packed(Layout.LISTPACK, this::field);
-            case VALKEY_HASH_WITH_EXPIRY, HASH_WITH_EXPIRY, HASH_LISTPACK_WITH_EXPIRY ->
-                begin(ValueType.HASH).fieldsWithExpiry(encoding);
+            case VALKEY_HASH_WITH_EXPIRY ->
+                begin(ValueType.HASH).repeat(() -> field(string(), string(), valkeyDeadline()));
+            case EARLY_HASH_WITH_EXPIRY -> begin(ValueType.HASH).fieldsWithExpiry(1);
+            case HASH_WITH_EXPIRY ->
+                begin(ValueType.HASH).fieldsWithExpiry(in.littleEndian(Long.BYTES));
+            case EARLY_HASH_LISTPACK_WITH_EXPIRY -> begin(ValueType.HASH).packedFieldsWithExpiry();
+            case HASH_LISTPACK_WITH_EXPIRY -> {
+                // The earliest deadline.
+                in.skip(Long.BYTES);
+                begin(ValueType.HASH).packedFieldsWithExpiry();
+            }
             case STREAM,
                     STREAM_WITH_COUNTERS,
                     STREAM_WITH_ACTIVE_TIMES,
@@ -81,20 +94,53 @@ final class ValueReader {
                 new StreamReader(in, encoding, begin(ValueType.STREAM)).read();
             case MODULE -> module();
             case ARRAY -> {
-                ForeignTypes.skipArray(in);
+                skipArray();
                 refuse("type array");
             }
         }
     }
 
     private void module() throws IOException {
-        long id = in.number();
-        if (id == ForeignTypes.JSON) {
-            RdbException.require(in.length() == ForeignTypes.STRING, "a JSON document");
-            begin(ValueType.JSON).element();
-            RdbException.require(in.length() == ForeignTypes.END, "a JSON document");
+        ModuleData data = new ModuleData(in);
+        try {
+            moduleValue(data);
+            data.requireEnd();
+        } catch (UnsupportedValueException e) {
+            refuse(e.reason());
+            data.skipRest();
+        }
+    }
+
+    private void moduleValue(ModuleData data) throws IOException, UnsupportedValueException {
+        String type = data.typeName();
+        if (type.equals(ValueType.JSON.typeName())) {
+            begin(ValueType.JSON).element(new DocumentReader(data, elementBytesMax).read());
+        } else if (type.equals(ValueType.BLOOM.typeName())) {
+            new FilterReader(data, begin(ValueType.BLOOM).sink).read();
+        } else if (type.equals(VALKEY_FILTER)) {
+            begin(ValueType.BLOOM);
+            throw new UnsupportedValueException("type " + type + ", a Bloom filter of Valkey");
         } else {
-            refuse("type " + ForeignTypes.skipModule(in, id));
+            throw new UnsupportedValueException("type " + type);
+        }
+    }
+
+    private void skipArray() throws IOException {
+        long count = in.length();
+        boolean hasInsertPosition = in.length() != 0;
+        if (hasInsertPosition) {
+            in.number();
+        }
+        for (long i = 0; i < count; i++) {
+            // The element's index.
+            in.number();
+            long tag = in.length();
+            RdbException.require(tag <= ARRAY_SHORT_STRING, "an array");
+            if (tag == ARRAY_INTEGER || tag == ARRAY_DOUBLE) {
+                in.skip(Long.BYTES);
+            } else {
+                in.skipString();
+            }
         }
     }
 
@@ -224,20 +270,16 @@ final class ValueReader {
         sink.field(name, value, deadlineMs);
     }
 
-    private void fieldsWithExpiry(Encoding encoding) throws IOException {
-        if (encoding == Encoding.VALKEY_HASH_WITH_EXPIRY) {
-            repeat(() -> field(string(), string(), valkeyDeadline()));
-            return;
-        }
-        long earliestMs = in.littleEndian(Long.BYTES);
-        if (encoding == Encoding.HASH_WITH_EXPIRY) {
-            repeat(() -> {
-                long distance = in.number();
-                field(string(), string(), distance == 0 ? Row.NEVER : earliestMs + distance - 1);
-            });
-        } else {
-            packed(Layout.LISTPACK, list -> field(string(list), string(list), list.nextNumber()));
-        }
+    /** A deadline is stored as 1 plus its distance from this time. */
+    private void fieldsWithExpiry(long earliestMs) throws IOException {
+        repeat(() -> {
+            long distance = in.number();
+            field(string(), string(), distance == 0 ? Row.NEVER : earliestMs + distance - 1);
+        });
+    }
+
+    private void packedFieldsWithExpiry() throws IOException {
+        packed(Layout.LISTPACK, list -> field(string(list), string(list), list.nextNumber()));
     }
 
     private long valkeyDeadline() throws IOException {

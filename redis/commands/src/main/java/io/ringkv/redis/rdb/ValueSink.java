@@ -6,6 +6,8 @@ import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;
+import io.ringkv.redis.collection.bloom.ClassicHeader;
+import io.ringkv.redis.collection.bloom.FilterChunk;
 
 /**
  * Receives one value piece by piece, so that nobody has to hold all of it. A stream has its entries in order, then its
@@ -17,7 +19,7 @@ public interface ValueSink {
     /** Comes first. */
     default void begin(ValueType type) {}
 
-    /** Receives a string, or an element of a list or a set. */
+    /** Receives a string, a JSON text, or an element of a list or a set. */
     default void element(byte[] element) {}
 
     /** Announces a string that is too long for {@link #element}. Its extents follow in order, and the rest is zero. */
@@ -40,6 +42,12 @@ public interface ValueSink {
     default void consumer(byte[] name, long seenMs, long activeMs) {}
 
     default void pending(ConsumerGroup.Pending pending) {}
+
+    /** A {@link ValueWriter} needs it before the bits. A reader passes it after them, because RDB has it in between. */
+    default void filterHeader(ClassicHeader header) {}
+
+    /** Receives the chunks of a Bloom filter in order. The rest of its bits is zero. */
+    default void filterBits(FilterChunk chunk) {}
 
     /** Is told of a detail that RingKV lacks, and without which the value is still usable. */
     default void omitted(String detail) {}

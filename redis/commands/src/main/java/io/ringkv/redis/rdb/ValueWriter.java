@@ -1,12 +1,18 @@
 package io.ringkv.redis.rdb;
 
+import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;
+import io.ringkv.redis.collection.bloom.ClassicHeader;
+import io.ringkv.redis.collection.bloom.FilterChunk;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.OutputStream;
+import java.util.Objects;
 
 /**
  * Encodes one value. RDB puts the number of elements before them, so the elements go to a buffer, and the count is
@@ -15,9 +21,11 @@ import java.io.OutputStream;
 public final class ValueWriter implements ValueSink {
     private final RdbOutput body;
     private final StreamWriter stream;
+    private final RdbTarget target;
     private final boolean hasDeadlines;
     private ValueType type = ValueType.STRING;
     private long count;
+    private @Nullable FilterWriter filter;
 
     /** The length of a long string, which is compressed; otherwise 0. */
     private int stringLength;
@@ -25,11 +33,12 @@ public final class ValueWriter implements ValueSink {
     private int stringPosition;
     private long compressedBytes;
 
-    /** @param hasDeadlines whether the value is a hash with deadlines, whose encoding needs Redis 7.4 */
-    public ValueWriter(OutputStream buffer, boolean hasDeadlines) {
+    /** @param hasDeadlines whether the value is a hash with deadlines, which has another encoding */
+    public ValueWriter(OutputStream buffer, RdbTarget target, boolean hasDeadlines) {
+        this.target = target;
         this.hasDeadlines = hasDeadlines;
         body = new RdbOutput(buffer);
-        stream = new StreamWriter(body);
+        stream = new StreamWriter(body, target);
     }
 
     @Override
@@ -42,7 +51,7 @@ public final class ValueWriter implements ValueSink {
         count++;
         body.string(element);
         if (type == ValueType.JSON) {
-            body.number(ForeignTypes.END);
+            body.number(ModuleData.END);
         }
     }
 
@@ -61,11 +70,14 @@ public final class ValueWriter implements ValueSink {
 
     @Override
     public void field(byte[] name, byte[] value, long deadlineMs) {
-        if (hasDeadlines) {
+        if (hasDeadlines && !target.hasValkeyFormat()) {
             body.number(deadlineMs);
         }
         element(name);
         body.string(value);
+        if (hasDeadlines && target.hasValkeyFormat()) {
+            body.littleEndian(deadlineMs == Row.NEVER ? -1 : deadlineMs, Long.BYTES);
+        }
     }
 
     @Override
@@ -99,23 +111,37 @@ public final class ValueWriter implements ValueSink {
         stream.pending(pending);
     }
 
+    @Override
+    public void filterHeader(ClassicHeader header) {
+        filter = new FilterWriter(body, header);
+    }
+
+    @Override
+    public void filterBits(FilterChunk chunk) {
+        Objects.requireNonNull(filter).bits(chunk);
+    }
+
     Encoding encoding() {
         return switch (type) {
             case STRING -> Encoding.STRING;
-            case HASH -> hasDeadlines ? Encoding.HASH_WITH_EXPIRY : Encoding.HASH;
+            case HASH -> hasDeadlines ? hashWithDeadlines() : Encoding.HASH;
             case LIST -> Encoding.LIST;
             case SET -> Encoding.SET;
             case ZSET -> Encoding.ZSET;
             case STREAM -> Encoding.STREAM_WITH_COUNTERS;
-            case JSON -> Encoding.MODULE;
-            case BLOOM ->
-                throw new IllegalStateException("RDB has no encoding for this Bloom filter");
+            case JSON, BLOOM -> Encoding.MODULE;
         };
+    }
+
+    private Encoding hashWithDeadlines() {
+        return target.hasValkeyFormat()
+                ? Encoding.VALKEY_HASH_WITH_EXPIRY
+                : Encoding.HASH_WITH_EXPIRY;
     }
 
     /** Completes the buffer, and writes what must precede it. */
     void finish(RdbOutput before) {
-        if (hasDeadlines) {
+        if (hasDeadlines && !target.hasValkeyFormat()) {
             // The deadlines are stored as 1 plus their distance from this time.
             before.littleEndian(1, Long.BYTES);
         }
@@ -123,7 +149,11 @@ public final class ValueWriter implements ValueSink {
             extent(new Extent(stringLength, new byte[0]));
             before.unsignedByte(RdbInput.COMPRESSED).number(compressedBytes).number(stringLength);
         } else if (type == ValueType.JSON) {
-            before.number(ForeignTypes.JSON).number(ForeignTypes.STRING);
+            before.number(ModuleData.id(type.typeName(), DocumentReader.TEXT));
+            before.number(ModuleData.STRING);
+        } else if (type == ValueType.BLOOM) {
+            Objects.requireNonNull(filter).finish();
+            before.number(ModuleData.id(type.typeName(), FilterReader.VERSION));
         } else if (type != ValueType.STRING) {
             before.number(type == ValueType.STREAM ? stream.finish() : count);
         }

@@ -81,6 +81,37 @@ class AppendOnlyFilesTest extends MigrationTestBase {
     }
 
     @Test
+    void aFilterIsRebuiltFromItsCommands() throws IOException {
+        load(file("a.aof", "BF.RESERVE f 0.001 2\nBF.MADD f a b c\n")).assertSucceeded();
+
+        assertThat(ask("BF.MEXISTS f a c d")).isEqualTo("[1, 1, 0]");
+    }
+
+    @Test
+    void noPartOfAFilterThatIsLeftOutIsCreated() throws IOException {
+        Tool.Result loaded =
+                load(file("a.aof", "BF.INSERT f SEED s ITEMS a\nBF.ADD f b\n"), "--partial");
+
+        loaded.assertSucceeded();
+        assertThat(loaded.err()).contains("BF.ADD f: it may belong to a Bloom filter");
+        assertThat(ask("DBSIZE")).isEqualTo("0");
+    }
+
+    @Test
+    void theFirstDocumentsWhoseNumbersLoseDigitsAreNamedOnce() throws IOException {
+        String log =
+                "JSON.SET exact $ 19.90\n" + "JSON.SET id $ 12345678901234567890123\n".repeat(12);
+
+        Tool.Result loaded = load(file("a.aof", log));
+
+        loaded.assertSucceeded();
+        assertThat(loaded.err()).doesNotContain("exact").containsOnlyOnce("further documents");
+        assertThat(loaded.err().lines())
+                .filteredOn(line -> line.contains("loses digits in id: 12345678901234567890123"))
+                .hasSize(10);
+    }
+
+    @Test
     void aManifestLoadsAllPartsOnceAndOnePartIsRefused() throws IOException {
         RealRedis redis = redis(REDIS_7, "--appendonly yes");
         call(redis.port(), "SET n 100", "BGREWRITEAOF");
@@ -118,7 +149,7 @@ class AppendOnlyFilesTest extends MigrationTestBase {
     @CsvSource({
         "FLUSHALL, would delete data from elsewhere",
         "TS.ADD series 1 1, TS.ADD series: unknown command",
-        "BF.ADD filter item, BF.ADD filter: the Bloom filters of Redis cannot be copied",
+        "BF.INSERT filter SEED s ITEMS a, filter: the Bloom filters of Valkey cannot be copied",
         "SELECT x, names no database",
         "BLPOP list 0, it waits",
         "*0, command 2: a command is empty"

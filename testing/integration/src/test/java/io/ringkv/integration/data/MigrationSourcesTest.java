@@ -133,7 +133,7 @@ class MigrationSourcesTest extends MigrationTestBase {
             call(source.port(), "BF.ADD filter item");
             Tool.Result refused = load("--final", "--from-redis=" + source.address());
             assertThat(refused.exitCode()).isNotZero();
-            assertThat(refused.err()).contains("filter", "MBbloom--");
+            assertThat(refused.err()).contains("filter", "MBbloom-- in an unknown layout");
         }
     }
 

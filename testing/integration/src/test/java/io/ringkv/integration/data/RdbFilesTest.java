@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -209,23 +210,67 @@ class RdbFilesTest extends SharedClusterTestBase {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "redis-8.8, " + REDIS_8,
+        "redis-7.4, redis-server-7.4",
+        "valkey-9.0, valkey-server-9.0",
+        "valkey-9.1, " + VALKEY,
+        "redis-7.0, redis-server"
+    })
+    void anExportHasTheEncodingsOfItsTarget(String target, String program) throws IOException {
+        try (SeededCollections keys = new SeededCollections(node.port(), 0)) {
+            if (!target.equals("redis-7.0")) {
+                keys.fillWithDeadlines();
+            }
+            for (int length : List.of(125, 16_378, 2_097_146)) {
+                keys.call("XADD", "lengths", length + "-1", "f", "a".repeat(length), "g", "b");
+            }
+
+            shell("kv export --format=rdb --target=" + target + " > dump.rdb").assertSucceeded();
+
+            try (RealRedis redis = startOn(program, "dump.rdb")) {
+                assertThat(content(redis.port(), 0)).isEqualTo(keys.content());
+            }
+        }
+    }
+
     @Test
-    void deadlinesAndDocumentsAreExportedAndFiltersAreRefusedByName() throws IOException {
+    void whatTheTargetLacksIsNamedAndLeftOutOnlyOnRequest() throws IOException {
         try (SeededCollections keys = new SeededCollections(node.port(), 0)) {
             keys.fillWithDeadlines();
-            shell("kv export --format=rdb > dump.rdb").assertSucceeded();
-            try (RealRedis redis = new RealRedis(REDIS_8, List.of("--dir", dir.toString()));
-                    SeededCollections copy = new SeededCollections(redis.port(), 0)) {
-                assertThat(copy.content()).isEqualTo(keys.content());
-            }
-            keys.fillWithDocumentsAndFilters();
-            assertThat(shell("kv export --format=rdb > dump.rdb").err())
-                    .contains("filter is a Bloom filter");
-            keys.call("DEL", "filter", "empty filter");
             Map<String, String> expected = keys.content();
+            keys.fillWithDocumentsAndFilters();
+            String export = "kv export --format=rdb --target=valkey-9.1 > dump.rdb";
+
+            assertThat(shell(export).exitCode()).isEqualTo(4);
+            Tool.Result partial = shell(export + " --partial");
+
+            partial.assertSucceeded();
+            assertThat(partial.err()).contains("filter is a Bloom filter", "is a JSON document");
+            try (RealRedis valkey = startOn(VALKEY, "dump.rdb")) {
+                assertThat(content(valkey.port(), 0)).isEqualTo(expected);
+            }
+        }
+    }
+
+    @Test
+    void documentsAndFiltersReturnFromAnExport() throws IOException {
+        try (SeededCollections keys = new SeededCollections(node.port(), 0)) {
+            keys.fillWithDocumentsAndFilters();
+            // Beyond the memory of the export and of the load.
+            keys.call("BF.RESERVE", "spooled", 0.01, 5_000_000);
+            keys.call(
+                    "EVAL",
+                    "for i = 1, 2000 do redis.call('BF.ADD', KEYS[1], i) end",
+                    1,
+                    "spooled");
+            Map<String, String> expected = keys.content();
+
             shell("kv export --format=rdb > dump.rdb").assertSucceeded();
             keys.call("FLUSHALL");
             shell("kv load dump.rdb").assertSucceeded();
+
             assertThat(keys.content()).isEqualTo(expected);
         }
     }

@@ -192,14 +192,6 @@ class RoundTripTest {
     @ValueSource(strings = {"jsonl", "resp", "rdb"})
     void through_an_export(String format) throws IOException {
         restoreBackup();
-        Map<String, String> expected = new TreeMap<>(movableContent);
-        if (format.equals("rdb")) {
-            // Redis could not read RingKV's Bloom filters.
-            expected.keySet().stream().filter(this::isFilter).toList().forEach(key -> {
-                keys.call("DEL", key);
-                expected.remove(key);
-            });
-        }
         Path file = dir.resolve("export." + format);
         try (PrintStream out = new PrintStream(Files.newOutputStream(file), false, ISO_8859_1)) {
             List<String> export =
@@ -212,21 +204,15 @@ class RoundTripTest {
 
         kv("load", format.equals("rdb") ? "--partial" : "--database=" + DATABASE, file.toString());
 
-        assertRestored(keys.movableContent(), expected);
-    }
-
-    private boolean isFilter(String key) {
-        return keys.call("TYPE", key).equals("MBbloom--");
+        assertRestored(keys.movableContent(), movableContent);
     }
 
     @Test
     void through_dump_and_restore() {
         restoreBackup();
         for (String key : content.keySet()) {
-            if (!isFilter(key)) {
-                long expiryMs = Math.max(0, (Long) keys.call("PEXPIRETIME", key));
-                keys.call("RESTORE", key, expiryMs, keys.call("DUMP", key), "REPLACE", "ABSTTL");
-            }
+            long expiryMs = Math.max(0, (Long) keys.call("PEXPIRETIME", key));
+            keys.call("RESTORE", key, expiryMs, keys.call("DUMP", key), "REPLACE", "ABSTTL");
         }
 
         assertRestored(keys.content(), content);

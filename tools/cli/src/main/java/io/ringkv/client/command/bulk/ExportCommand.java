@@ -13,6 +13,9 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.OptionKind;
 import io.ringkv.protocol.Request;
+import io.ringkv.redis.rdb.RdbTarget;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,7 +37,7 @@ import java.util.stream.IntStream;
             "Examples:",
             "  kv export > all.jsonl",
             "  kv export user: --format=csv > users.csv",
-            "  kv export --format=rdb > dump.rdb",
+            "  kv export --format=rdb --target=valkey-9.1 > dump.rdb",
             "  kv export --format=resp | redis-cli -h other --pipe"
         })
 public final class ExportCommand extends InspectCommand {
@@ -48,13 +51,32 @@ public final class ExportCommand extends InspectCommand {
             description = "Format of the file (default: ${DEFAULT-VALUE}).")
     private FileFormat fileFormat = FileFormat.jsonl;
 
+    @picocli.CommandLine.Option(
+            names = "--target",
+            paramLabel = "SERVER-VERSION",
+            description =
+                    "The server that is to load an RDB file, such as redis-7.2, redis-stack-7.4, valkey-9.0 or valkey-bundle-9.1 (default: redis-8.8).")
+    private @Nullable String target;
+
+    @picocli.CommandLine.Option(
+            names = "--partial",
+            description = "Leave keys that the target could not load out of an RDB file.")
+    private boolean partial;
+
     @Override
     public int inspect(Cluster cluster) {
+        if (fileFormat != FileFormat.rdb && (target != null || partial)) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    (partial ? "--partial" : "--target")
+                            + " applies only to an RDB file; add --format=rdb, or leave it out");
+        }
         if (fileFormat == FileFormat.aof) {
             throw new CommandException(
                     ExitCode.USAGE,
                     "--format=aof can only be loaded; write --format=rdb for a file that Redis starts with");
         }
+        RdbTarget rdbTarget = rdbTarget();
         Request.Builder scan = selection.scan().option(Option.VALUES);
         Duration timeout = LargeValues.timeout(options().requestTimeout(), cluster);
         scan.option(Option.TIMEOUT, timeout.toMillis() + "ms");
@@ -65,11 +87,23 @@ public final class ExportCommand extends InspectCommand {
         }
         TransferProgress transfer = new TransferProgress(options(), "exported");
         if (fileFormat == FileFormat.rdb) {
-            exportRdb(cluster, scan, timeout, hasCollections, transfer);
+            exportRdb(cluster, scan, timeout, rdbTarget, transfer);
         } else {
             exportText(cluster, scan, timeout, transfer);
         }
         return ExitCode.OK;
+    }
+
+    private RdbTarget rdbTarget() {
+        RdbTarget parsed = target == null ? RdbTarget.DEFAULT : RdbTarget.parse(target);
+        if (parsed == null) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "--target=" + target
+                            + " is not redis, redis-stack, valkey or valkey-bundle with a"
+                            + " version from 7.0 on; write it like --target=valkey-9.1");
+        }
+        return parsed;
     }
 
     private void exportText(
@@ -97,14 +131,16 @@ public final class ExportCommand extends InspectCommand {
             Cluster cluster,
             Request.Builder scan,
             Duration timeout,
-            boolean hasFunctions,
+            RdbTarget rdbTarget,
             TransferProgress transfer) {
         if (options().context().stdoutIsTerminal()) {
             throw new CommandException(ExitCode.USAGE, "an RDB file is binary; add > dump.rdb");
         }
-        RdbExport file = new RdbExport(options().streams().out(), options()::printMessage);
+        RdbExport file = new RdbExport(
+                options().streams().out(), rdbTarget, partial, options()::printMessage);
         long[] keys = {0};
         try (PageExporter exporter = new PageExporter(options(), timeout, file)) {
+            boolean hasFunctions = cluster.view().format() >= Formats.COLLECTIONS;
             if (hasFunctions && selection.isEverything() && !options().namesDatabase()) {
                 file.libraries(exporter.server(0));
             }
@@ -122,6 +158,9 @@ public final class ExportCommand extends InspectCommand {
             });
         }
         file.finish();
-        transfer.end(keys[0]);
+        transfer.end(keys[0] - file.keysLeftOut());
+        if (file.keysLeftOut() > 0) {
+            options().printMessage(file.keysLeftOut() + " keys are left out, as listed above");
+        }
     }
 }

@@ -6,6 +6,8 @@ import io.ringkv.protocol.keys.PartBuilder;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
 import io.ringkv.protocol.value.WholeNumber;
+import io.ringkv.redis.collection.bloom.ClassicHeader;
+import io.ringkv.redis.collection.bloom.FilterChunk;
 import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
@@ -83,7 +85,7 @@ public final class CollectionReader {
                 commands.accept(CollectionPart.document(text));
             }
         } else if (type == ValueType.BLOOM) {
-            readChunks(commands);
+            readChunks(chunk -> commands.accept(chunk.toCommand()));
         } else {
             readElements(commands);
         }
@@ -92,15 +94,20 @@ public final class CollectionReader {
         }
     }
 
-    private void readChunks(Consumer<List<byte[]>> commands) {
-        List<RespValue> chunk = calls.await(first);
-        while (chunk.size() == 2 && !chunk.get(0).text().equals(FIRST_CURSOR)) {
-            byte[] cursor = chunk.get(0).bytes();
-            commands.accept(KeyCalls.words(
-                    CollectionPart.commandNames(type).get(0),
-                    cursor,
-                    chunk.get(1).bytes()));
-            chunk = calls.await(calls.send("BF.SCANDUMP", key, cursor));
+    /** The chunks of Redis are split into those of RingKV, so that they are cheap to write and can be compared. */
+    private void readChunks(Consumer<FilterChunk> chunks) {
+        ClassicHeader header = null;
+        List<RespValue> reply = calls.await(first);
+        while (reply.size() == 2 && !reply.get(0).text().equals(FIRST_CURSOR)) {
+            FilterChunk chunk = new FilterChunk(
+                    WholeNumber.parse(reply.get(0).bytes()), reply.get(1).bytes());
+            if (header == null) {
+                header = chunk.isHeader() ? ClassicHeader.decode(chunk.bytes()) : null;
+                chunks.accept(chunk);
+            } else {
+                header.split(chunk, chunks);
+            }
+            reply = calls.await(calls.send("BF.SCANDUMP", key, chunk.cursor()));
         }
     }
 

@@ -11,11 +11,14 @@ import java.util.function.Consumer;
 /** Names everything of a Redis that RingKV does not take. Thread-safe. */
 public final class LeftOut {
     private static final int NAME_BYTES_MAX = 200;
+    private static final int ROUNDINGS_MAX = 10;
 
     private final Consumer<String> messages;
     private final boolean isTolerated;
     private final boolean isListed;
     private final AtomicLong count = new AtomicLong();
+    private final AtomicLong roundings = new AtomicLong();
+    private volatile boolean hasFilter;
 
     /** @param isTolerated false to end the load at the first one */
     public LeftOut(Consumer<String> messages, boolean isTolerated) {
@@ -58,6 +61,25 @@ public final class LeftOut {
     /** Reports something that does not keep a key from being loaded. */
     public void warn(String message) {
         messages.accept(message);
+    }
+
+    /** Names the first few JSON documents in which a number loses digits. */
+    public void warnOfRounding(String name, String rounding) {
+        long number = isListed ? 0 : roundings.incrementAndGet();
+        if (number > 0 && number <= ROUNDINGS_MAX) {
+            warn("a number loses digits in " + name + ": " + rounding);
+        } else if (number == ROUNDINGS_MAX + 1) {
+            warn("numbers lose digits in further documents, which are not listed");
+        }
+    }
+
+    /** Records that a Bloom filter is among the keys that are left out. */
+    public void noteFilter() {
+        hasFilter = true;
+    }
+
+    public boolean hasFilter() {
+        return hasFilter;
     }
 
     public long count() {

@@ -11,6 +11,9 @@ import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;
+import io.ringkv.redis.collection.bloom.ClassicHeader;
+import io.ringkv.redis.collection.bloom.FilterChunk;
+import io.ringkv.redis.json.ForeignDocument;
 import io.ringkv.redis.rdb.ValueSink;
 import io.ringkv.redis.wire.Doubles;
 
@@ -25,7 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 
 /** Turns a collection or a long string into the parts that write it, and holds any other string. */
-final class PartsOfValue implements ValueSink {
+final class PartsOfValue implements ValueSink, AutoCloseable {
     private final byte[] key;
     private final long expiryMs;
     private final LongUnaryOperator deadlines;
@@ -40,6 +43,8 @@ final class PartsOfValue implements ValueSink {
     private boolean hasEntries;
     private boolean hasPassedParts;
     private byte[] group = {};
+    private @Nullable ForeignDocument document;
+    private @Nullable FilterSpool filterBits;
 
     /** @param deadlines returns the deadline that a field gets for its stored one */
     PartsOfValue(
@@ -57,6 +62,7 @@ final class PartsOfValue implements ValueSink {
     public void begin(ValueType valueType) {
         type = valueType;
         parts = type == ValueType.STRING ? null : new PartBuilder(key, type, expiryMs);
+        filterBits = type == ValueType.BLOOM ? new FilterSpool() : null;
     }
 
     @Override
@@ -64,6 +70,7 @@ final class PartsOfValue implements ValueSink {
         if (type == ValueType.STRING) {
             string = element;
         } else if (type == ValueType.JSON) {
+            document = new ForeignDocument(element);
             add(CollectionPart.document(element));
         } else {
             addElement(List.of(element));
@@ -150,6 +157,17 @@ final class PartsOfValue implements ValueSink {
     }
 
     @Override
+    public void filterBits(FilterChunk chunk) {
+        Objects.requireNonNull(filterBits).add(chunk);
+    }
+
+    @Override
+    public void filterHeader(ClassicHeader header) {
+        add(new FilterChunk(FilterChunk.HEADER_CURSOR, header.encode()).toCommand());
+        Objects.requireNonNull(filterBits).forEach(chunk -> add(chunk.toCommand()));
+    }
+
+    @Override
     public void omitted(String detail) {
         omitted.add(detail);
     }
@@ -174,11 +192,32 @@ final class PartsOfValue implements ValueSink {
         return string;
     }
 
+    ValueType type() {
+        return type;
+    }
+
+    /** Returns why RingKV cannot store the value, although it could be read; empty if it can. */
+    String problem() {
+        return document == null ? "" : document.problem();
+    }
+
+    /** See {@link ForeignDocument#rounding}. */
+    String rounding() {
+        return document == null ? "" : document.rounding();
+    }
+
     boolean hasPassedParts() {
         return hasPassedParts;
     }
 
     Set<String> omitted() {
         return omitted;
+    }
+
+    @Override
+    public void close() {
+        if (filterBits != null) {
+            filterBits.close();
+        }
     }
 }

@@ -16,6 +16,9 @@ import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;
 import io.ringkv.redis.collection.StreamValue;
+import io.ringkv.redis.collection.bloom.ClassicHeader;
+import io.ringkv.redis.collection.bloom.FilterChunk;
+import io.ringkv.redis.rdb.RdbTarget;
 import io.ringkv.redis.rdb.RdbWriter;
 import io.ringkv.redis.rdb.ValueWriter;
 import io.ringkv.redis.wire.Doubles;
@@ -33,20 +36,33 @@ import java.util.function.Consumer;
 /** Writes strings and the parts of collections as an RDB file. */
 public final class RdbExport implements KeyWriter {
     private final RdbWriter file;
+    private final RdbTarget target;
+    private final boolean isPartial;
     private final Consumer<String> warnings;
     private final Spool spool = new Spool();
-    private ValueWriter value = new ValueWriter(spool, false);
+    private ValueWriter value;
 
     /** A hash is encoded in both ways, because only its last field may reveal that it has deadlines. */
     private final Spool spoolWithDeadlines = new Spool();
 
-    private ValueWriter withDeadlines = new ValueWriter(spoolWithDeadlines, true);
+    private ValueWriter withDeadlines;
     private boolean hasDeadlines;
     private int database;
 
-    public RdbExport(OutputStream out, Consumer<String> warnings) {
+    /** Whether the remaining parts of the current key are skipped. */
+    private boolean isLeftOut;
+
+    private long keysLeftOut;
+
+    /** @param isPartial whether to go on after a key that the target could not load */
+    public RdbExport(
+            OutputStream out, RdbTarget target, boolean isPartial, Consumer<String> warnings) {
+        this.target = target;
+        this.isPartial = isPartial;
         this.warnings = warnings;
-        file = new RdbWriter(new BufferedOutputStream(out));
+        file = new RdbWriter(new BufferedOutputStream(out), target);
+        value = new ValueWriter(spool, target, false);
+        withDeadlines = new ValueWriter(spoolWithDeadlines, target, true);
     }
 
     /** Writes the server's function libraries. */
@@ -77,13 +93,55 @@ public final class RdbExport implements KeyWriter {
 
     @Override
     public void write(CollectionPart part) {
-        if (part.type() == ValueType.BLOOM) {
+        String problem = isLeftOut ? "" : problem(part);
+        if (!problem.isEmpty()) {
+            leaveOut(part.key(), problem);
+        }
+        if (!isLeftOut) {
+            encode(part);
+        }
+        if (!part.more()) {
+            endKey(part.key(), part.expiryMs());
+        }
+    }
+
+    /** Returns what the target could not load; empty if there is nothing. */
+    private String problem(CollectionPart part) {
+        if (!target.has(part.type())) {
+            return part.type() == ValueType.JSON ? "a JSON document" : "a Bloom filter";
+        }
+        if (part.type() == ValueType.BLOOM
+                && part.isFirst()
+                && ClassicHeader.decode(
+                                FilterChunk.ofCommand(part.commands().get(0)).bytes())
+                        == null) {
+            return "a Bloom filter in the layout of RingKV 0.4";
+        }
+        boolean lacksDeadlines = part.type() == ValueType.HASH
+                && !target.hasFieldDeadlines()
+                && part.commands().stream()
+                        .anyMatch(words -> ExpiringField.ofCommand(words) != null);
+        return lacksDeadlines ? "a hash with expiring fields" : "";
+    }
+
+    private void leaveOut(byte[] key, String problem) {
+        String message = "the key " + LeftOut.name(database, key) + " is " + problem + ", which "
+                + target + " could not load";
+        if (!isPartial) {
             throw new CommandException(
                     ExitCode.REJECTED,
-                    "the key " + LeftOut.name(database, part.key())
-                            + " is a Bloom filter, which Redis could not read;"
-                            + " the file is incomplete. Select other keys by a prefix or --type, or use another format");
+                    message + "; the file is incomplete. Add --partial to leave out such keys");
         }
+        warnings.accept(message);
+        isLeftOut = true;
+        keysLeftOut++;
+    }
+
+    public long keysLeftOut() {
+        return keysLeftOut;
+    }
+
+    private void encode(CollectionPart part) {
         value.begin(part.type());
         List<List<byte[]>> commands = part.commands();
         if (part.type() == ValueType.STRING && part.isFirst()) {
@@ -91,20 +149,22 @@ public final class RdbExport implements KeyWriter {
             commands = commands.subList(1, commands.size());
         }
         for (List<byte[]> command : commands) {
-            if (part.type() == ValueType.STREAM) {
-                streamCommand(command);
-            } else if (part.type() == ValueType.STRING) {
-                value.extent(Extent.ofCommand(command));
-            } else if (part.type() == ValueType.HASH) {
-                fields(command);
-            } else if (part.type() == ValueType.JSON) {
-                value.element(loadable(part.key(), command.get(2)));
-            } else {
-                elements(part.type(), command);
+            switch (part.type()) {
+                case STREAM -> streamCommand(command);
+                case STRING -> value.extent(Extent.ofCommand(command));
+                case HASH -> fields(command);
+                case JSON -> value.element(loadable(part.key(), command.get(2)));
+                case BLOOM -> filterChunk(FilterChunk.ofCommand(command));
+                case LIST, SET, ZSET -> elements(part.type(), command);
             }
         }
-        if (!part.more()) {
-            endKey(part.key(), part.expiryMs());
+    }
+
+    private void filterChunk(FilterChunk chunk) {
+        if (chunk.isHeader()) {
+            value.filterHeader(Objects.requireNonNull(ClassicHeader.decode(chunk.bytes())));
+        } else {
+            value.filterBits(chunk);
         }
     }
 
@@ -182,20 +242,23 @@ public final class RdbExport implements KeyWriter {
     }
 
     private void endKey(byte[] key, long expiryMs) {
-        try {
-            file.key(
-                    database,
-                    key,
-                    expiryMs,
-                    hasDeadlines ? withDeadlines : value,
-                    hasDeadlines ? spoolWithDeadlines : spool);
-            (hasDeadlines ? spool : spoolWithDeadlines).writeTo(OutputStream.nullOutputStream());
+        try (spool;
+                spoolWithDeadlines) {
+            if (!isLeftOut) {
+                file.key(
+                        database,
+                        key,
+                        expiryMs,
+                        hasDeadlines ? withDeadlines : value,
+                        hasDeadlines ? spoolWithDeadlines : spool);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        value = new ValueWriter(spool, false);
-        withDeadlines = new ValueWriter(spoolWithDeadlines, true);
+        value = new ValueWriter(spool, target, false);
+        withDeadlines = new ValueWriter(spoolWithDeadlines, target, true);
         hasDeadlines = false;
+        isLeftOut = false;
     }
 
     public void finish() {

@@ -7,6 +7,7 @@ import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.rdb.RdbException;
 import io.ringkv.redis.rdb.RdbReader;
 import io.ringkv.redis.rdb.ValueSink;
@@ -130,16 +131,32 @@ public final class SnapshotLoader implements RdbReader.Handler {
 
     @Override
     public void endKey(String unsupported) {
-        PartsOfValue ended = value;
-        if (ended == null) {
-            return;
-        }
-        if (!unsupported.isEmpty()) {
-            if (writer != null && ended.hasPassedParts()) {
-                writer.delete(key);
+        try (PartsOfValue ended = value) {
+            if (ended == null) {
+                return;
             }
-            leftOut.addKey(key.toString(), unsupported);
-            return;
+            String problem = unsupported.isEmpty() ? ended.problem() : unsupported;
+            if (problem.isEmpty()) {
+                write(ended);
+            } else {
+                leaveOut(ended, problem);
+            }
+        }
+    }
+
+    private void leaveOut(PartsOfValue ended, String problem) {
+        if (writer != null && ended.hasPassedParts()) {
+            writer.delete(key);
+        }
+        if (ended.type() == ValueType.BLOOM) {
+            leftOut.noteFilter();
+        }
+        leftOut.addKey(key.toString(), problem);
+    }
+
+    private void write(PartsOfValue ended) {
+        if (!ended.rounding().isEmpty()) {
+            leftOut.warnOfRounding(key.toString(), ended.rounding());
         }
         byte[] string = ended.finish();
         if (writer == null) {

@@ -4,9 +4,12 @@ import io.ringkv.redis.rdb.RdbWriter;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -32,7 +35,7 @@ final class Spool extends OutputStream implements RdbWriter.Buffer {
         }
         if (file == null) {
             file = FileChannel.open(
-                    Files.createTempFile("kv-export", ""),
+                    Files.createTempFile("kv-rdb", ""),
                     StandardOpenOption.READ,
                     StandardOpenOption.WRITE,
                     StandardOpenOption.DELETE_ON_CLOSE);
@@ -41,19 +44,23 @@ final class Spool extends OutputStream implements RdbWriter.Buffer {
         newest.reset();
     }
 
-    /** Leaves the buffer empty. */
-    @Override
-    public void writeTo(OutputStream out) throws IOException {
-        if (file != null) {
-            Channels.newInputStream(file.position(0)).transferTo(out);
-        }
-        newest.writeTo(out);
-        newest.reset();
-        close();
+    /** Returns all that was written. Closing this buffer, and not the result, frees it. */
+    InputStream read() throws IOException {
+        InputStream inMemory = new ByteArrayInputStream(newest.toByteArray());
+        return file == null
+                ? inMemory
+                : new SequenceInputStream(Channels.newInputStream(file.position(0)), inMemory);
     }
 
     @Override
+    public void writeTo(OutputStream out) throws IOException {
+        read().transferTo(out);
+    }
+
+    /** Leaves the buffer empty, and ready for the next value. */
+    @Override
     public void close() throws IOException {
+        newest.reset();
         if (file != null) {
             file.close();
             file = null;

@@ -180,12 +180,12 @@ class RedisLoadTest {
         redis.strings.put("long", "x".repeat((1 << 20) + 1));
         redis.strings.put("k".repeat(8_193), "1");
         for (int i = 0; i < 5; i++) {
-            redis.otherTypes.put("queue" + i, "MBbloom--");
+            redis.otherTypes.put("queue" + i, "MBbloomCF");
         }
         assertThat(load()).isEqualTo(4);
         assertThat(cluster.rows).isEmpty();
         assertThat(err)
-                .contains("type MBbloom--: 5 keys, such as queue0, queue1, queue2\n")
+                .contains("type MBbloomCF: 5 keys, such as queue0, queue1, queue2\n")
                 .contains("value longer than 1048576 bytes: 1 keys, such as long\n")
                 .contains("key longer than 8192 bytes: 1 keys, such as kkk")
                 .contains("add --partial to copy the others; nothing is written");
@@ -199,9 +199,9 @@ class RedisLoadTest {
 
     @Test
     void anUnsupportedKeyThatAppearsAfterThePreflightFailsTheLoad() {
-        beforeScan(2, () -> redis.otherTypes.put("late", "MBbloom--"));
+        beforeScan(2, () -> redis.otherTypes.put("late", "MBbloomCF"));
         assertThat(load("--final")).isEqualTo(4);
-        assertThat(err).contains("cannot take late: type MBbloom--");
+        assertThat(err).contains("cannot take late: type MBbloomCF");
     }
 
     @Test

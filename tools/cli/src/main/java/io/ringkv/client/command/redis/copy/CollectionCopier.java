@@ -3,7 +3,6 @@ package io.ringkv.client.command.redis.copy;
 import io.ringkv.client.command.content.CollectionReader;
 import io.ringkv.client.command.content.Window;
 import io.ringkv.client.command.redis.source.Entry;
-import io.ringkv.client.command.redis.source.RedisKeyInfo;
 import io.ringkv.client.command.redis.source.RedisSource;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
@@ -38,18 +37,9 @@ public final class CollectionCopier implements AutoCloseable {
         this.target = target;
     }
 
-    /** Completes with the key's type and length. For a collection, that takes reading all of it. */
-    CompletableFuture<RedisKeyInfo> measure(byte[] key) {
-        return redis.keyInfo(key).thenCompose(info -> {
-            ValueType type = info.collectionType();
-            return type == null
-                    ? CompletableFuture.completedFuture(info)
-                    : submit(() -> info(type, CollectionSummary.read(redis, key, type)));
-        });
-    }
-
-    private static RedisKeyInfo info(ValueType type, CollectionSummary summary) {
-        return new RedisKeyInfo(type.typeName(), summary.longestElement());
+    /** Reads the whole collection. */
+    CompletableFuture<CollectionSummary> summarize(byte[] key, ValueType type) {
+        return submit(() -> CollectionSummary.read(redis, key, type));
     }
 
     /**
@@ -59,7 +49,7 @@ public final class CollectionCopier implements AutoCloseable {
             byte[] key, ValueType type, KeyCopier.Mode mode, long valueBytesMax) {
         return submit(() -> {
             CollectionSummary summary = CollectionSummary.read(redis, key, type);
-            String reason = info(type, summary).unsupportedReason(key, valueBytesMax);
+            String reason = summary.unsupportedReason(valueBytesMax);
             if (!reason.isEmpty()) {
                 return CopyResult.leftOut(key, reason);
             }

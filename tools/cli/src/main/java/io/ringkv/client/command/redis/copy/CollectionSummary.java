@@ -3,23 +3,34 @@ package io.ringkv.client.command.redis.copy;
 import io.ringkv.client.command.content.CollectionReader;
 import io.ringkv.client.command.content.CommandServer;
 import io.ringkv.client.command.content.ContentDigest;
+import io.ringkv.client.command.redis.source.RedisKeyInfo;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.collection.bloom.ClassicHeader;
+import io.ringkv.redis.collection.bloom.FilterChunk;
+import io.ringkv.redis.json.ForeignDocument;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** What a load needs to know about a collection without holding it: a digest to compare, and its longest element. */
+/** What a load needs to know about a collection without holding it: a digest to compare, and whether RingKV can store it. */
 final class CollectionSummary {
     private final ContentDigest digest = new ContentDigest();
+    private final byte[] key;
+    private final ValueType type;
     private long longestElement;
+    private String problem = "";
+    private String rounding = "";
 
-    private CollectionSummary() {}
+    private CollectionSummary(byte[] key, ValueType type) {
+        this.key = key;
+        this.type = type;
+    }
 
     /** Reads the whole collection, and blocks meanwhile. */
     static CollectionSummary read(CommandServer server, byte[] key, ValueType type) {
-        CollectionSummary summary = new CollectionSummary();
+        CollectionSummary summary = new CollectionSummary(key, type);
         new CollectionReader(server, key, type).read(Row.NEVER, summary::add);
         return summary;
     }
@@ -34,14 +45,37 @@ final class CollectionSummary {
                 part.expiryMs(),
                 part.number(),
                 part.more(),
-                part.commands().stream().map(CollectionSummary::comparable).toList()));
+                part.commands().stream().map(this::comparable).toList()));
+    }
+
+    private List<byte[]> comparable(List<byte[]> command) {
+        return switch (type) {
+            case STREAM -> comparableOfStream(command);
+            case JSON -> comparableDocument(command.get(2));
+            case BLOOM -> comparableChunk(FilterChunk.ofCommand(command)).toCommand();
+            default -> command;
+        };
+    }
+
+    private List<byte[]> comparableDocument(byte[] text) {
+        ForeignDocument document = new ForeignDocument(text);
+        problem = document.problem();
+        rounding = document.rounding();
+        return CollectionPart.document(document.comparable());
+    }
+
+    private static FilterChunk comparableChunk(FilterChunk chunk) {
+        ClassicHeader header = chunk.isHeader() ? ClassicHeader.decode(chunk.bytes()) : null;
+        return header == null
+                ? chunk
+                : new FilterChunk(chunk.cursor(), header.encodeForComparison());
     }
 
     /**
      * Removes what two servers report differently for the same stream: the time of a delivery, and the counters that
      * Redis before 7.0 lacks.
      */
-    private static List<byte[]> comparable(List<byte[]> command) {
+    private static List<byte[]> comparableOfStream(List<byte[]> command) {
         int words = switch (CollectionPart.name(command)) {
             case "XSETID" -> 2;
             case "XGROUP" -> 4;
@@ -60,7 +94,16 @@ final class CollectionSummary {
         return digest.toString().getBytes(StandardCharsets.US_ASCII);
     }
 
-    long longestElement() {
-        return longestElement;
+    /** Returns why RingKV cannot store the collection; empty if it can. */
+    String unsupportedReason(long valueBytesMax) {
+        return problem.isEmpty()
+                ? new RedisKeyInfo(type.typeName(), longestElement)
+                        .unsupportedReason(key, valueBytesMax)
+                : problem;
+    }
+
+    /** See {@link ForeignDocument#rounding}. */
+    String rounding() {
+        return rounding;
     }
 }

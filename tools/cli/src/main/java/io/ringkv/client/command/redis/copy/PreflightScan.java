@@ -2,14 +2,18 @@ package io.ringkv.client.command.redis.copy;
 
 import io.ringkv.client.command.content.Window;
 import io.ringkv.client.command.invocation.TransferProgress;
+import io.ringkv.client.command.rdb.LeftOut;
+import io.ringkv.client.command.redis.source.RedisKeyInfo;
 import io.ringkv.client.command.redis.source.RedisSource;
 import io.ringkv.protocol.keys.KeyText;
+import io.ringkv.protocol.record.ValueType;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** Finds the keys that RingKV cannot store, before anything is written. */
@@ -22,25 +26,38 @@ public final class PreflightScan {
         private long keys;
     }
 
-    private record CheckedKey(byte[] key, String reason) {}
+    private record CheckedKey(byte[] key, String reason, String rounding) {}
 
     private final Map<String, UnsupportedKeys> unsupported = new TreeMap<>();
     private final TransferProgress progress;
+    private final LeftOut warnings;
     private long keys;
 
     public PreflightScan(TransferProgress progress) {
         this.progress = progress;
+        warnings = new LeftOut(progress::print, true);
     }
 
     public void run(RedisSource redis, CollectionCopier collections, long valueBytesMax) {
         Window<CheckedKey> window = new Window<>(this::onChecked);
         redis.forEachPage(page -> page.forEach(key -> window.add(
-                collections
-                        .measure(key)
-                        .thenApply(keyInfo ->
-                                new CheckedKey(key, keyInfo.unsupportedReason(key, valueBytesMax))),
+                redis.keyInfo(key)
+                        .thenCompose(info -> check(key, info, collections, valueBytesMax)),
                 0)));
         window.finish();
+    }
+
+    private static CompletableFuture<CheckedKey> check(
+            byte[] key, RedisKeyInfo info, CollectionCopier collections, long valueBytesMax) {
+        ValueType type = info.collectionType();
+        if (type == null) {
+            return CompletableFuture.completedFuture(
+                    new CheckedKey(key, info.unsupportedReason(key, valueBytesMax), ""));
+        }
+        return collections
+                .summarize(key, type)
+                .thenApply(summary -> new CheckedKey(
+                        key, summary.unsupportedReason(valueBytesMax), summary.rounding()));
     }
 
     private void onChecked(CheckedKey checked) {
@@ -52,6 +69,8 @@ public final class PreflightScan {
             if (group.examples.size() < EXAMPLES) {
                 group.examples.add(KeyText.of(checked.key));
             }
+        } else if (!checked.rounding.isEmpty()) {
+            warnings.warnOfRounding(LeftOut.name(0, checked.key), checked.rounding);
         }
         progress.show(keys);
     }

@@ -16,6 +16,7 @@ import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.call.ClientCall;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
+import io.ringkv.redis.json.ForeignDocument;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Turns what Redis writes to its append-only file, or sends to a replica, into commands that RingKV takes. It keeps track
@@ -91,6 +93,9 @@ public final class LoggedCommands {
         try {
             return parse(name, words);
         } catch (RespException e) {
+            if (name.startsWith("BF.") && database < Slots.DATABASES) {
+                leftOut.noteFilter();
+            }
             String error = e.error()
                     .replaceFirst("^ERR ", "")
                     .replaceFirst(", with args beginning.*(?s:.*)", "");
@@ -108,8 +113,7 @@ public final class LoggedCommands {
             throw new RespException("RingKV has the databases 0 to " + (Slots.DATABASES - 1));
         }
         if (name.startsWith("BF.")) {
-            // An add would create a filter without the earlier items, which it would then deny.
-            throw new RespException("the Bloom filters of Redis cannot be copied");
+            requireCopyableFilter(name, words);
         }
         requireApplicable(name, words);
         Args command = RedisCommands.TABLE.parse(translate(name, words));
@@ -120,7 +124,38 @@ public final class LoggedCommands {
             CallRequests.requireValueLengths(words, limits);
         }
         command.validateKeys(limits);
+        if (name.startsWith("JSON.")) {
+            warnOfRounding(name, words);
+        }
         return command;
+    }
+
+    /** Valkey logs the creation of a filter with the seed of its own hash function. */
+    private void requireCopyableFilter(String name, List<byte[]> words) throws RespException {
+        boolean hasSeed = name.equals("BF.INSERT")
+                && IntStream.range(2, words.size())
+                        .mapToObj(i -> word(words, i))
+                        .takeWhile(option -> !option.equals("ITEMS"))
+                        .anyMatch("SEED"::equals);
+        if (hasSeed || name.equals("BF.LOAD")) {
+            throw new RespException("the Bloom filters of Valkey cannot be copied");
+        }
+        if (leftOut.hasFilter()) {
+            // An add would create a filter without the earlier items, which it would then deny.
+            throw new RespException("it may belong to a Bloom filter that is left out");
+        }
+    }
+
+    private void warnOfRounding(String name, List<byte[]> words) {
+        // Each value follows a key and a path, but only JSON.MSET has several of those.
+        int step = name.equals("JSON.MSET") ? 3 : 1;
+        for (int i = 3; i < words.size(); i += step) {
+            String rounding = new ForeignDocument(words.get(i)).rounding();
+            if (!rounding.isEmpty()) {
+                byte[] key = words.get(step == 1 ? 1 : i - 2);
+                leftOut.warnOfRounding(LeftOut.name(database, key), rounding);
+            }
+        }
     }
 
     /** Refuses the commands that even --partial cannot skip, because they affect keys that they do not name. */

@@ -17,13 +17,7 @@ public record RedisKeyInfo(String type, long length) {
 
     /** Returns null for a string, and for a type that RingKV lacks. */
     public @Nullable ValueType collectionType() {
-        return type.equals(STRING) ? null : copiedType(type);
-    }
-
-    /** Returns null for a type that cannot be copied. The bits of Redis' Bloom filters mean nothing here. */
-    static @Nullable ValueType copiedType(String name) {
-        ValueType known = ValueType.named(name);
-        return known == ValueType.BLOOM ? null : known;
+        return type.equals(STRING) ? null : ValueType.named(type);
     }
 
     /** Returns why RingKV cannot store the key; empty if it can, or if the key no longer exists. */
@@ -31,7 +25,7 @@ public record RedisKeyInfo(String type, long length) {
         if (type.equals(NONE)) {
             return "";
         }
-        if (copiedType(type) == null) {
+        if (ValueType.named(type) == null) {
             return "type " + type;
         }
         return length > valueBytesMax

@@ -6,6 +6,8 @@ import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.content.Window;
 import io.ringkv.client.command.redis.source.RedisReply.ReplyType;
 import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.collection.bloom.BloomFilter;
 import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
@@ -133,7 +135,7 @@ public final class RedisSource implements CommandServer, KeySource, AutoCloseabl
 
     /** Completes with whether Redis has the key, with a type that RingKV has too. */
     public CompletableFuture<Boolean> has(byte[] key) {
-        return type(key).thenApply(type -> RedisKeyInfo.copiedType(type) != null);
+        return type(key).thenApply(type -> ValueType.named(type) != null);
     }
 
     public CompletableFuture<Long> ttlMs(byte[] key) {
@@ -167,7 +169,22 @@ public final class RedisSource implements CommandServer, KeySource, AutoCloseabl
     }
 
     private CompletableFuture<String> type(byte[] key) {
-        return shards.of(key).expect(ReplyType.STRING, "TYPE", key).thenApply(RedisReply::text);
+        return shards.of(key)
+                .expect(ReplyType.STRING, "TYPE", key)
+                .thenCompose(type -> ValueType.named(type.text()) == ValueType.BLOOM
+                        ? typeOfFilter(key)
+                        : CompletableFuture.completedFuture(type.text()));
+    }
+
+    /** Kvrocks and early versions of RedisBloom use the same name for other layouts. */
+    private CompletableFuture<String> typeOfFilter(byte[] key) {
+        return send(KeyCalls.words("BF.SCANDUMP", key, START_CURSOR)).thenApply(reply -> {
+            List<RespValue> chunk = reply.elements();
+            boolean isUnknown = chunk.size() == 2
+                    ? !BloomFilter.isHeader(chunk.get(1).bytes())
+                    : reply.text().startsWith("ERR unknown command");
+            return ValueType.BLOOM.typeName() + (isUnknown ? " in an unknown layout" : "");
+        });
     }
 
     /** Completes with a key's value and TTL; empty if the key is no longer a string. */

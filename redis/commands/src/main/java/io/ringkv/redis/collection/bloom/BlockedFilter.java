@@ -1,4 +1,4 @@
-package io.ringkv.redis.collection;
+package io.ringkv.redis.collection.bloom;
 
 import com.dynatrace.hash4j.hashing.HashValue128;
 import com.dynatrace.hash4j.hashing.Hashing;
@@ -9,6 +9,8 @@ import io.ringkv.redis.tree.EntryReader;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.Tree;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,93 +18,89 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * A scalable Bloom filter. When a {@link BloomLayer} is full, a larger one with half its error rate is added, so that
- * the sum of their rates stays below the requested one. A block without any set bit is not stored.
+ * The layout of format 4, which Redis cannot read. All bits of an item are in one block of a layer. A block without any set
+ * bit is not stored.
  *
  * <pre>
  *   tree 0:  nothing             -> "RKBF" | error rate 8 | expansion 4 | layers
  *   tree 1:  layer 2 | block 6   -> bits
  * </pre>
  */
-public final class BloomFilter {
-    public static final int LAYERS_MAX = 1_000;
-    public static final int EXPANSION_MAX = 32_768;
-
-    /** The expansion of a filter that does not grow. */
-    public static final int NONSCALING = 0;
-
-    /** The cursor of a dump's first chunk, which creates the filter. */
-    public static final long HEADER_CURSOR = 1;
-
+final class BlockedFilter implements BloomFilter {
     private static final int MAGIC = 0x524B4246;
     private static final int HEADER_BYTES = 2 * Integer.BYTES + Double.BYTES;
     private static final int BLOCK_NUMBER_BITS = 48;
     private static final int CHUNK_BLOCKS = 64;
     private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
-    public enum Addition {
-        ADDED,
-        PRESENT,
-        FULL
+    private record Header(double errorRate, int expansion, List<BlockedLayer> layers) {
+        static Header read(byte[] chunk) {
+            ByteBuffer from = ByteBuffer.wrap(chunk).position(Integer.BYTES);
+            Header header = new Header(from.getDouble(), from.getInt(), new ArrayList<>());
+            while (from.hasRemaining()) {
+                header.layers.add(BlockedLayer.read(from));
+            }
+            return header;
+        }
     }
-
-    /** @param cursor the argument that gets the next chunk */
-    public record Chunk(long cursor, byte[] bytes) {}
 
     private final Tree header;
     private final Tree blocks;
-    private final List<BloomLayer> layers = new ArrayList<>();
-    private double errorRate;
-    private int expansion;
+    private final List<BlockedLayer> layers;
+    private final double errorRate;
+    private final int expansion;
 
-    public BloomFilter(Head head) {
+    private BlockedFilter(Head head, Header fields) {
         header = head.tree(0).neverPaged();
         blocks = head.tree(1);
-        if (exists()) {
-            readHeader(ByteBuffer.wrap(header.at(0).value()));
-        }
+        layers = fields.layers;
+        errorRate = fields.errorRate;
+        expansion = fields.expansion;
     }
 
-    private void readHeader(ByteBuffer stored) {
-        errorRate = stored.position(Integer.BYTES).getDouble();
-        expansion = stored.getInt();
-        while (stored.hasRemaining()) {
-            layers.add(BloomLayer.read(stored));
-        }
+    /** Returns null if the head has no filter of this layout. */
+    static @Nullable BlockedFilter open(Head head) {
+        byte[] stored = head.tree(0).get(Entry.empty());
+        return stored == null ? null : new BlockedFilter(head, Header.read(stored));
+    }
+
+    static BlockedFilter create(Head head, long capacity, double errorRate, int expansion) {
+        BlockedFilter filter =
+                new BlockedFilter(head, new Header(errorRate, expansion, new ArrayList<>()));
+        filter.addLayer(capacity);
+        filter.writeHeader();
+        return filter;
     }
 
     private void writeHeader() {
-        ByteBuffer stored = ByteBuffer.allocate(HEADER_BYTES + layers.size() * BloomLayer.BYTES);
+        ByteBuffer stored = ByteBuffer.allocate(HEADER_BYTES + layers.size() * BlockedLayer.BYTES);
         stored.putInt(MAGIC).putDouble(errorRate).putInt(expansion);
         layers.forEach(layer -> layer.write(stored));
         header.put(Entry.empty(), stored.array());
     }
 
-    public boolean exists() {
-        return header.size() > 0;
-    }
-
-    public void create(long capacity, double rate, int growth) {
-        errorRate = rate;
-        expansion = growth;
-        addLayer(capacity);
-        writeHeader();
-    }
-
     private void addLayer(long capacity) {
-        layers.add(BloomLayer.sized(
+        layers.add(BlockedLayer.sized(
                 capacity,
                 expansion == NONSCALING ? errorRate : Math.scalb(errorRate, -1 - layers.size())));
     }
 
+    @Override
     public int expansion() {
         return expansion;
     }
 
-    public List<BloomLayer> layers() {
+    @Override
+    public List<BlockedLayer> layers() {
         return Collections.unmodifiableList(layers);
     }
 
+    @Override
+    public long bytes() {
+        return layers.stream().mapToLong(BlockedLayer::bytes).sum();
+    }
+
+    @Override
     public boolean contains(byte[] item) {
         return contains(hash(item));
     }
@@ -128,20 +126,21 @@ public final class BloomFilter {
         return false;
     }
 
+    @Override
     public Addition add(byte[] item) {
         HashValue128 hash = hash(item);
         if (contains(hash)) {
             return Addition.PRESENT;
         }
-        BloomLayer newest = layers.get(layers.size() - 1);
+        BlockedLayer newest = layers.get(layers.size() - 1);
         if (newest.items() == newest.capacity()) {
             if (expansion == NONSCALING || layers.size() == LAYERS_MAX) {
                 return Addition.FULL;
             }
-            addLayer(Math.min(BloomLayer.CAPACITY_MAX, newest.capacity() * expansion));
+            addLayer(Math.min(CAPACITY_MAX, newest.capacity() * expansion));
         }
         int number = layers.size() - 1;
-        BloomLayer layer = layers.get(number);
+        BlockedLayer layer = layers.get(number);
         byte[] key = blockKey(hash, number);
         byte[] stored = blocks.get(key);
         byte[] block = stored == null ? new byte[layer.blockBytes()] : stored;
@@ -158,15 +157,11 @@ public final class BloomFilter {
     private byte[] blockKey(HashValue128 hash, int layer) {
         long block = Long.remainderUnsigned(
                 mix(hash.getMostSignificantBits(), layer), layers.get(layer).blocks());
-        return key((long) layer << BLOCK_NUMBER_BITS | block);
-    }
-
-    private static byte[] key(long position) {
-        return ByteBuffer.allocate(Long.BYTES).putLong(position).array();
+        return SparseBits.key((long) layer << BLOCK_NUMBER_BITS | block);
     }
 
     private static int bit(HashValue128 hash, int layer, int i, int blockBytes) {
-        long random = mix(hash.getLeastSignificantBits(), layer * BloomLayer.HASHES_MAX + i)
+        long random = mix(hash.getLeastSignificantBits(), layer * BlockedLayer.HASHES_MAX + i)
                 >>> Integer.SIZE;
         return (int) (random * blockBytes * Byte.SIZE >>> Integer.SIZE);
     }
@@ -180,46 +175,49 @@ public final class BloomFilter {
     }
 
     /**
-     * Returns the header for the cursor 0, then blocks as {@code key 8 | length 2 | bits}, and at last the cursor 0.
-     * Another cursor is 1 more than the first key that has not been returned.
+     * The chunks after the header have blocks as {@code key 8 | length 2 | bits}. Their cursor is 1 more than the first key
+     * that has not been returned.
      */
-    public Chunk dump(long cursor) {
+    @Override
+    public FilterChunk dump(long cursor) {
         if (cursor == 0) {
-            return new Chunk(HEADER_CURSOR, header.at(0).value());
+            return new FilterChunk(FilterChunk.HEADER_CURSOR, header.at(0).value());
         }
-        long from = blocks.rank(key(cursor - 1));
+        long from = blocks.rank(SparseBits.key(cursor - 1));
         long to = Math.min(blocks.size(), from + CHUNK_BLOCKS);
         ByteBuffer chunk = ByteBuffer.allocate(
-                (int) (to - from) * (Long.BYTES + Short.BYTES + BloomLayer.BLOCK_BYTES_MAX));
+                (int) (to - from) * (Long.BYTES + Short.BYTES + BlockedLayer.BLOCK_BYTES_MAX));
         long next = 0;
         for (Entry block : blocks.range(from, to, false)) {
             chunk.put(block.key()).putShort((short) block.value().length).put(block.value());
             next = Bytes.getLong(block.key(), 0) + 2;
         }
-        return new Chunk(next, Arrays.copyOf(chunk.array(), chunk.position()));
+        return new FilterChunk(next, Arrays.copyOf(chunk.array(), chunk.position()));
     }
 
-    /** Creates the filter from the first chunk of a dump. Returns false if it is no such chunk. */
-    public boolean loadHeader(byte[] chunk) {
+    static boolean isHeader(byte[] chunk) {
         int layerBytes = chunk.length - HEADER_BYTES;
         if (layerBytes <= 0
-                || layerBytes % BloomLayer.BYTES != 0
-                || layerBytes / BloomLayer.BYTES > LAYERS_MAX
-                || ByteBuffer.wrap(chunk).getInt() != MAGIC) {
+                || layerBytes % BlockedLayer.BYTES != 0
+                || layerBytes / BlockedLayer.BYTES > LAYERS_MAX
+                || Bytes.getInt(chunk, 0) != MAGIC) {
             return false;
         }
-        readHeader(ByteBuffer.wrap(chunk));
-        writeHeader();
-        return errorRate > 0
-                && errorRate < 1
-                && expansion >= 0
-                && expansion <= EXPANSION_MAX
-                && layers.stream().allMatch(BloomLayer::isValid);
+        Header fields = Header.read(chunk);
+        return fields.errorRate > 0
+                && fields.errorRate < 1
+                && fields.expansion >= 0
+                && fields.expansion <= EXPANSION_MAX
+                && fields.layers.stream().allMatch(BlockedLayer::isValid);
     }
 
-    /** Returns false if the chunk does not fit the filter. Layers that were added during the dump are skipped. */
-    public boolean loadBlocks(byte[] chunk) {
-        ByteBuffer from = ByteBuffer.wrap(chunk);
+    static void loadHeader(Head head, byte[] chunk) {
+        new BlockedFilter(head, Header.read(chunk)).writeHeader();
+    }
+
+    @Override
+    public boolean loadBits(FilterChunk chunk) {
+        ByteBuffer from = ByteBuffer.wrap(chunk.bytes());
         while (from.remaining() > Long.BYTES + Short.BYTES) {
             long position = from.getLong();
             int length = Short.toUnsignedInt(from.getShort());
@@ -230,12 +228,12 @@ public final class BloomFilter {
             from.get(block);
             int number = (int) (position >>> BLOCK_NUMBER_BITS);
             if (number < layers.size()) {
-                BloomLayer layer = layers.get(number);
+                BlockedLayer layer = layers.get(number);
                 if (length != layer.blockBytes()
                         || (position & (1L << BLOCK_NUMBER_BITS) - 1) >= layer.blocks()) {
                     return false;
                 }
-                blocks.put(key(position), block);
+                blocks.put(SparseBits.key(position), block);
             }
         }
         return !from.hasRemaining();

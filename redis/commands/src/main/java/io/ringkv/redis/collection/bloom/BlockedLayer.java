@@ -1,21 +1,15 @@
-package io.ringkv.redis.collection;
+package io.ringkv.redis.collection.bloom;
 
 import java.nio.ByteBuffer;
 
-/**
- * One of the filters of a {@link BloomFilter}. All bits of an item are in one block, so that adding it changes one page.
- *
- * @param hashes the number of bits that an item sets
- * @param items the number of items that were added
- */
-public record BloomLayer(long capacity, long blocks, int blockBytes, int hashes, long items) {
+/** One layer of a {@link BlockedFilter}. Its blocks fill unevenly, so it needs more bits than a classic one. */
+record BlockedLayer(long capacity, long blocks, int blockBytes, int hashes, long items)
+        implements BloomFilter.Layer {
     static final int BYTES = 3 * Long.BYTES + 2 * Short.BYTES;
 
-    /** Four blocks fit into a page of the default size. */
     static final int BLOCK_BYTES_MAX = 960;
 
     static final int HASHES_MAX = 60;
-    static final long CAPACITY_MAX = 1L << 40;
 
     private static final double ERROR_RATE_MIN = 1.0 / (1L << HASHES_MAX);
     private static final double LN_2 = StrictMath.log(2);
@@ -23,14 +17,14 @@ public record BloomLayer(long capacity, long blocks, int blockBytes, int hashes,
     private static final int DEVIATIONS = 8;
 
     /** Returns the smallest layer that has this rate of false positives when it is full. */
-    static BloomLayer sized(long capacity, double errorRate) {
+    static BlockedLayer sized(long capacity, double errorRate) {
         double target = Math.max(errorRate, ERROR_RATE_MIN);
         int hashes = (int) Math.max(1, Math.round(-StrictMath.log(target) / LN_2));
         double bits = -capacity * StrictMath.log(target) / (LN_2 * LN_2);
         while (true) {
             long bytes = Math.max(Long.BYTES, (long) Math.ceil(bits / Byte.SIZE));
             long blocks = (bytes + BLOCK_BYTES_MAX - 1) / BLOCK_BYTES_MAX;
-            BloomLayer layer = new BloomLayer(
+            BlockedLayer layer = new BlockedLayer(
                     capacity, blocks, (int) ((bytes + blocks - 1) / blocks), hashes, 0);
             if (layer.errorRateWhenFull() <= target) {
                 return layer;
@@ -62,19 +56,26 @@ public record BloomLayer(long capacity, long blocks, int blockBytes, int hashes,
                 -StrictMath.expm1(-hashes * count / (blockBytes * Byte.SIZE - 1)), hashes);
     }
 
-    BloomLayer withOneMore() {
-        return new BloomLayer(capacity, blocks, blockBytes, hashes, items + 1);
+    BlockedLayer withOneMore() {
+        return new BlockedLayer(capacity, blocks, blockBytes, hashes, items + 1);
     }
 
+    @Override
     public long bytes() {
         return blocks * blockBytes;
     }
 
+    @Override
+    public String describe() {
+        return "bytes:" + bytes() + " hashes:" + hashes + " capacity:" + capacity + " size:"
+                + items;
+    }
+
     boolean isValid() {
         return capacity > 0
-                && capacity <= CAPACITY_MAX
+                && capacity <= BloomFilter.CAPACITY_MAX
                 && blocks > 0
-                && blocks <= CAPACITY_MAX
+                && blocks <= BloomFilter.CAPACITY_MAX
                 && blockBytes > 0
                 && blockBytes <= BLOCK_BYTES_MAX
                 && hashes > 0
@@ -83,8 +84,8 @@ public record BloomLayer(long capacity, long blocks, int blockBytes, int hashes,
                 && items <= capacity;
     }
 
-    static BloomLayer read(ByteBuffer from) {
-        return new BloomLayer(
+    static BlockedLayer read(ByteBuffer from) {
+        return new BlockedLayer(
                 from.getLong(), from.getLong(), from.getShort(), from.getShort(), from.getLong());
     }
 

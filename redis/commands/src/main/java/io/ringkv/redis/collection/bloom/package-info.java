@@ -1,0 +1,5 @@
+/** Bloom filters in their two layouts, and the chunks in which they are dumped. */
+@NullMarked
+package io.ringkv.redis.collection.bloom;
+
+import org.jspecify.annotations.NullMarked;
