@@ -1,5 +1,6 @@
 package io.ringkv.redis.rdb;
 
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.access.Libraries;
 import io.ringkv.protocol.record.ValueType;
 
@@ -9,7 +10,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.zip.CheckedOutputStream;
 
@@ -38,6 +41,29 @@ public final class Payload {
         value.begin(ValueType.JSON);
         value.element(text);
         return of(value, buffer);
+    }
+
+    /** Returns why RingKV cannot store the Bloom filter in a payload; empty if it can, and for other values. */
+    public static String problemOfFilter(byte[] payload, Limits limits) {
+        if (payload.length <= FOOTER_BYTES || payload[0] != Encoding.MODULE.code) {
+            return "";
+        }
+        Set<ValueType> types = EnumSet.noneOf(ValueType.class);
+        ValueSink sink = new ValueSink() {
+            @Override
+            public void begin(ValueType type) {
+                types.add(type);
+            }
+        };
+        String problem;
+        try {
+            RdbInput in = body(payload, length -> {});
+            in.skip(1);
+            problem = ValueReader.read(in, Encoding.MODULE, limits, sink);
+        } catch (IOException e) {
+            problem = "a damaged payload";
+        }
+        return types.contains(ValueType.BLOOM) ? problem : "";
     }
 
     public static boolean isIntact(byte[] payload) {

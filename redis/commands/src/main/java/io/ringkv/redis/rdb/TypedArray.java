@@ -107,7 +107,7 @@ enum TypedArray {
         double high = (type.applyAsDouble(magnitude + 1) + exact) / 2;
         for (int digits = 1; digits <= DIGITS_16_MAX; digits++) {
             double rounded = new BigDecimal(exact)
-                    .round(new MathContext(digits, RoundingMode.HALF_EVEN))
+                    .round(new MathContext(digits, RoundingMode.HALF_UP))
                     .doubleValue();
             if (rounded > low && rounded < high) {
                 return Math.copySign(rounded, signed);

@@ -88,9 +88,24 @@ class AppendOnlyFilesTest extends MigrationTestBase {
     }
 
     @Test
-    void noPartOfAFilterThatIsLeftOutIsCreated() throws IOException {
-        Tool.Result loaded =
-                load(file("a.aof", "BF.INSERT f SEED s ITEMS a\nBF.ADD f b\n"), "--partial");
+    void anAddThatAFullFilterHasRefusedIsNoError() throws IOException {
+        load(file("a.aof", "BF.RESERVE f 0.001 1 NONSCALING\nBF.ADD f a\nBF.ADD f b\n"))
+                .assertSucceeded();
+
+        assertThat(ask("BF.MEXISTS f a b")).isEqualTo("[1, 0]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "BF.INSERT f SEED s ITEMS a",
+                "BF.INSERT f CAP 1000 ITEMS a",
+                "BF.INSERT f NONSCALING ITEMS a",
+                "BF.INSERT f CAPACITY 5 EXPANSION 0 ITEMS a",
+                "RESTORE f 0 \"\\x07\\x81\\x30\\x16\\xe5\\xa2\\x89\\xbe\\xf8\\x03\\x00version+crc\""
+            })
+    void noPartOfAFilterThatIsLeftOutIsCreated(String creation) throws IOException {
+        Tool.Result loaded = load(file("a.aof", creation + "\nBF.ADD f b\n"), "--partial");
 
         loaded.assertSucceeded();
         assertThat(loaded.err()).contains("BF.ADD f: it may belong to a Bloom filter");

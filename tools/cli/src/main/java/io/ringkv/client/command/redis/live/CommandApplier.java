@@ -156,7 +156,10 @@ public final class CommandApplier {
     private void check(int inDatabase, Args command, Reply reply) {
         listener.applied(inDatabase, command);
         String error = reply.isError() ? reply.text() : RespValue.errorIn(reply.block());
-        if (error == null || error.contains("Library not found")) {
+        // Redis also logs an add that its full filter has refused.
+        if (error == null
+                || error.contains("Library not found")
+                || error.endsWith("non scaling filter is full")) {
             return;
         }
         if (reply.isError() && ExitCode.of(reply) != ExitCode.REJECTED) {

@@ -28,7 +28,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
  * Turns what Redis writes to its append-only file, or sends to a replica, into commands that RingKV takes. It keeps track
@@ -112,9 +111,7 @@ public final class LoggedCommands {
         if (database >= Slots.DATABASES && !isGlobal) {
             throw new RespException("RingKV has the databases 0 to " + (Slots.DATABASES - 1));
         }
-        if (name.startsWith("BF.")) {
-            requireCopyableFilter(name, words);
-        }
+        requireCopyableFilter(name, words);
         requireApplicable(name, words);
         Args command = RedisCommands.TABLE.parse(translate(name, words));
         if (command.blocks() || command.command().has(Flag.STATEFUL)) {
@@ -130,17 +127,13 @@ public final class LoggedCommands {
         return command;
     }
 
-    /** Valkey logs the creation of a filter with the seed of its own hash function. */
     private void requireCopyableFilter(String name, List<byte[]> words) throws RespException {
-        boolean hasSeed = name.equals("BF.INSERT")
-                && IntStream.range(2, words.size())
-                        .mapToObj(i -> word(words, i))
-                        .takeWhile(option -> !option.equals("ITEMS"))
-                        .anyMatch("SEED"::equals);
-        if (hasSeed || name.equals("BF.LOAD")) {
-            throw new RespException("the Bloom filters of Valkey cannot be copied");
+        String problem = LoggedFilters.problem(name, words, limits);
+        if (!problem.isEmpty()) {
+            leftOut.noteFilter();
+            throw new RespException(problem);
         }
-        if (leftOut.hasFilter()) {
+        if (name.startsWith("BF.") && leftOut.hasFilter()) {
             // An add would create a filter without the earlier items, which it would then deny.
             throw new RespException("it may belong to a Bloom filter that is left out");
         }
