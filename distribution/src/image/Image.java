@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 public final class Image {
     private static final String HOME = "/opt/ringkv/";
     private static final String DATA = "/var/lib/ringkv";
+    /** Where the image of Redis has its volume. */
+    private static final String REDIS_DATA = "/data";
     /** Numeric, so that container platforms can verify that the user is not root. */
     private static final String USER = "10001:10001";
 
@@ -44,9 +46,11 @@ public final class Image {
                         "PATH",
                         HOME + "bin:/opt/java/openjdk/bin:/usr/local/bin:/usr/bin:/bin",
                         "HOME",
-                        DATA))
+                        DATA,
+                        "RINGKV_REDIS_DIR",
+                        REDIS_DATA))
                 .setExposedPorts(Set.of(Port.tcp(6379)))
-                .setVolumes(Set.of(AbsoluteUnixPath.get(DATA)))
+                .setVolumes(Set.of(AbsoluteUnixPath.get(DATA), AbsoluteUnixPath.get(REDIS_DATA)))
                 .setWorkingDirectory(AbsoluteUnixPath.get(DATA))
                 .setUser(USER)
                 .setLabels(Map.of("org.opencontainers.image.version", version));
@@ -83,6 +87,12 @@ public final class Image {
                 .addEntry(
                         data,
                         AbsoluteUnixPath.get(DATA),
+                        FilePermissions.fromOctalString("750"),
+                        Instant.EPOCH,
+                        USER)
+                .addEntry(
+                        data,
+                        AbsoluteUnixPath.get(REDIS_DATA),
                         FilePermissions.fromOctalString("750"),
                         Instant.EPOCH,
                         USER)

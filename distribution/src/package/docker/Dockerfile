@@ -1,12 +1,12 @@
 # One image for every role: docker build -t ringkv -f docker/Dockerfile . in the unpacked archive for Linux.
 FROM eclipse-temurin:17-jre
-RUN useradd --system --home /var/lib/ringkv --create-home ringkv
+RUN useradd --system --home /var/lib/ringkv --create-home ringkv && install -d -o ringkv -m 750 /data
 COPY bin /opt/ringkv/bin
 COPY lib /opt/ringkv/lib
-ENV PATH=/opt/ringkv/bin:$PATH
+ENV PATH=/opt/ringkv/bin:$PATH RINGKV_REDIS_DIR=/data
 USER ringkv
 WORKDIR /var/lib/ringkv
-VOLUME /var/lib/ringkv
+VOLUME /var/lib/ringkv /data
 # For a server with --redis-port 6379 --hide-cluster.
 EXPOSE 6379
 ENTRYPOINT ["/opt/ringkv/bin/kv"]

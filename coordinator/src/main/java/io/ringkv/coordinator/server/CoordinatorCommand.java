@@ -1,5 +1,7 @@
 package io.ringkv.coordinator.server;
 
+import io.ringkv.runtime.UsersGate;
+
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.process.Address;
 import io.ringkv.runtime.process.ListenOptions;
@@ -64,7 +66,6 @@ public final class CoordinatorCommand implements ServerCommand {
     public Running start(Consumer<Throwable> onFailure) throws Exception {
         return CoordinatorProcess.start(
                 Objects.requireNonNull(settings, "checked before"),
-                ServerLoop.budgetOfHeap(),
-                onFailure);
+                ServerLoop.budgetOfHeap(), UsersGate.open(), onFailure);
     }
 }

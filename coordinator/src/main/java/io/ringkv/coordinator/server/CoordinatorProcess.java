@@ -1,5 +1,9 @@
 package io.ringkv.coordinator.server;
 
+import io.ringkv.protocol.access.Users;
+
+import io.ringkv.runtime.UsersGate;
+
 import io.ringkv.coordinator.core.CoordinatorCore;
 import io.ringkv.coordinator.log.RatisLog;
 import io.ringkv.coordinator.log.RatisLogConfig;
@@ -56,6 +60,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     private final Consumer<Throwable> onFailure;
     private final CoordinatorDirectory directory;
     private final ServerLoop loop;
+    private final UsersGate usersGate;
     private volatile LongSupplier timesElected = () -> 0;
     private final ServerTls tls;
     private final DeferredLog log;
@@ -65,9 +70,10 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     private @Nullable HttpPort http;
 
     private CoordinatorProcess(
-            CoordinatorSettings settings, MemoryBudget memory, Consumer<Throwable> reportFailure)
+            CoordinatorSettings settings, MemoryBudget memory, UsersGate usersGate, Consumer<Throwable> reportFailure)
             throws IOException {
         this.settings = settings;
+        this.usersGate = usersGate;
         this.directory = CoordinatorDirectory.open(
                 settings.listen().dataDir(), settings.self().id());
         Standalone.check(settings, directory);
@@ -79,7 +85,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         }
         this.loop = ServerLoop.create(
                 "coordinator",
-                new ShardGroup(memory),
+                new ShardGroup(memory, usersGate),
                 0,
                 Limits.DEFAULT,
                 settings.listen().slowAfter(),
@@ -95,10 +101,10 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     }
 
     public static CoordinatorProcess start(
-            CoordinatorSettings settings, MemoryBudget memory, Consumer<Throwable> onFailure)
+            CoordinatorSettings settings, MemoryBudget memory, UsersGate usersGate, Consumer<Throwable> onFailure)
             throws IOException, InterruptedException {
         LogSetup.startAsync(settings.listen().logFormat());
-        CoordinatorProcess process = new CoordinatorProcess(settings, memory, onFailure);
+        CoordinatorProcess process = new CoordinatorProcess(settings, memory, usersGate, onFailure);
         process.start();
         return process;
     }
@@ -153,6 +159,10 @@ public final class CoordinatorProcess implements ServerCommand.Running {
 
     /** A starting coordinator replays old epochs, which are no news. So only a leader's count as events. */
     private void journal(String event) {
+        if (usersGate.isClosed() && event.equals(Users.NO_USERS_WARNING)) {
+            // The server's configuration may be about to create them.
+            return;
+        }
         JOURNAL.info(event);
         if (timesElected.getAsLong() > 0 || !event.startsWith("epoch ")) {
             loop.activity().addEvent(event);
@@ -275,6 +285,10 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         } catch (IOException | RuntimeException e) {
             onFailure.accept(e);
         }
+    }
+
+    public ServerLoop loop() {
+        return loop;
     }
 
     @Override

@@ -77,22 +77,22 @@ final class AcceptedConnection extends PausableConnection {
     private boolean refusesResp;
 
     AcceptedConnection(
-            long id, Connections owner, Channel channel, Limits limits, Limits nodeLimits) {
+            long id, Connections owner, Channel channel, ClientPort port, Limits limits, Limits nodeLimits) {
         super(id, owner);
         this.clock = owner.turns().clock();
-        this.loopback = channel.remoteAddress() instanceof InetSocketAddress from
-                && from.getAddress().isLoopbackAddress();
-        String clientAddress = Sockets.text(channel.remoteAddress());
+        this.loopback = port.isLocal(channel.remoteAddress());
+        String clientAddress = port.textOf(channel.remoteAddress());
+        String localAddress = port.textOf(channel.localAddress());
         this.peer = "from " + clientAddress;
         this.nodeLimits = nodeLimits;
         this.clientPause = owner.pause();
         this.connectionLimit = owner.shards().connectionLimit();
         this.inputShare = owner.inputBudget().share(this);
-        this.admission = new Admission(owner.users());
+        this.admission = new Admission(owner.users(), port.isProtected() && !loopback);
         RequestTimes times = owner.requestTimes(clientAddress);
         this.negotiator = new ProtocolNegotiator(
                 clusterMode -> {
-                    ClientState client = owner.newClient(id, channel, clusterMode);
+                    ClientState client = owner.newClient(id, clientAddress, localAddress, clusterMode);
                     client.useBuffers(
                             () -> received().readableBytes(), () -> responder().unsentBytes());
                     client.observeWith(times.commands());
@@ -270,6 +270,9 @@ final class AcceptedConnection extends PausableConnection {
     private void decodeAll(Actor actor, ByteBuf bytes) {
         ReadSlice slice = turns().slice();
         slice.begin();
+        if (admission.isDeniedByProtectedMode() && !draining() && !closing()) {
+            refuse(Admission.PROTECTED_MODE);
+        }
         while (!draining() && !closing() && !mustPause()) {
             Inbound found = next(bytes);
             if (found == null && negotiator.codec().isPaused()) {

@@ -1,5 +1,8 @@
 package io.ringkv.runtime;
 
+import io.ringkv.protocol.Refusal;
+import java.nio.charset.StandardCharsets;
+
 import io.netty.channel.Channel;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -23,14 +26,32 @@ final class Admission {
     /** A starting server receives the user list within this time, unless no coordinator responds. */
     private static final int USERS_TIMEOUT_SECONDS = 5;
 
+    static final Refusal PROTECTED_MODE = Refusal.raw(
+            ("-DENIED RingKV is running in protected mode, because the default user has no password, and accepts"
+                    + " only clients of its own machine. Set a password there with CONFIG SET requirepass, or"
+                    + " restart the server with protected-mode no\r\n").getBytes(StandardCharsets.US_ASCII),
+            true);
+
     private final Login login;
+    private boolean isProtected;
     private boolean serversOnly;
 
     /** The FOLLOW request with which this client subscribed to changes; null if there is none. */
     private @Nullable Request followRequest;
 
-    Admission(Users users) {
+    /** @param isProtected whether protected mode applies to this client */
+    Admission(Users users, boolean isProtected) {
         login = new Login(users);
+        this.isProtected = isProtected;
+    }
+
+    /** As in Redis, a client that was admitted stays when the password is removed later. */
+    boolean isDeniedByProtectedMode() {
+        if (isProtected && login.users().areKnown()) {
+            isProtected = login.users().admitsAnonymous();
+            return isProtected;
+        }
+        return false;
     }
 
     Login login() {

@@ -93,7 +93,8 @@ final class Connections implements Network {
     /** Other loops read this and the users. */
     private volatile boolean isDrained;
 
-    private volatile Users users = Users.NONE;
+    private volatile Users users;
+    private volatile Users receivedUsers = Users.UNKNOWN;
     private @Nullable ServerTls tls;
 
     Connections(
@@ -116,6 +117,7 @@ final class Connections implements Network {
         this.table = actorLoop.network();
         this.siblings = new SiblingClients(this, table::newId);
         this.shards = shards;
+        this.users = shards.usersGate().filter(Users.NONE);
         this.links = new ShardLinks(loop, turns, shards, table::newId);
         this.memory = shards.memory().openAccount();
         this.connectionMemory = memory.reservation(Purpose.CONNECTIONS);
@@ -175,14 +177,6 @@ final class Connections implements Network {
         return mailboxes;
     }
 
-    ClientState newClient(long connection, Channel channel, boolean clusterMode) {
-        return newClient(
-                connection,
-                Sockets.text(channel.remoteAddress()),
-                Sockets.text(channel.localAddress()),
-                clusterMode);
-    }
-
     ClientState newClient(long connection, String remote, String local, boolean clusterMode) {
         ClientState client = new ClientState(
                 firstClientId + connection,
@@ -217,8 +211,14 @@ final class Connections implements Network {
         return users;
     }
 
+    Users receivedUsers() {
+        return receivedUsers;
+    }
+
     @Override
-    public void enforceUsers(Users changed) {
+    public void enforceUsers(Users received) {
+        receivedUsers = received;
+        Users changed = shards.usersGate().filter(received);
         users = changed;
         inProcess.updateUsers(changed);
         accepted().forEach(connection -> connection.updateUsers(changed));
@@ -273,6 +273,9 @@ final class Connections implements Network {
         clientCounts.tick(now);
         connectionMemory.resize((long) clientCounts.clients() * ClientState.IDLE_BYTES);
         resumeIfDue(now);
+        if (!users.areKnown() && shards.usersGate().filter(receivedUsers).areKnown()) {
+            later(actor -> enforceUsers(receivedUsers));
+        }
         if (idleNanosMax > 0 && now - idleCheckedAt >= TimeUnit.SECONDS.toNanos(1)) {
             idleCheckedAt = now;
             accepted().forEach(connection -> connection.closeIfIdleSince(now - idleNanosMax));
@@ -315,14 +318,14 @@ final class Connections implements Network {
 
     /** Returns null if the connection is refused. */
     @Nullable
-    AcceptedConnection accept(Channel channel, PortKind port) {
-        if (shards.connectionLimit().refuses(channel, port)) {
+    AcceptedConnection accept(Channel channel, ClientPort port) {
+        if (shards.connectionLimit().refuses(channel, port.kind())) {
             return null;
         }
         AcceptedConnection accepted =
-                new AcceptedConnection(table.newId(), this, channel, limits, table.nodeLimits());
-        if (port != PortKind.MAIN) {
-            accepted.forceResp(port);
+                new AcceptedConnection(table.newId(), this, channel, port, limits, table.nodeLimits());
+        if (port.kind() != PortKind.MAIN) {
+            accepted.forceResp(port.kind());
         }
         if (isDraining) {
             accepted.refuseResp();
@@ -336,8 +339,9 @@ final class Connections implements Network {
         table.add(accepted);
         shards.connectionLimit().add(1);
         siblings.opened(firstClientId + accepted.id(), accepted.id());
-        if (tls != null) {
-            channel.pipeline().addLast(tls.newDetector());
+        ServerTls ofPort = port.tls() == null ? tls : port.tls();
+        if (ofPort != null && port.socketFile() == null) {
+            channel.pipeline().addLast(ofPort.newDetector());
         }
         channel.pipeline().addLast(accepted);
         return accepted;

@@ -1,5 +1,14 @@
 package io.ringkv.runtime;
 
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.ringkv.runtime.process.FileProblem;
+import java.nio.file.Files;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import java.nio.file.Path;
+import io.netty.channel.ServerChannel;
+
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -13,6 +22,14 @@ import io.ringkv.transport.Connection;
 import io.ringkv.transport.Sockets;
 
 import java.io.IOException;
+import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.spi.SelectorProvider;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.epoll.EpollServerDomainSocketChannel;
+import io.netty.channel.socket.SocketProtocolFamily;
+import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
+import io.netty.channel.unix.DomainSocketAddress;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -20,6 +37,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The listening sockets of an event loop. New connections are distributed among the loops of its {@link ShardGroup}. */
 final class Listeners {
+    private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
+
     /** A client that does not fit retries only after a second or more. The kernel may allow fewer. */
     private static final int BACKLOG = 65_535;
 
@@ -29,18 +48,57 @@ final class Listeners {
     private final Sockets sockets;
     private final Connections own;
     private final List<Channel> listening = new CopyOnWriteArrayList<>();
+    private final List<Path> socketFiles = new CopyOnWriteArrayList<>();
 
     Listeners(Sockets sockets, Connections own) {
         this.sockets = sockets;
         this.own = own;
     }
 
-    /** Returns the port. Connections wait in the backlog until the loop's actor runs. */
-    int bind(String host, int port, PortKind kind) throws IOException {
-        ChannelFuture bound = new ServerBootstrap()
-                .group(own.loop())
-                .channel(sockets.serverChannel())
-                .option(ChannelOption.SO_REUSEADDR, true)
+    /**
+     * Returns the port. Connections wait in the backlog until the loop's actor runs.
+     *
+     * @param onlyIpv4 without it, the wildcard address also accepts IPv6
+     */
+    int bind(String host, int port, boolean onlyIpv4, ClientPort offered) throws IOException {
+        ServerBootstrap server = new ServerBootstrap().option(ChannelOption.SO_REUSEADDR, true);
+        if (!onlyIpv4) {
+            server.channel(sockets.serverChannel());
+        } else if (usesEpoll()) {
+            server.channelFactory((ChannelFactory<ServerChannel>) () -> new EpollServerSocketChannel(SocketProtocolFamily.INET));
+        } else {
+            server.channelFactory((ChannelFactory<ServerChannel>) () -> new NioServerSocketChannel(SelectorProvider.provider(), SocketProtocolFamily.INET));
+        }
+        ChannelFuture bound = bind(server, new InetSocketAddress(host, port), offered);
+        if (bound.cause() != null) {
+            throw cannotListen(host, port, offered, bound.cause());
+        }
+        return portOf(bound.channel());
+    }
+
+    void bind(UnixSocket socket, PortKind kind) throws IOException {
+        ClientPort offered = new ClientPort(kind, "", "", false, null, socket.file());
+        try {
+            socket.create(path -> {
+                ChannelFuture bound = usesEpoll()
+                        ? bind(new ServerBootstrap().channel(EpollServerDomainSocketChannel.class), new DomainSocketAddress(path.toString()), offered)
+                        : bind(new ServerBootstrap().channel(NioServerDomainSocketChannel.class), UnixDomainSocketAddress.of(path), offered);
+                if (bound.cause() != null) {
+                    throw new IOException(bound.cause().getMessage(), bound.cause());
+                }
+            });
+        } catch (IOException e) {
+            throw new IOException("cannot listen on " + socket.file() + ": " + FileProblem.why(e) + "; check --unixsocket", e);
+        }
+        socketFiles.add(socket.file());
+    }
+
+    private boolean usesEpoll() {
+        return sockets.serverChannel() != NioServerSocketChannel.class;
+    }
+
+    private ChannelFuture bind(ServerBootstrap server, SocketAddress address, ClientPort offered) {
+        ChannelFuture bound = server.group(own.loop())
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(
                         ChannelOption.RECVBUF_ALLOCATOR,
@@ -48,20 +106,29 @@ final class Listeners {
                                 .respectMaybeMoreData(false)
                                 .maxMessagesPerRead(ACCEPTS_PER_ITERATION))
                 .option(ChannelOption.AUTO_READ, false)
-                .handler(distributor(kind))
-                .childHandler(initializer(own, kind))
-                .bind(host, port)
+                .handler(distributor(offered))
+                .childHandler(initializer(own, offered))
+                .bind(address)
                 .awaitUninterruptibly();
-        Throwable cause = bound.cause();
-        if (cause != null) {
-            throw cannotListen(host, port, kind.option(), cause);
+        if (bound.isSuccess()) {
+            listening.add(bound.channel());
+            own.loop().execute(this::acceptIfRunning);
         }
-        listening.add(bound.channel());
-        own.loop().execute(this::acceptIfRunning);
-        return portOf(bound.channel());
+        return bound;
     }
 
-    private ChannelHandler distributor(PortKind kind) {
+    /** Call it after the loop has closed the sockets. */
+    void deleteSocketFiles() {
+        for (Path file : socketFiles) {
+            try {
+                Files.deleteIfExists(file);
+            } catch (IOException e) {
+                LOG.warn("cannot delete {}: {}", file, FileProblem.why(e));
+            }
+        }
+    }
+
+    private ChannelHandler distributor(ClientPort offered) {
         return new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext context, Object accepted) {
@@ -71,14 +138,14 @@ final class Listeners {
                     return;
                 }
                 Channel channel = (Channel) accepted;
-                channel.pipeline().addLast(initializer(other.connections(), kind));
+                channel.pipeline().addLast(initializer(other.connections(), offered));
                 // A registration that fails closes the channel.
                 ChannelFuture unused = other.connections().loop().register(channel);
             }
         };
     }
 
-    private static ChannelHandler initializer(Connections owner, PortKind kind) {
+    private static ChannelHandler initializer(Connections owner, ClientPort offered) {
         return new ChannelInitializer<Channel>() {
             @Override
             protected void initChannel(Channel channel) {
@@ -87,8 +154,8 @@ final class Listeners {
                 channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
                 channel.config().setWriteBufferWaterMark(Connection.WATER_MARK);
                 Sockets.probeWhenIdle(channel);
-                AcceptedConnection accepted = owner.accept(channel, kind);
-                if (accepted != null && kind == PortKind.MAIN) {
+                AcceptedConnection accepted = owner.accept(channel, offered);
+                if (accepted != null && offered.kind() == PortKind.MAIN) {
                     channel.pipeline().addFirst(new ShardSelector(accepted, owner));
                 }
             }
@@ -111,7 +178,8 @@ final class Listeners {
         return ((InetSocketAddress) server.localAddress()).getPort();
     }
 
-    private static IOException cannotListen(String host, int port, String option, Throwable cause) {
+    private static IOException cannotListen(String host, int port, ClientPort offered, Throwable cause) {
+        String option = offered.portOption();
         String message = String.valueOf(cause.getMessage());
         boolean isInUse = message.contains("in use");
         boolean isBadAddress = cause instanceof BindException || message.contains("assign");
@@ -119,7 +187,7 @@ final class Listeners {
                 ? "another process listens there; stop it, or choose another " + option
                 : isBadAddress
                         ? "this machine has no such address, or it is not allowed (" + message
-                                + "); check --host and " + option
+                                + "); check " + offered.hostOption() + " and " + option
                         : message;
         return new IOException("cannot listen on " + host + ":" + port + ": " + why, cause);
     }

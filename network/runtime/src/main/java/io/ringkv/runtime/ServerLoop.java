@@ -131,7 +131,16 @@ public final class ServerLoop implements AutoCloseable {
 
     /** Listens on one more port; 0 picks a free one. Returns the port. */
     public int bind(String host, int port, PortKind kind) throws IOException {
-        return listeners.bind(host, port, kind);
+        return bind(host, port, false, ClientPort.of(kind));
+    }
+
+    /** @param onlyIpv4 without it, the wildcard address also accepts IPv6 */
+    public int bind(String host, int port, boolean onlyIpv4, ClientPort offered) throws IOException {
+        return listeners.bind(host, port, onlyIpv4, offered);
+    }
+
+    public void bind(UnixSocket socket, PortKind kind) throws IOException {
+        listeners.bind(socket, kind);
     }
 
     /** Returns the first port that the loop listens on, or -1 before {@link #bind}. */
@@ -147,6 +156,11 @@ public final class ServerLoop implements AutoCloseable {
     /** Returns the users that the actor enforces; callable from any thread. */
     public Users users() {
         return connections.users();
+    }
+
+    /** Like {@link #users}, but also while the {@link UsersGate} is closed. */
+    public Users receivedUsers() {
+        return connections.receivedUsers();
     }
 
     /** Whether the caller runs on the loop, and so must not wait for it. */
@@ -262,5 +276,6 @@ public final class ServerLoop implements AutoCloseable {
         shards.stopped(shard);
         loop.close();
         connections.close();
+        listeners.deleteSocketFiles();
     }
 }

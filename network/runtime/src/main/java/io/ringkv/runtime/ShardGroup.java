@@ -21,6 +21,7 @@ public final class ShardGroup {
     private final MemoryBudget memory;
     private final Activity activity = new Activity();
     private final ConnectionLimit connectionLimit;
+    private final UsersGate usersGate;
     private final NavigableMap<Integer, ServerLoop> running = new ConcurrentSkipListMap<>();
     private final Set<Integer> servingClients = ConcurrentHashMap.newKeySet();
     private final Map<Long, SiblingClients.Client> clients = new ConcurrentHashMap<>();
@@ -30,17 +31,26 @@ public final class ShardGroup {
     private int lastChosen;
 
     public ShardGroup(MemoryBudget memory) {
-        this(memory, new ConnectionLimit(memory));
+        this(memory, UsersGate.open());
     }
 
-    private ShardGroup(MemoryBudget memory, ConnectionLimit connectionLimit) {
+    public ShardGroup(MemoryBudget memory, UsersGate usersGate) {
+        this(memory, new ConnectionLimit(memory), usersGate);
+    }
+
+    private ShardGroup(MemoryBudget memory, ConnectionLimit connectionLimit, UsersGate usersGate) {
+        this.usersGate = usersGate;
         this.memory = memory;
         this.connectionLimit = connectionLimit;
     }
 
     /** Returns a new group with other ports, which shares the memory budget and the connection limit of this one. */
     public ShardGroup withSameLimits() {
-        return new ShardGroup(memory, connectionLimit);
+        return new ShardGroup(memory, connectionLimit, UsersGate.open());
+    }
+
+    UsersGate usersGate() {
+        return usersGate;
     }
 
     MemoryBudget memory() {

@@ -18,6 +18,11 @@ public final class Login {
             "this server has not received its cluster's users from a coordinator yet; nothing was applied."
                     + " Try again, or see: kv status";
 
+    /** The temporary user that loads the files of Redis, while all others wait. */
+    public static final String LOADER = "ringkv-initial-load";
+
+    public static final String LOADING = "RingKV is loading the dataset of Redis; nothing was applied. Try again later";
+
     private Users users;
     private User user;
     private boolean authenticated;
@@ -56,7 +61,7 @@ public final class Login {
         permissions = null;
         loggedIn = true;
         authenticated = true;
-        unrestricted = user.isUnrestricted() && user.mayUseAllChannels();
+        unrestricted = user.isUnrestricted() && user.mayUseAllChannels() && !waitsForLoad();
     }
 
     /**
@@ -121,6 +126,11 @@ public final class Login {
      */
     private static boolean isIdentityProbe(Request request) {
         return request.verb() == Verb.INFO && request.arguments().isEmpty();
+    }
+
+    /** Whether requests for data are refused, because the cluster has only a part of it so far. */
+    public boolean waitsForLoad() {
+        return users.settings().isLoading() && !user.name().equals(LOADER);
     }
 
     public Users users() {

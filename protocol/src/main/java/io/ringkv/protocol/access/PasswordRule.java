@@ -47,6 +47,11 @@ public record PasswordRule(boolean adds, byte[] digest) {
         return new PasswordRule(kind == '#', HexFormat.of().parseHex(rest));
     }
 
+    /** Returns the rules of the default user that Redis' {@code requirepass} stands for. */
+    public static List<String> ofRequirepass(String password) {
+        return password.isEmpty() ? List.of("nopass") : List.of("resetpass", ">" + password);
+    }
+
     /** Returns the SHA-256 of a password, which all later steps use instead of the password. */
     public static byte[] digestOf(byte[] password) {
         return Digests.sha256(password);

@@ -24,13 +24,16 @@ public enum Setting {
     MAXCLIENTS(null, integer(1, Integer.MAX_VALUE)),
     TIMEOUT("0", integer(0, Integer.MAX_VALUE)),
     SLOWLOG_LOG_SLOWER_THAN(null, integer(-1, Long.MAX_VALUE)),
-    SLOWLOG_MAX_LEN("128", integer(0, 10_000)),
+    SLOWLOG_MAX_LEN("128", Setting::slowLogLength),
     LATENCY_MONITOR_THRESHOLD("0", integer(0, Long.MAX_VALUE)),
     BUSY_REPLY_THRESHOLD("0", integer(0, Long.MAX_VALUE), "lua-time-limit"),
     BACKUP_DESTINATION("", text -> text.isEmpty() ? "" : new BackupDestination(text).text()),
     BACKUP_INTERVAL("0", text -> text.equals("0") ? text : period().apply(text)),
     BACKUP_FULL_INTERVAL("86400", period()),
     BACKUP_RETENTION("604800", period()),
+
+    /** The server that is loading the files of Redis into this new cluster. It is not listed. */
+    INITIAL_LOAD("", Setting::serverId),
 
     // These record the progress of the BackupSchedule, and are not listed.
     BACKUP_SAVED_AT("0", integer(0, Long.MAX_VALUE / 2)),
@@ -56,6 +59,7 @@ public enum Setting {
     ZSET_MAX_LISTPACK_ENTRIES("128", integer(0, Long.MAX_VALUE), "zset-max-ziplist-entries"),
     ZSET_MAX_LISTPACK_VALUE("64", Setting::bytes, "zset-max-ziplist-value");
 
+    private static final int SLOW_LOG_LENGTH_MAX = 10_000;
     private static final Pattern BYTES = Pattern.compile("([0-9]{1,19})([kmg]?)(b?)");
 
     private final @Nullable String defaultValue;
@@ -109,7 +113,11 @@ public enum Setting {
     }
 
     public boolean isListed() {
-        return !concernsBackups() || compareTo(BACKUP_SAVED_AT) < 0;
+        return compareTo(INITIAL_LOAD) < 0 || !hasEffect();
+    }
+
+    public boolean existsInRedis() {
+        return isListed() && !concernsBackups() && this != CROSS_SLOT;
     }
 
     /** Returns the first format whose members know the setting. */
@@ -117,6 +125,7 @@ public enum Setting {
         return switch (this) {
             case NOTIFY_KEYSPACE_EVENTS -> Formats.MESSAGES;
             case CROSS_SLOT -> Formats.CONSISTENCY_GROUPS;
+            case INITIAL_LOAD -> Formats.INITIAL_LOADS;
             default -> Formats.SETTINGS;
         };
     }
@@ -128,6 +137,19 @@ public enum Setting {
      */
     public String parse(String text) {
         return parser.apply(text);
+    }
+
+    /** A longer log is accepted, because programs written for Redis ask for one, and is then reported with its real length. */
+    private static String slowLogLength(String text) {
+        long wanted = Long.parseLong(integer(0, Long.MAX_VALUE).apply(text));
+        return Long.toString(Math.min(wanted, SLOW_LOG_LENGTH_MAX));
+    }
+
+    private static String serverId(String text) {
+        if (!text.matches("[A-Za-z0-9._-]{0,64}")) {
+            throw new IllegalArgumentException("argument must be the id of a server");
+        }
+        return text;
     }
 
     private static UnaryOperator<String> period() {
@@ -149,7 +171,7 @@ public enum Setting {
     }
 
     /** As in Redis, {@code 1k} is 1,000 and {@code 1kb} is 1,024. */
-    private static String bytes(String text) {
+    public static String bytes(String text) {
         Matcher parts = BYTES.matcher(text.toLowerCase(Locale.ROOT));
         if (parts.matches()) {
             int power = parts.group(2).isEmpty() ? 0 : "kmg".indexOf(parts.group(2)) + 1;

@@ -41,6 +41,15 @@ public record Settings(Map<Setting, String> values) {
         return crossSlot() == CrossSlot.STRICT;
     }
 
+    /** Returns the id of the server that is loading the files of Redis; empty if none is. */
+    public String loadingServer() {
+        return Objects.requireNonNull(find(Setting.INITIAL_LOAD));
+    }
+
+    public boolean isLoading() {
+        return values.containsKey(Setting.INITIAL_LOAD);
+    }
+
     public BackupSchedule backups() {
         return new BackupSchedule(this);
     }
@@ -91,8 +100,9 @@ public record Settings(Map<Setting, String> values) {
         for (int i = 0; i < count; i += 2) {
             Setting setting = Setting.named(change.argument(i));
             if (setting == null) {
-                throw new IllegalArgumentException(
-                        "there is no setting " + change.argument(i) + "; kv config lists them");
+                String name = change.argument(i);
+                throw new IllegalArgumentException("there is no setting " + name + "; "
+                        + (RedisParameter.exists(name) ? RedisParameter.equivalentOf(name) : "kv config lists them"));
             }
             try {
                 next = next.with(setting, count == 1 ? null : change.argument(i + 1));

@@ -26,6 +26,9 @@ public final class Users {
             "there is no cluster secret, so any program on a server's machine can pose as a server and"
                     + " bypass the users; restart all servers with the same --secret-file";
 
+    public static final AclCommand CHANGE_USERS =
+            new AclCommand("acl|setuser", List.of("admin", "slow", "dangerous"), false);
+
     private static final String HEADER = "users ";
     /** No user's name starts with a space. Any other line that does is a setting. */
     private static final String LIBRARIES_LINE = " libraries ";
@@ -95,9 +98,12 @@ public final class Users {
 
     /** Whether any client may do everything without a password. */
     public boolean isUnprotected() {
-        return defaultUser().isUnrestricted()
-                && defaultUser().nopass()
-                && defaultUser().on();
+        return defaultUser().isUnrestricted() && admitsAnonymous();
+    }
+
+    /** Whether a connection is authenticated without a password. */
+    public boolean admitsAnonymous() {
+        return defaultUser().nopass() && defaultUser().on();
     }
 
     /** Returns the user that each connection starts as. */
@@ -111,9 +117,7 @@ public final class Users {
 
     /** Whether at least one user can log in and run ACL SETUSER. */
     public boolean hasUserAdmin() {
-        AclCommand change =
-                new AclCommand("acl|setuser", List.of("admin", "slow", "dangerous"), false);
-        return byName.values().stream().anyMatch(user -> user.canLogIn() && user.may(change));
+        return byName.values().stream().anyMatch(user -> user.canLogIn() && user.may(CHANGE_USERS));
     }
 
     /** Returns the users, sorted by name. */

@@ -1,5 +1,10 @@
 package io.ringkv.server;
 
+import org.jspecify.annotations.Nullable;
+import io.ringkv.server.redis.RedisConfig;
+import io.ringkv.server.redis.RedisStart;
+import io.ringkv.runtime.UsersGate;
+
 import io.ringkv.coordinator.server.CoordinatorProcess;
 import io.ringkv.node.server.NodeProcess;
 import io.ringkv.protocol.memory.MemoryBudget;
@@ -17,8 +22,10 @@ final class BothRoles implements ServerCommand.Running {
     private final String id;
     private final CoordinatorProcess coordinator;
     private final NodeProcess node;
+    private final @Nullable RedisStart redisStart;
 
-    private BothRoles(String id, CoordinatorProcess coordinator, NodeProcess node) {
+    private BothRoles(String id, CoordinatorProcess coordinator, NodeProcess node, @Nullable RedisStart redisStart) {
+        this.redisStart = redisStart;
         this.id = id;
         this.coordinator = coordinator;
         this.node = node;
@@ -27,10 +34,16 @@ final class BothRoles implements ServerCommand.Running {
     static BothRoles start(BothSettings settings, Consumer<Throwable> onFailure)
             throws IOException, InterruptedException {
         MemoryBudget memory = settings.node().newMemoryBudget();
+        RedisConfig redis = settings.redis();
+        UsersGate gate = redis == null ? UsersGate.open() : UsersGate.closed();
         CoordinatorProcess coordinator =
-                CoordinatorProcess.start(settings.coordinator(), memory, onFailure);
-        NodeProcess node = NodeProcess.start(settings.node(), memory, onFailure);
-        return new BothRoles(settings.coordinator().self().id(), coordinator, node);
+                CoordinatorProcess.start(settings.coordinator(), memory, gate, onFailure);
+        RedisStart redisStart = redis == null ? null : RedisStart.prepare(redis, settings.dataDir(), settings.node(), coordinator.loop(), gate);
+        NodeProcess node = NodeProcess.start(settings.node(), memory, gate, onFailure);
+        if (redisStart != null) {
+            redisStart.finish(node, onFailure);
+        }
+        return new BothRoles(settings.coordinator().self().id(), coordinator, node, redisStart);
     }
 
     @Override
@@ -40,6 +53,9 @@ final class BothRoles implements ServerCommand.Running {
 
     @Override
     public void stop() {
+        if (redisStart != null) {
+            redisStart.close();
+        }
         node.stop();
         coordinator.stop();
     }

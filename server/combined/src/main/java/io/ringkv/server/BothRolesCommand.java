@@ -1,5 +1,7 @@
 package io.ringkv.server;
 
+import io.ringkv.server.redis.RedisConfig;
+
 import io.ringkv.coordinator.server.CoordinatorOptions;
 import io.ringkv.coordinator.server.Peer;
 import io.ringkv.node.server.NodeOptions;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Model.CommandSpec;
+import io.ringkv.server.redis.RedisOptions;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -63,6 +68,13 @@ public final class BothRolesCommand implements ServerCommand {
     @Mixin
     private NodeOptions node = new NodeOptions();
 
+    @Mixin
+    private RedisOptions redisOptions = new RedisOptions();
+
+    @Spec
+    private @Nullable CommandSpec command;
+
+    private @Nullable RedisConfig redis;
     private @Nullable BothSettings settings;
 
     public static void main(String[] args) {
@@ -70,14 +82,32 @@ public final class BothRolesCommand implements ServerCommand {
     }
 
     @Override
+    public String[] takeForeignArguments(String[] args) {
+        return redisOptions.take(args, spec());
+    }
+
+    @Override
     public void check(Problems problems) {
+        redis = redisOptions.read(spec(), dataDirName(), problems);
+        readOptions(problems);
+    }
+
+    CommandSpec spec() {
+        return Objects.requireNonNull(command);
+    }
+
+    private String dataDirName() {
+        return "ringkv-" + id;
+    }
+
+    private void readOptions(Problems problems) {
         List<Peer> all = coordinator.peers(problems, Port.COORDINATOR_OFFSET);
         problems.name("--id", id);
         Peer self = CoordinatorOptions.listed(problems, all, id);
         Listen process = listen.read(
                 problems,
                 self == null ? new Address(Address.LOOPBACK, Address.FIRST_PORT) : self.given(),
-                "ringkv-" + id);
+                dataDirName());
         Listen coordinatorListen = coordinatorListen(problems, process, self);
         NodeSettings storage = node.read(
                 problems,
@@ -96,8 +126,9 @@ public final class BothRolesCommand implements ServerCommand {
                                 coordinatorListen,
                                 replicaCount(all.size()),
                                 replacesOneRedis)),
-                storage);
-        if (node.needsRedisPort(coordinatorListen.port())) {
+                storage,
+                redis);
+        if (node.ports().needsRedisPort(coordinatorListen.port())) {
             problems.add("--redis-port=" + coordinatorListen.port()
                     + " is also the --coordinator-port; choose another");
         }
@@ -140,9 +171,13 @@ public final class BothRolesCommand implements ServerCommand {
         return Math.min(processPort + Port.COORDINATOR_OFFSET, Port.MAX);
     }
 
+    BothSettings settings() {
+        return Objects.requireNonNull(settings, "checked before");
+    }
+
     @Override
     public Running start(Consumer<Throwable> onFailure) throws Exception {
-        BothSettings checked = Objects.requireNonNull(settings, "checked before");
+        BothSettings checked = settings();
         ServerDirectory.prepareForBoth(checked.dataDir());
         boolean needsSecret =
                 !listen.hasSecretFile() && checked.coordinator().peers().isEmpty();
@@ -154,10 +189,10 @@ public final class BothRolesCommand implements ServerCommand {
     private BothSettings withSecret(Path file) {
         listen.useSecretFile(file);
         Problems problems = new Problems();
-        check(problems);
+        readOptions(problems);
         if (!problems.isEmpty()) {
             throw new ServerMain.OperatorError(String.join("; ", problems.all()), null);
         }
-        return Objects.requireNonNull(settings);
+        return settings();
     }
 }

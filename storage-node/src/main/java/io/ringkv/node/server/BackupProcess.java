@@ -1,5 +1,7 @@
 package io.ringkv.node.server;
 
+import io.ringkv.runtime.process.ToolProcess;
+
 import io.ringkv.runtime.process.BackupJob;
 
 import org.slf4j.Logger;
@@ -31,21 +33,6 @@ final class BackupProcess implements AutoCloseable {
     /** It is part of the command line, which every package has beside the server. */
     private static final String MAIN_CLASS = "io.ringkv.client.command.backup.ScheduledBackup";
 
-    /** What the JVM takes besides its heap and its direct buffers. */
-    private static final int JVM_MIB = 128;
-
-    private static final List<String> JVM_OPTIONS = List.of(
-            "-Xms32m",
-            "-XX:+UseSerialGC",
-            "-XX:+ExitOnOutOfMemoryError",
-            "-XX:+IgnoreUnrecognizedVMOptions",
-            "-XX:FreqInlineSize=150",
-            "-XX:InlineSmallCode=500",
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow",
-            "-Dio.netty.jfr.enabled=false",
-            "-Dio.netty.machineId=02:00:00:00:00:01");
-
     /**
      * @param savedAtMs the time of the new backup; 0 if there is none
      * @param error empty unless the backup, or the deletion of old ones, has failed
@@ -59,7 +46,7 @@ final class BackupProcess implements AutoCloseable {
 
     /**
      * @param scratch the directory for temporary files
-     * @param memoryMib the process fails by itself before it takes more. A container's limit would kill the node too
+     * @param memoryMib the limit of the process
      */
     BackupProcess(Path scratch, int memoryMib) throws IOException {
         this(MAIN_CLASS, scratch, memoryMib, SILENCE_MAX);
@@ -69,23 +56,7 @@ final class BackupProcess implements AutoCloseable {
     BackupProcess(String mainClass, Path scratch, int memoryMib, Duration silenceMax)
             throws IOException {
         this.silenceMax = silenceMax;
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(JVM_OPTIONS);
-        int directMib = (memoryMib - JVM_MIB) / 3;
-        command.addAll(List.of(
-                "-Xmx" + 2 * directMib + "m",
-                "-XX:MaxDirectMemorySize=" + directMib + "m",
-                "-D" + BackupJob.SCRATCH_PROPERTY + "=" + scratch,
-                "-cp",
-                System.getProperty("java.class.path"),
-                mainClass));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        // These may start an agent on a port that the node has already.
-        builder.environment()
-                .keySet()
-                .removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
-        process = builder.start();
+        process = ToolProcess.builder(memoryMib, "-D" + BackupJob.SCRATCH_PROPERTY + "=" + scratch, mainClass).start();
     }
 
     /** @param isWanted the process is stopped when this returns false */

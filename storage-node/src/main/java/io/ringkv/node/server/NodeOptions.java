@@ -1,5 +1,7 @@
 package io.ringkv.node.server;
 
+import io.ringkv.protocol.access.Setting;
+
 import io.ringkv.hashing.Locations;
 import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.config.Durability;
@@ -18,6 +20,7 @@ import io.ringkv.runtime.process.Problems;
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 import java.util.List;
 import java.util.Objects;
@@ -36,69 +39,14 @@ public final class NodeOptions {
     private static final long SCRUB_INTERVAL_NANOS_MIN = 60_000_000_000L;
     private static final long GOSSIP_INTERVAL_NANOS_MIN = 100_000_000L;
     private static final int GOSSIP_FANOUT_MAX = 16;
+    private static final long STORE_BYTES_MAX = 1_000_000_000_000_000L;
 
-    @Option(
-            names = "--redis-port",
-            defaultValue = "0",
-            paramLabel = "PORT",
-            description = "An additional port that speaks only the Redis protocol, inline commands"
-                    + " included. With 6379, redis-cli needs no arguments (default: 0, for none).")
-    private String redisPort = "0";
-
-    @Option(
-            names = "--hide-cluster",
-            description =
-                    "Makes the Redis port refuse CLUSTER as a single Redis does, so that clients that probe for a cluster stay in standalone mode.")
-    private boolean hideCluster;
+    @Mixin
+    private RedisPortOptions ports = new RedisPortOptions();
 
     /** For tests, which reach every split and merge of a tree with tiny pages. */
     @Option(names = "--page-bytes", hidden = true)
     private String pageBytes = Integer.toString(NodeBounds.DEFAULT.pageBytes());
-
-    @Option(
-            names = "--redis-port-if-free",
-            description = "Starts without the Redis port if another program has it.")
-    private boolean redisPortIfFree;
-
-    @Option(
-            names = "--cluster-port",
-            paramLabel = "PORT",
-            description =
-                    "Port on which this node serves Redis Cluster clients; 0 picks a free port (default: --port plus 10000).")
-    private @Nullable String clusterPort;
-
-    @Option(
-            names = "--sentinel-port",
-            defaultValue = "0",
-            paramLabel = "PORT",
-            description =
-                    "Port on which this node answers as a Redis Sentinel, usually 26379 (default: 0, for none).")
-    private String sentinelPort = "0";
-
-    @Option(
-            names = "--replica-port",
-            defaultValue = "0",
-            paramLabel = "PORT",
-            description =
-                    "Port that the Sentinels list as a replica, for clients that read from replicas (default: 0, for none).")
-    private String replicaPort = "0";
-
-    /** For the quickstart, like {@code --redis-port-if-free}. */
-    @Option(names = "--sentinel-port-if-free", hidden = true)
-    private boolean sentinelPortIfFree;
-
-    @Option(
-            names = "--sentinel-name",
-            defaultValue = "mymaster",
-            paramLabel = "NAMES",
-            description =
-                    "Master names that Sentinel clients ask for, separated by commas (default: ${DEFAULT-VALUE}).")
-    private String sentinelNames = "mymaster";
-
-    @Option(
-            names = "--sentinel-auth",
-            description = "Requires the same login on the Sentinel port as on the main port.")
-    private boolean sentinelAuth;
 
     @Option(
             names = "--region",
@@ -247,8 +195,8 @@ public final class NodeOptions {
                 id,
                 shards(problems, kind),
                 listen,
-                redisPorts(problems, listen),
-                sentinel(problems, listen),
+                ports.redisPorts(problems, listen),
+                ports.sentinel(problems, listen),
                 coordinators,
                 location,
                 problems.number("--weight", weight, 1, 100),
@@ -293,46 +241,8 @@ public final class NodeOptions {
                 : NodeBounds.defaultValueBytesMax(heap.bytes());
     }
 
-    /** Whether the node cannot start unless this port is free for {@code --redis-port}. */
-    public boolean needsRedisPort(int port) {
-        return port != 0 && !redisPortIfFree && redisPort.equals(Integer.toString(port));
-    }
-
-    private RedisPorts.Requested redisPorts(Problems problems, Listen listen) {
-        int standalone = problems.number("--redis-port", redisPort, 0, Port.MAX);
-        Integer cluster = clusterPort == null
-                ? null
-                : problems.number("--cluster-port", clusterPort, 0, Port.MAX);
-        if (needsRedisPort(listen.port())) {
-            problems.add("--redis-port=" + standalone + " is also the --port; choose another");
-        }
-        if (standalone != 0 && cluster != null && standalone == cluster) {
-            problems.add(
-                    "--redis-port=" + standalone + " is also the --cluster-port; choose another");
-        }
-        return new RedisPorts.Requested(standalone, redisPortIfFree, hideCluster, cluster);
-    }
-
-    private SentinelPort.Requested sentinel(Problems problems, Listen listen) {
-        int port = problems.number("--sentinel-port", sentinelPort, 0, Port.MAX);
-        checkSentinelPortIsNot(problems, "--port", Integer.toString(listen.port()));
-        checkSentinelPortIsNot(problems, "--redis-port", redisPort);
-        checkSentinelPortIsNot(problems, "--cluster-port", clusterPort);
-        checkSentinelPortIsNot(problems, "--replica-port", replicaPort);
-        List<String> names = Stream.of(sentinelNames.split(",", -1)).distinct().toList();
-        names.forEach(name -> problems.name("--sentinel-name", name));
-        return new SentinelPort.Requested(
-                port,
-                problems.number("--replica-port", replicaPort, 0, Port.MAX),
-                sentinelPortIfFree,
-                names,
-                sentinelAuth);
-    }
-
-    private void checkSentinelPortIsNot(Problems problems, String option, @Nullable String port) {
-        if (!sentinelPortIfFree && !sentinelPort.equals("0") && sentinelPort.equals(port)) {
-            problems.add("--sentinel-port=" + port + " is also the " + option + "; choose another");
-        }
+    public RedisPortOptions ports() {
+        return ports;
     }
 
     private List<BackupDestination> backupDestinations(Problems problems) {
@@ -370,15 +280,25 @@ public final class NodeOptions {
         return nanos;
     }
 
+    /** Returns 0 if the text is not a plausible size. */
+    private static long bytesIn(String text) {
+        try {
+            long bytes = Long.parseLong(Setting.bytes(text));
+            return bytes < STORE_BYTES_MAX ? bytes : 0;
+        } catch (IllegalArgumentException e) {
+            return 0;
+        }
+    }
+
     private StoreLimit storeLimit(Problems problems, boolean memory, int valueBytesMax) {
         Eviction policy = problems.enumValue("--eviction", eviction, Eviction.class);
         long heapBytes = heap.bytes();
         long bytes = memory ? HeapCheck.storeBytes(valueBytesMax, heapBytes) : Long.MAX_VALUE;
         if (maxStoreBytes != null) {
-            bytes = maxStoreBytes.matches("[0-9]{1,15}") ? Long.parseLong(maxStoreBytes) : 0;
+            bytes = bytesIn(maxStoreBytes);
             if (bytes < HeapCheck.STORE_BYTES_MIN) {
                 problems.add("--max-store-bytes=" + maxStoreBytes + " must be a number of bytes, "
-                        + HeapCheck.STORE_BYTES_MIN + " or more");
+                        + HeapCheck.STORE_BYTES_MIN + " or more; it may have a unit, as in 2gb");
                 return StoreLimit.NONE;
             }
         } else if (!memory && policy != Eviction.NOEVICTION) {

@@ -1,5 +1,8 @@
 package io.ringkv.node.server;
 
+import org.jspecify.annotations.Nullable;
+import io.ringkv.runtime.UsersGate;
+
 import io.ringkv.http.HttpPort;
 import io.ringkv.http.console.HistorySampler;
 import io.ringkv.node.directory.ShardDirectories;
@@ -36,8 +39,10 @@ public final class NodeProcess implements ServerCommand.Running {
     private final NodeSettings settings;
     private final OpenStore openStore;
     private final ShardCount count;
+    private final ShardGroup group;
     private final ServerLoop loop;
     private final ServerTls tls;
+    private final @Nullable ServerTls redisTls;
     private final RedisPorts redisPorts;
     private final SentinelPort sentinel;
     private final RunningShards shards;
@@ -50,6 +55,7 @@ public final class NodeProcess implements ServerCommand.Running {
     private NodeProcess(
             NodeSettings settings,
             MemoryBudget memory,
+            UsersGate usersGate,
             OpenStore openStore,
             Consumer<Throwable> onFailure)
             throws IOException {
@@ -58,18 +64,21 @@ public final class NodeProcess implements ServerCommand.Running {
         ListenOptions.Listen listen = settings.listen();
         ShardDirectories directories = new ShardDirectories(listen.dataDir());
         count = ShardCount.choose(settings, directories, openStore.directory().isNew());
-        ShardGroup group = new ShardGroup(memory);
+        group = new ShardGroup(memory, usersGate);
         Shard.Opened first =
                 Shard.Opened.of(settings, group, 0, openStore, listen.dataDir(), onFailure);
         loop = first.loop();
         tls = ServerTls.open(listen.tls(), listen.secret());
+        ListenOptions.Tls ofRedis = settings.redisPorts().tls();
+        redisTls = ofRedis == null ? null : ServerTls.open(ofRedis, "");
         try {
             loop.bind(listen.host(), listen.port());
-            redisPorts = RedisPorts.open(loop, settings);
+            redisPorts = RedisPorts.open(loop, settings, redisTls);
+            loop.activity().server().useStartParameters(redisPorts.parameters(settings, loop.boundPort()));
             sentinel = SentinelPort.open(settings, group, tls, onFailure);
         } catch (IOException e) {
             loop.close();
-            tls.close();
+            closeTls();
             throw e;
         }
         Shard.Host host = new Shard.Host(
@@ -92,7 +101,7 @@ public final class NodeProcess implements ServerCommand.Running {
                 new NodeMetrics(loop, openStore, shards::stalledNanos),
                 tls,
                 loop,
-                new Readiness(shards::isIsolated));
+                new Readiness(shards::isIsolated, loop::users));
         history = new HistorySampler(
                 loop, () -> openStore.directory().disk().usage().usable());
         backups = new BackupRunner(
@@ -113,15 +122,15 @@ public final class NodeProcess implements ServerCommand.Running {
     /** Starts the node. It listens before it joins, so that a coordinator never gets an address that does not respond. */
     public static NodeProcess start(NodeSettings settings, Consumer<Throwable> onFailure)
             throws IOException {
-        return start(settings, settings.newMemoryBudget(), onFailure);
+        return start(settings, settings.newMemoryBudget(), UsersGate.open(), onFailure);
     }
 
     /** Starts a node that shares its memory budget with a coordinator. */
     public static NodeProcess start(
-            NodeSettings settings, MemoryBudget memory, Consumer<Throwable> onFailure)
+            NodeSettings settings, MemoryBudget memory, UsersGate usersGate, Consumer<Throwable> onFailure)
             throws IOException {
         try {
-            NodeProcess process = listen(settings, memory, OpenStore.open(settings), onFailure);
+            NodeProcess process = listen(settings, memory, usersGate, OpenStore.open(settings), onFailure);
             process.startShards();
             OpenStore store = process.openStore;
             if (!store.newlyCreated().isEmpty()) {
@@ -153,7 +162,7 @@ public final class NodeProcess implements ServerCommand.Running {
             http.close();
             sentinel.close();
             loop.close();
-            tls.close();
+            closeTls();
             openStore.directory().close();
             throw e;
         }
@@ -162,11 +171,12 @@ public final class NodeProcess implements ServerCommand.Running {
     private static NodeProcess listen(
             NodeSettings settings,
             MemoryBudget memory,
+            UsersGate usersGate,
             OpenStore openStore,
             Consumer<Throwable> onFailure)
             throws IOException {
         try {
-            return new NodeProcess(settings, memory, openStore, onFailure);
+            return new NodeProcess(settings, memory, usersGate, openStore, onFailure);
         } catch (IOException | ServerMain.OperatorError e) {
             // Nothing has been written yet, so a power cut can lose nothing.
             openStore.closeCleanly();
@@ -182,6 +192,7 @@ public final class NodeProcess implements ServerCommand.Running {
                 + (openStore.newlyCreated().isEmpty() ? "" : " with " + openStore.newlyCreated())
                 + (count.configured() == 1 ? "" : "; " + count.configured() + " shards")
                 + (sentinel.port() == 0 ? "" : "; Sentinel port " + sentinel.port())
+                + (redisPorts.secure() == 0 ? "" : "; Redis TLS port " + redisPorts.secure())
                 + (redisPorts.standalone() == 0 ? "" : "; Redis port " + redisPorts.standalone());
     }
 
@@ -200,8 +211,20 @@ public final class NodeProcess implements ServerCommand.Running {
         http.close();
         sentinel.close();
         shards.close();
-        tls.close();
+        closeTls();
         LOG.info("stopped");
+    }
+
+    private void closeTls() {
+        tls.close();
+        if (redisTls != null) {
+            redisTls.close();
+        }
+    }
+
+    /** Whether the cluster has formed, and every shard of this node enforces at least this version of the users. */
+    public boolean isReadyFor(long usersVersion) {
+        return shards.currentView().formed() && group.loops().stream().allMatch(each -> each.users().version() >= usersVersion);
     }
 
     public int port() {

@@ -1,5 +1,8 @@
 package io.ringkv.node.server;
 
+import java.util.function.Supplier;
+import io.ringkv.protocol.access.Users;
+
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.StartPhase;
 
@@ -11,9 +14,11 @@ import java.util.function.BooleanSupplier;
  */
 final class Readiness {
     private final BooleanSupplier isIsolated;
+    private final Supplier<Users> users;
     private volatile boolean wasReady;
 
-    Readiness(BooleanSupplier isIsolated) {
+    Readiness(BooleanSupplier isIsolated, Supplier<Users> users) {
+        this.users = users;
         this.isIsolated = isIsolated;
     }
 
@@ -22,8 +27,11 @@ final class Readiness {
         if (isIsolated.getAsBoolean()) {
             return "this node is isolated from most others";
         }
+        if (users.get().settings().isLoading()) {
+            return "the cluster is loading the files of Redis";
+        }
         String phase = stats.field("phase");
-        if (StartPhase.SERVING.name().equals(phase)) {
+        if (StartPhase.SERVING.name().equals(phase) && users.get().areKnown()) {
             wasReady = true;
         }
         if (wasReady) {

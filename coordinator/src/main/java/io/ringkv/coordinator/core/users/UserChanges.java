@@ -1,5 +1,8 @@
 package io.ringkv.coordinator.core.users;
 
+import java.util.ArrayList;
+import io.ringkv.coordinator.core.metadata.Colocation;
+
 import io.ringkv.coordinator.core.group.FormatUpgrade;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.Decision;
@@ -35,6 +38,7 @@ public final class UserChanges {
     private final FormatUpgrade formatUpgrade;
     private final UserPropagation propagation;
     private final AccessWarnings accessWarnings;
+    private final Colocation initialColocation;
 
     public UserChanges(
             Metadata metadata,
@@ -42,7 +46,9 @@ public final class UserChanges {
             Proposals proposals,
             FormatUpgrade formatUpgrade,
             UserPropagation propagation,
-            AccessWarnings accessWarnings) {
+            AccessWarnings accessWarnings,
+            Colocation initialColocation) {
+        this.initialColocation = initialColocation;
         this.accessWarnings = accessWarnings;
         this.metadata = metadata;
         this.nodeStates = nodeStates;
@@ -101,16 +107,38 @@ public final class UserChanges {
         try {
             Users next = metadata.users().with(metadata.users().settings().with(request));
             requireCapacity(next.settings());
-            if (metadata.view().format() < next.settings().format()) {
+            // A new cluster gets the newest format only when it forms, which is too late for a load.
+            List<MetadataRecord> records = new ArrayList<>(
+                    startsLoad(next.settings()) && metadata.created()
+                            ? formatUpgrade.upgradeRecords(true, initialColocation)
+                            : List.of());
+            if (records.isEmpty() && metadata.view().format() < next.settings().format()) {
                 return upgradePending("this setting");
             }
             Reply done = Reply.ok().with("users", next.version());
-            return next.version() == metadata.users().version()
-                    ? Decision.replyOnly(done)
-                    : new Decision(List.of(new MetadataRecord.UsersChanged(next)), done);
+            if (next.version() == metadata.users().version()) {
+                return Decision.replyOnly(done);
+            }
+            records.add(new MetadataRecord.UsersChanged(next));
+            return new Decision(records, done);
         } catch (IllegalArgumentException e) {
             return Decision.refused(e.getMessage() + "; nothing was changed");
         }
+    }
+
+    /** A load may flush the cluster, so only one server can start one, and only before any write was possible. */
+    private boolean startsLoad(Settings next) {
+        Settings current = metadata.users().settings();
+        if (!next.isLoading() || next.loadingServer().equals(current.loadingServer())) {
+            return false;
+        }
+        if (current.isLoading()) {
+            throw new IllegalArgumentException(current.loadingServer() + " is loading its files of Redis");
+        }
+        if (metadata.view().formed()) {
+            throw new IllegalArgumentException("the cluster has already formed");
+        }
+        return true;
     }
 
     /** A node that joins later with a lower capacity does not keep other settings from changing. */

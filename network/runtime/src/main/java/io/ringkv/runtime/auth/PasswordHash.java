@@ -35,7 +35,12 @@ public final class PasswordHash {
 
     /** For a long random password, which cannot be guessed however fast its hash is. */
     public static StoredPassword ofGenerated(String password) {
-        return of(PasswordRule.digestOf(password.getBytes(StandardCharsets.UTF_8)), newSalt(), 1);
+        return quick(PasswordRule.digestOf(password.getBytes(StandardCharsets.UTF_8)), newSalt());
+    }
+
+    /** Returns a hash that does not slow down guessing. */
+    public static StoredPassword quick(byte[] digest, String salt) {
+        return of(digest, salt, 1);
     }
 
     private static StoredPassword of(byte[] digest, String salt, int rounds) {

@@ -33,7 +33,7 @@ public final class FileProblem {
     }
 
     /** Like {@link #why}, for a file that an option names, with advice on how to fix it. */
-    static String whyAndWhatToDo(IOException cause) {
+    public static String whyAndWhatToDo(IOException cause) {
         // The message of an encoding error already includes advice.
         return why(cause)
                 + (cause instanceof NoTextException ? "" : "; check the path and its permissions");

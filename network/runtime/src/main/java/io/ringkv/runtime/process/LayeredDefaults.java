@@ -1,5 +1,7 @@
 package io.ringkv.runtime.process;
 
+import io.ringkv.protocol.access.RedisParameter;
+
 import io.ringkv.runtime.text.WhiteSpace;
 
 import org.jspecify.annotations.Nullable;
@@ -21,7 +23,7 @@ import java.util.Map;
  * {@code KV_DATA_DIR}, then from {@code data-dir} in the {@code --config} file, then from its default. Empty variables
  * are ignored, as are those that Kubernetes sets for a service named kv.
  */
-final class LayeredDefaults implements IDefaultValueProvider {
+public final class LayeredDefaults implements IDefaultValueProvider {
     /** Matches what Kubernetes sets for a service named kv: {@code KV_PORT=tcp://10.0.0.7:5000}. */
     private static final String SERVICE_LINK_PATTERN = "(?i)(tcp|udp|sctp)://.*";
 
@@ -77,7 +79,10 @@ final class LayeredDefaults implements IDefaultValueProvider {
             ConfigFile.read(Path.of(path)).forEach((key, value) -> {
                 if (command.findOption("--" + key) == null || key.equals("config")) {
                     problems.add(file + " has the key '" + key + "', which is not an option of "
-                            + command.qualifiedName() + "; correct or remove it");
+                            + command.qualifiedName()
+                            + (RedisParameter.exists(key)
+                                    ? ", but of Redis; " + UsageProblem.adviceForRedis(key)
+                                    : "; correct or remove it"));
                 } else {
                     values.put("--" + key, new Default(value, file));
                 }

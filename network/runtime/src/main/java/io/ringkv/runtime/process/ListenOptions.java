@@ -148,13 +148,27 @@ public final class ListenOptions {
      *
      * @param certificate the file with the server's certificate chain
      * @param required whether plaintext connections are rejected
-     * @param clientCas the file with the CAs whose client certificates authenticate users; null for none
+     * @param clientCas the file with the CAs of client certificates; null for none
      */
     public record Tls(
             Path certificate,
             Path key,
             boolean required,
-            @Nullable Path clientCas) {}
+            @Nullable Path clientCas,
+            ClientCertificates clients) {
+        public Tls(Path certificate, Path key, boolean required, @Nullable Path clientCas) {
+            this(certificate, key, required, clientCas, ClientCertificates.LOGIN);
+        }
+    }
+
+    /** What client certificates are used for. */
+    public enum ClientCertificates {
+        /** A client that has one is logged in as the user that it names. */
+        LOGIN,
+        /** Every client needs one, and logs in as usual. */
+        REQUIRED,
+        REQUIRED_LOGIN
+    }
 
     /**
      * Where a server listens for HTTP.

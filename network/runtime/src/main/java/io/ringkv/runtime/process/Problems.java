@@ -24,7 +24,7 @@ public final class Problems {
     private final Map<String, String> sources = new TreeMap<>();
 
     /** Records the source of an option that is not on the command line, so that its problems name that source. */
-    void recordSource(String option, String source) {
+    public void recordSource(String option, String source) {
         sources.put(option, source);
     }
 

@@ -4,6 +4,11 @@ import java.util.function.Consumer;
 
 /** A command that starts a process, which runs until it is stopped. */
 public interface ServerCommand {
+    /** Removes and keeps the arguments that have another syntax than picocli's. Returns the others. */
+    default String[] takeForeignArguments(String[] args) {
+        return args;
+    }
+
     /** Checks the options, and keeps what {@link #start} needs. */
     void check(Problems problems);
 

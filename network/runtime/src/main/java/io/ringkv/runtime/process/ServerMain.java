@@ -107,7 +107,8 @@ public final class ServerMain {
     static @Nullable ParseResult parse(
             CommandLine line, String[] given, Map<String, String> environment, Problems problems) {
         line.getCommandSpec().parser().collectErrors(true);
-        String[] args = OptionValue.cleanArguments(given, problems);
+        String[] own = line.getCommand() instanceof ServerCommand server ? server.takeForeignArguments(given) : given;
+        String[] args = OptionValue.cleanArguments(own, problems);
         LayeredDefaults defaults =
                 LayeredDefaults.read(line.getCommandSpec(), args, environment, problems);
         if (defaults != null) {

@@ -1,5 +1,7 @@
 package io.ringkv.runtime.process;
 
+import io.ringkv.protocol.access.RedisParameter;
+
 import io.ringkv.protocol.CommandSynonyms;
 import io.ringkv.protocol.EditDistance;
 
@@ -133,11 +135,20 @@ public final class UsageProblem {
         for (OptionSpec option : command.options()) {
             names.add(option.longestName());
         }
+        boolean isServer = command.userObject() instanceof ServerCommand;
+        if (isServer && name.startsWith("--") && RedisParameter.exists(name.substring(2))) {
+            return "'" + name + "' is an option of Redis; " + adviceForRedis(name.substring(2));
+        }
         // No option but -h and -V starts with a single dash, but a value may.
         return "unknown option '" + truncated(name) + "'"
                 + (word.startsWith("--")
                         ? otherCommandsHint(command, name, suggestion(name, names))
                         : "; to pass a word that begins with -, put -- before it");
+    }
+
+    static String adviceForRedis(String parameter) {
+        return RedisParameter.equivalentOf(parameter)
+                + ". Only kv server takes Redis' options, and a redis.conf as its argument";
     }
 
     /** Names the related commands that do have the option, in which case it is not misspelt. */

@@ -5,6 +5,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.ringkv.runtime.process.ListenOptions.Tls;
+import io.ringkv.runtime.process.ListenOptions.ClientCertificates;
 import io.ringkv.transport.tls.ChangingFiles;
 import io.ringkv.transport.tls.Identity;
 
@@ -43,7 +44,7 @@ final class ServerCertificate {
     }
 
     private LoadedContext load(byte[][] content) throws IOException {
-        List<X509Certificate> cas = authenticatesUsers() ? clientCas(content[2]) : List.of();
+        List<X509Certificate> cas = files.clientCas() != null ? clientCas(content[2]) : List.of();
         try {
             Identity identity = Identity.read(content[0], content[1]);
             SslContextBuilder builder = SslContextBuilder.forServer(
@@ -51,7 +52,7 @@ final class ServerCertificate {
                     .sslProvider(identity.suitsBoringSsl() ? ServerTls.provider() : SslProvider.JDK)
                     .protocols("TLSv1.3", "TLSv1.2");
             if (!cas.isEmpty()) {
-                builder.trustManager(cas).clientAuth(ClientAuth.OPTIONAL);
+                builder.trustManager(cas).clientAuth(files.clients() == ClientCertificates.LOGIN ? ClientAuth.OPTIONAL : ClientAuth.REQUIRE);
             }
             return new LoadedContext(builder.build(), identity.end());
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
@@ -72,7 +73,7 @@ final class ServerCertificate {
 
     /** Whether client certificates authenticate users. */
     boolean authenticatesUsers() {
-        return files.clientCas() != null;
+        return files.clientCas() != null && files.clients() != ClientCertificates.REQUIRED;
     }
 
     /** Reloads the files if they have changed. */

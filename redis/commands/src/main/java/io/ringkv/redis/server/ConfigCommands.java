@@ -1,5 +1,13 @@
 package io.ringkv.redis.server;
 
+import io.ringkv.redis.session.ClientState;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.access.PasswordRule;
+import java.util.regex.Pattern;
+import io.ringkv.protocol.access.RedisParameter;
+import io.ringkv.protocol.access.User;
+import io.ringkv.protocol.access.Users;
+
 import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Declaration.local;
 import static io.ringkv.redis.command.Flag.ADMIN;
@@ -51,12 +59,15 @@ public final class ConfigCommands {
 
     private static final int PATTERN_BYTES_MAX = 256;
 
+    private static final Pattern PATH = Pattern.compile(".*(file|filename|dir|dirname)|unixsocket|loadmodule|include");
+
     private ConfigCommands() {}
 
     /** Returns the parameters of Redis that cannot change. Some clients set them to these values when they connect. */
-    private static Map<String, String> fixedParameters() {
-        Map<String, String> parameters = new TreeMap<>();
+    private static Map<String, String> fixedParameters(ClientState client) {
+        Map<String, String> parameters = new TreeMap<>(client.server().startParameters());
         parameters.put("appendonly", "yes");
+        parameters.put("cluster-enabled", client.clusterMode() ? "yes" : "no");
         parameters.put("databases", Integer.toString(Slots.DATABASES));
         parameters.put("save", "");
         return parameters;
@@ -71,10 +82,11 @@ public final class ConfigCommands {
         List<Glob> patterns = IntStream.range(2, call.count())
                 .mapToObj(i -> new Glob(call.option(i).getBytes(StandardCharsets.UTF_8)))
                 .toList();
+        ClientState client = call.client();
         call.send(
                 Request.builder(Verb.INFO).argument(Settings.SECTION),
                 ReplyHandlers.single((settings, out) -> {
-                    Map<String, String> matching = fixedParameters();
+                    Map<String, String> matching = fixedParameters(client);
                     for (Item item : settings.items()) {
                         Setting setting = Setting.named(item.word(0));
                         if (setting != null) {
@@ -98,11 +110,14 @@ public final class ConfigCommands {
             throw RespException.wrongArity(call.args().name());
         }
         Map<Setting, String> changes = new EnumMap<>(Setting.class);
+        String password = null;
         for (int i = 2; i < call.count(); i += 2) {
             Setting setting = Setting.named(call.text(i));
             try {
-                if (setting == null || !setting.isListed()) {
-                    requireUnchanged(call, i);
+                if (call.option(i).equals("requirepass")) {
+                    password = call.text(i + 1);
+                } else if (setting == null || !setting.isListed()) {
+                    requireNoEffect(call, i);
                 } else if (changes.put(setting, setting.parse(call.text(i + 1))) != null) {
                     throw new IllegalArgumentException("duplicate parameter");
                 }
@@ -111,10 +126,31 @@ public final class ConfigCommands {
                         + call.text(i) + "') - " + e.getMessage());
             }
         }
-        if (changes.isEmpty()) {
-            call.ok();
-            return;
+        if (password != null && !changes.isEmpty()) {
+            throw new RespException("ERR requirepass cannot change atomically with other settings; nothing was changed. Send it in a CONFIG SET of its own");
         }
+        if (password != null) {
+            setPassword(call, password);
+        } else if (changes.isEmpty()) {
+            call.ok();
+        } else {
+            change(call, changes);
+        }
+    }
+
+    private static void setPassword(Call call, String password) throws RespException {
+        Login login = call.login();
+        if (!login.user().may(Users.CHANGE_USERS)) {
+            throw new RespException("NOPERM requirepass needs the permission +acl|setuser");
+        }
+        // As in Redis, the connection that sets the password does not have to send it.
+        login.logInAs(login.user());
+        Request.Builder request = Request.builder(Verb.SET_USER).argument(User.DEFAULT);
+        PasswordRule.ofRequirepass(password).forEach(request::argument);
+        call.send(request, ReplyHandlers.OK);
+    }
+
+    private static void change(Call call, Map<Setting, String> changes) throws RespException {
         if (changes.keySet().stream().anyMatch(Setting::concernsBackups)
                 && !call.login().user().may(AdminPermissions.named("backup"))) {
             throw new RespException("NOPERM the settings of backups need the permission +backup");
@@ -130,14 +166,20 @@ public final class ConfigCommands {
         call.send(request, ReplyHandlers.OK);
     }
 
-    private static void requireUnchanged(Call call, int i) throws RespException {
-        String value = fixedParameters().get(call.option(i));
-        if (value == null) {
+    private static void requireNoEffect(Call call, int i) throws RespException {
+        String name = call.option(i);
+        String value = call.text(i + 1);
+        RedisParameter parameter = RedisParameter.named(name);
+        if (parameter == null) {
             throw new RespException("ERR Unknown option or number of arguments for CONFIG SET - '"
                     + call.text(i) + "'");
         }
-        if (!value.equals(call.text(i + 1))) {
-            throw new IllegalArgumentException("can't set immutable config");
+        if (PATH.matcher(name).matches()) {
+            throw new IllegalArgumentException("can't set protected config");
+        }
+        String refusal = parameter.refusal(value);
+        if (refusal != null && !value.equalsIgnoreCase(fixedParameters(call.client()).get(name))) {
+            throw new IllegalArgumentException(parameter.isAlwaysHarmless() ? refusal : "can't set immutable config: " + refusal);
         }
     }
 

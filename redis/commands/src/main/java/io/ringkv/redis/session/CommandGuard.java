@@ -68,6 +68,9 @@ final class CommandGuard {
         if (!login.isAuthenticated()) {
             return args.command().has(Flag.NO_AUTH) ? null : "NOAUTH Authentication required.";
         }
+        if (login.waitsForLoad() && !args.command().has(Flag.LOADING) && !client.usesSentinel()) {
+            return "LOADING " + Login.LOADING;
+        }
         // Every user must be able to find a node.
         Denial denial = client.usesSentinel()
                 ? null

@@ -226,7 +226,7 @@ public final class InfoCommand {
 
     /** Backups take the place of RDB files. A node rewrites no AOF, so tools that wait for that need not. */
     private void persistence() {
-        field("loading", 0);
+        field("loading", client.server().isLoading() ? 1 : 0);
         field("async_loading", 0);
         field("rdb_changes_since_last_save", node.number("writes"));
         BackupSchedule backups = client.server().backups();

@@ -1,5 +1,7 @@
 package io.ringkv.redis.state;
 
+import java.util.Collections;
+
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.access.BackupSchedule;
 import io.ringkv.protocol.access.Setting;
@@ -27,6 +29,8 @@ public final class ServerState {
     private volatile NodeReport atReset = NodeReport.EMPTY;
     private volatile BackupSchedule backups = Settings.NONE.backups();
     private volatile boolean isStrict;
+    private volatile boolean isLoading;
+    private volatile Map<String, String> startParameters = Collections.emptySortedMap();
     private volatile int format = Formats.NEWEST;
     private volatile Supplier<View> views = View::none;
     private long slowLogIds;
@@ -39,6 +43,20 @@ public final class ServerState {
         latency.threshold(settings.number(Setting.LATENCY_MONITOR_THRESHOLD));
         backups = settings.backups();
         isStrict = settings.isStrict();
+        isLoading = settings.isLoading();
+    }
+
+    /** @param parameters the parameters of Redis that follow from the server's options, with their values */
+    public void useStartParameters(Map<String, String> parameters) {
+        startParameters = parameters;
+    }
+
+    public Map<String, String> startParameters() {
+        return startParameters;
+    }
+
+    public boolean isLoading() {
+        return isLoading;
     }
 
     public boolean isStrict() {

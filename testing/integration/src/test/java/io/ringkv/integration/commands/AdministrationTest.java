@@ -1,5 +1,8 @@
 package io.ringkv.integration.commands;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.integration.harness.Await;
@@ -101,6 +104,43 @@ class AdministrationTest {
         assertThat(kv("config").assertSucceeded().out()).containsPattern("slowlog-max-len\\W+7");
         kv("config", "reset", "slowlog-max-len").assertSucceeded();
         assertThat(call("CONFIG GET slowlog-max-len")).contains("128");
+    }
+
+    @Test
+    void parameters_without_effect_are_accepted_and_only_true_values_are_reported() throws IOException {
+        assertThat(wire.call("CONFIG", "SET", "appendonly", "no", "save", "900 1", "tcp-keepalive", "300", "requirepass", "")).isEqualTo(OK);
+        assertThat(call("CONFIG SET slowlog-max-len 100000 protected-mode no")).isEqualTo(OK);
+
+        assertThat(call("CONFIG GET appendonly cluster-enabled slowlog-max-len tcp-keepalive requirepass").replaceAll("[*$]\\d+\r\n", ""))
+                .isEqualTo("appendonly\r\nyes\r\ncluster-enabled\r\nno\r\nslowlog-max-len\r\n10000\r\n");
+        assertThat(call("CONFIG SET slowlog-max-len 128")).isEqualTo(OK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "dir /tmp, protected config",
+        "logfile /tmp/log, protected config",
+        "protected-mode yes, --redis-protected-mode",
+        "bind 0.0.0.0, --redis-host",
+        "appendfsync always, --durability fsync",
+        "appendonly maybe, malformed",
+        "requirepass x timeout 1, nothing was changed",
+        "initial-load s1, Unknown option"
+    })
+    void a_parameter_that_cannot_be_applied_is_refused(String arguments, String advice) throws IOException {
+        assertThat(call("CONFIG SET " + arguments)).startsWith("-ERR").contains(advice);
+    }
+
+    @Test
+    void requirepass_needs_the_permission_to_change_users() throws IOException {
+        assertThat(call("ACL SETUSER tuner on nopass +config")).isEqualTo(OK);
+        try (RespWire tuner = new RespWire(server.port(), Tool.TIMEOUT)) {
+            assertThat(tuner.call("AUTH", "tuner", "any")).isEqualTo(OK);
+
+            assertThat(tuner.call("CONFIG", "SET", "requirepass", "x")).startsWith("-NOPERM");
+        } finally {
+            call("ACL DELUSER tuner");
+        }
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.ringkv.client.command.invocation;
 
+import io.ringkv.runtime.process.ToolProcess;
+
 import io.ringkv.client.command.output.ProgressLine;
 
 import java.util.Locale;
@@ -7,6 +9,8 @@ import java.util.Locale;
 /** Shows how many keys have been transferred, and how fast. */
 public final class TransferProgress {
     private static final long UPDATE_INTERVAL_NANOS = 500_000_000L;
+    private static final long LOG_INTERVAL_NANOS = 5_000_000_000L;
+    private static final boolean IS_LOGGED = Boolean.getBoolean(ToolProcess.LOG_PROGRESS_PROPERTY);
 
     private final CommonOptions options;
     private final String verb;
@@ -28,10 +32,13 @@ public final class TransferProgress {
         this.line = new ProgressLine(options.streams().err(), true);
     }
 
-    /** Shows progress in an interactive session; otherwise only the final total is printed. */
+    /** Shows progress in an interactive session, and in the log of a server that runs this command. */
     public void show(long keys) {
         long now = System.nanoTime();
-        if (now - shownAt > UPDATE_INTERVAL_NANOS
+        if (IS_LOGGED && now - shownAt > LOG_INTERVAL_NANOS) {
+            shownAt = now;
+            options.printMessage(text(keys, now));
+        } else if (now - shownAt > UPDATE_INTERVAL_NANOS
                 && options.context().prompter().isInteractive()) {
             shownAt = now;
             line.show(text(keys, now));

@@ -1,0 +1,32 @@
+package io.ringkv.runtime;
+
+import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
+import java.nio.file.Path;
+import io.ringkv.runtime.tls.ServerTls;
+import java.net.SocketAddress;
+import io.ringkv.transport.Sockets;
+
+/**
+ * What a listening socket offers, and to whom.
+ *
+ * @param hostOption the option that chooses its address, for error messages
+ * @param isProtected whether it refuses other machines while the default user needs no password, as in Redis
+ * @param tls null for the TLS setup of the server's other ports
+ * @param socketFile null unless it is a Unix socket
+ */
+public record ClientPort(
+        PortKind kind, String hostOption, String portOption, boolean isProtected, @Nullable ServerTls tls, @Nullable Path socketFile) {
+    public static ClientPort of(PortKind kind) {
+        return new ClientPort(kind, "--host", kind.option(), false, null, null);
+    }
+
+    /** Formats an end of a connection. Like Redis, it shows the path and port 0 for both ends of a Unix socket. */
+    String textOf(SocketAddress address) {
+        return socketFile == null ? Sockets.text(address) : socketFile + ":0";
+    }
+
+    boolean isLocal(SocketAddress client) {
+        return socketFile != null || client instanceof InetSocketAddress from && from.getAddress().isLoopbackAddress();
+    }
+}

@@ -1,0 +1,36 @@
+package io.ringkv.runtime;
+
+import io.ringkv.protocol.access.Users;
+
+/**
+ * Makes a starting server treat its users as unknown, and so admit nobody, until it has those that its configuration
+ * declares. Any thread may use this class.
+ */
+public final class UsersGate {
+    private volatile long versionMin;
+
+    private UsersGate(long versionMin) {
+        this.versionMin = versionMin;
+    }
+
+    public static UsersGate open() {
+        return new UsersGate(0);
+    }
+
+    public static UsersGate closed() {
+        return new UsersGate(Long.MAX_VALUE);
+    }
+
+    /** Lets this version of the users pass, and all later ones. */
+    public void openAt(long version) {
+        versionMin = version;
+    }
+
+    public boolean isClosed() {
+        return versionMin == Long.MAX_VALUE;
+    }
+
+    Users filter(Users received) {
+        return received.version() >= versionMin ? received : Users.UNKNOWN;
+    }
+}

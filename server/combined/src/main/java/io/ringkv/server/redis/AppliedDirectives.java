@@ -1,0 +1,132 @@
+package io.ringkv.server.redis;
+
+import java.util.HexFormat;
+import io.ringkv.protocol.access.PasswordRule;
+import java.nio.charset.StandardCharsets;
+
+import java.util.ArrayList;
+import io.ringkv.runtime.process.AtomicFile;
+import io.ringkv.protocol.access.BadRuleException;
+import java.io.ByteArrayOutputStream;
+import java.util.Collection;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import io.ringkv.runtime.auth.PasswordHash;
+import java.nio.file.Path;
+import java.util.Properties;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.access.Settings;
+import io.ringkv.protocol.access.User;
+import io.ringkv.protocol.Verb;
+
+/**
+ * Applies the users and settings that have changed in the configuration since this server last applied it. The others keep what
+ * the cluster has, because a restart of one server must not undo a {@code CONFIG SET} or an {@code ACL SETUSER}.
+ */
+final class AppliedDirectives {
+    private static final Logger LOG = LoggerFactory.getLogger(AppliedDirectives.class);
+    private static final String SALT = "salt";
+    private static final String USER = "user ";
+    private static final String SETTING = "setting ";
+
+    private final Path file;
+    private final MetadataClient cluster;
+
+    /** The salt, the digest of each user's hashed rules, and the value of each setting. */
+    private final Properties applied = new Properties();
+
+    AppliedDirectives(Path dataDir, MetadataClient cluster) throws IOException {
+        this.file = dataDir.resolve("redis-conf.properties");
+        this.cluster = cluster;
+        if (Files.exists(file)) {
+            try (InputStream in = Files.newInputStream(file)) {
+                applied.load(in);
+            }
+        }
+        applied.putIfAbsent(SALT, PasswordHash.newSalt());
+    }
+
+    void apply(RedisConfig config) throws BadRuleException, InterruptedException, IOException {
+        // The users may have been lost or removed, and the server must not be open while its file asks for a password.
+        boolean isOpenByMistake = cluster.users().admitsAnonymous() && !config.admitsAnonymous();
+        applyUsers(config.users(), isOpenByMistake);
+        applySettings(config.settings());
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        applied.store(bytes, "What this server has applied of the configuration of Redis");
+        AtomicFile.writeForOwner(file, bytes.toByteArray());
+    }
+
+    private void applyUsers(Map<String, List<String>> declared, boolean appliesAll) throws BadRuleException, InterruptedException {
+        List<Request.Builder> others = new ArrayList<>();
+        for (Map.Entry<String, List<String>> user : declared.entrySet()) {
+            String name = user.getKey();
+            String salt = digest(applied.getProperty(SALT) + name).substring(0, 32);
+            List<String> rules = UserDirectives.hashed(user.getValue(), salt, PasswordHash::of);
+            String digest = digest(String.join(" ", rules));
+            if (digest.equals(applied.put(USER + name, digest)) && !appliesAll) {
+                continue;
+            }
+            LOG.info("applying the configuration of the user {}", name);
+            // The cluster refuses to lose its last administrator, and a later user may be the next.
+            if (cluster.tryChange(MetadataClient.setUser(name, rules)) != null) {
+                others.add(MetadataClient.setUser(name, rules));
+            }
+        }
+        for (Request.Builder change : others) {
+            cluster.change(change, "apply the users of Redis' configuration");
+        }
+        for (String name : removed(USER, declared.keySet())) {
+            if (name.equals(User.DEFAULT)) {
+                LOG.warn("the user default keeps its rules and its password, although the configuration no longer has them");
+            } else {
+                LOG.info("deleting the user {}, which the configuration no longer has", name);
+                cluster.change(Request.builder(Verb.DELETE_USER).argument(name), "delete the user " + name);
+            }
+        }
+    }
+
+    private void applySettings(Map<Setting, String> declared) throws InterruptedException {
+        Settings current = cluster.users().settings();
+        for (Map.Entry<Setting, String> entry : declared.entrySet()) {
+            Setting setting = entry.getKey();
+            String value = entry.getValue();
+            boolean isUnchanged = value.equals(applied.put(SETTING + setting, value));
+            if (value.equals(current.find(setting))) {
+                continue;
+            }
+            String refusal = isUnchanged ? "the setting was changed since this line was applied; see kv config" : cluster.tryChange(MetadataClient.set(setting, value));
+            if (refusal != null) {
+                LOG.warn("{} {} has no effect here: {}", setting, value, refusal);
+            }
+            if (refusal != null && !isUnchanged) {
+                applied.remove(SETTING + setting);
+            }
+        }
+        for (String name : removed(SETTING, declared.keySet().stream().map(Setting::toString).toList())) {
+            LOG.info("resetting {}, which the configuration no longer has", name);
+            cluster.change(Request.builder(Verb.SET_CONFIG).argument(name), "reset " + name);
+        }
+    }
+
+    /** Forgets and returns the names of this kind that are no longer declared. */
+    private List<String> removed(String kind, Collection<String> declared) {
+        List<String> names = applied.stringPropertyNames().stream()
+                .filter(key -> key.startsWith(kind))
+                .map(key -> key.substring(kind.length()))
+                .filter(name -> !declared.contains(name))
+                .sorted()
+                .toList();
+        names.forEach(name -> applied.remove(kind + name));
+        return names;
+    }
+
+    private static String digest(String text) {
+        return HexFormat.of().formatHex(PasswordRule.digestOf(text.getBytes(StandardCharsets.UTF_8)));
+    }
+}

@@ -1,0 +1,73 @@
+package io.ringkv.server.redis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
+import io.ringkv.runtime.process.Problems;
+
+/** The directives that have not been dealt with yet. Each is taken once, so that none can be overlooked. */
+final class Directives {
+    private final List<Directive> remaining;
+    private final Problems problems;
+
+    Directives(List<Directive> all, Problems problems) {
+        this.remaining = new ArrayList<>(all);
+        this.problems = problems;
+    }
+
+    List<Directive> takeAll(Predicate<Directive> wanted) {
+        List<Directive> taken = remaining.stream().filter(wanted).toList();
+        remaining.removeIf(wanted);
+        return taken;
+    }
+
+    /** Returns the last one of this name, whatever its arguments are; null if there is none. */
+    @Nullable Directive takeLast(String name) {
+        List<Directive> taken = takeAll(directive -> directive.name().equals(name));
+        return taken.isEmpty() ? null : taken.get(taken.size() - 1);
+    }
+
+    /** Like {@link #takeLast}, for a directive that has one argument. */
+    @Nullable Directive take(String name) {
+        Directive last = takeLast(name);
+        if (last != null && last.arguments().size() != 1) {
+            refuse(last, "takes one value; put one that has spaces in quotes");
+            return null;
+        }
+        return last;
+    }
+
+    String takeValue(String name, String byDefault) {
+        Directive last = take(name);
+        return last == null ? byDefault : last.value();
+    }
+
+    /** @param choices in lower case; the first is the default */
+    String takeChoice(String name, String... choices) {
+        Directive last = take(name);
+        if (last == null) {
+            return choices[0];
+        }
+        String value = last.value().toLowerCase(Locale.ROOT);
+        if (!List.of(choices).contains(value)) {
+            refuse(last, "must be one of " + String.join(", ", choices));
+            return choices[0];
+        }
+        return value;
+    }
+
+    /** Whether the last one of this name has this value. It is not taken. */
+    boolean has(String name, String value) {
+        return remaining.stream()
+                .filter(directive -> directive.name().equals(name))
+                .reduce((earlier, later) -> later)
+                .filter(last -> last.value().equalsIgnoreCase(value))
+                .isPresent();
+    }
+
+    void refuse(Directive directive, String problem) {
+        problems.add(directive.describe(problem));
+    }
+}

@@ -1,0 +1,159 @@
+package io.ringkv.server.redis;
+
+import io.ringkv.runtime.process.Address;
+import java.io.BufferedReader;
+import io.ringkv.runtime.process.FileProblem;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import io.ringkv.runtime.process.ListenOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.ringkv.protocol.access.Login;
+import java.util.Map;
+import java.nio.file.NoSuchFileException;
+import io.ringkv.node.server.NodeProcess;
+import io.ringkv.node.server.NodeSettings;
+import org.jspecify.annotations.Nullable;
+import io.ringkv.runtime.auth.PasswordHash;
+import java.nio.file.Path;
+import io.ringkv.protocol.Request;
+import io.ringkv.runtime.process.ServerMain;
+import io.ringkv.protocol.access.Setting;
+import java.nio.charset.StandardCharsets;
+import io.ringkv.runtime.process.ToolProcess;
+import io.ringkv.protocol.Verb;
+
+/**
+ * Loads the files of Redis into a new cluster, by running {@code kv load} as a temporary user. The setting {@code initial-load}
+ * names this server from before the cluster forms until the load is complete. It makes all nodes refuse other clients, and
+ * makes the next start begin again.
+ */
+final class InitialLoad implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(InitialLoad.class);
+
+    /** It is part of the command line, which every package has beside the server. */
+    private static final String KV = "io.ringkv.client.command.Kv";
+
+    private final String id;
+    private final RedisConfig config;
+    private final NodeSettings settings;
+    private final MetadataClient cluster;
+    private final String password = PasswordHash.randomHex(24);
+    private volatile @Nullable Process process;
+    private boolean isFirstAttempt;
+
+    InitialLoad(String id, RedisConfig config, NodeSettings settings, MetadataClient cluster) {
+        this.id = id;
+        this.config = config;
+        this.settings = settings;
+        this.cluster = cluster;
+    }
+
+    /** Call it before the node first starts, and so before it can form a cluster. */
+    void announce() throws InterruptedException {
+        Path file = dataFile();
+        if (file == null) {
+            LOG.info("there is no data of Redis to load: found none of {}", config.dataFiles().stream().map(Path::toAbsolutePath).toList());
+            return;
+        }
+        ListenOptions.Tls tls = settings.listen().tls();
+        if (tls != null && tls.required()) {
+            throw new ServerMain.OperatorError(file + " cannot be loaded with --tls-required; add that option after the first start, or move the file away and use kv load", null);
+        }
+        isFirstAttempt = !cluster.users().settings().isLoading();
+        String refusal = cluster.tryChange(MetadataClient.set(Setting.INITIAL_LOAD, id));
+        if (refusal != null) {
+            LOG.warn("{} is not loaded: {}. If its data is missing, use kv load", file, refusal);
+        }
+    }
+
+    /** Returns null if Redis has left no data. */
+    private @Nullable Path dataFile() {
+        for (Path file : config.dataFiles()) {
+            try {
+                Files.newInputStream(file).close();
+                return file.toAbsolutePath();
+            } catch (NoSuchFileException e) {
+                LOG.debug("there is no {}", file);
+            } catch (IOException e) {
+                throw new ServerMain.OperatorError("the data of Redis in " + file + " cannot be read: " + FileProblem.whyAndWhatToDo(e), e);
+            }
+        }
+        return null;
+    }
+
+    /** Loads the data if it is up to this server. */
+    void run(NodeProcess node) throws IOException, InterruptedException {
+        if (cluster.users().settings().loadingServer().equals(id)) {
+            load(node);
+            cluster.change(MetadataClient.set(Setting.INITIAL_LOAD, ""), "finish the load");
+            LOG.info("the data of Redis is loaded, and clients are served");
+        }
+    }
+
+    private void load(NodeProcess node) throws IOException, InterruptedException {
+        Path file = dataFile();
+        if (file == null) {
+            throw failure("the files of Redis are gone, and their load is incomplete");
+        }
+        LOG.info("loading {}", file);
+        // This also disconnects the loader of an earlier start, which may have survived its server.
+        deleteUser();
+        String hash = PasswordHash.ofGenerated(password).text();
+        cluster.change(MetadataClient.setUser(Login.LOADER, List.of("on", "#" + hash, "~*", "+@all", "-@admin")), "start the load");
+        while (!node.isReadyFor(cluster.version())) {
+            cluster.pause("the cluster has not formed yet");
+        }
+        if (!isFirstAttempt) {
+            kv(node, file, "call", "FLUSHALL");
+            kv(node, file, "call", "FUNCTION", "FLUSH");
+        }
+        boolean isSnapshot = file.equals(config.snapshot().toAbsolutePath());
+        kv(node, file, "load", file.toString(), "--format=" + (isSnapshot ? "rdb" : "aof"), "--partial=" + config.partial());
+        deleteUser();
+    }
+
+    private void deleteUser() throws InterruptedException {
+        cluster.change(Request.builder(Verb.DELETE_USER).argument(Login.LOADER), "delete " + Login.LOADER);
+    }
+
+    private void kv(NodeProcess node, Path file, String... command) throws IOException, InterruptedException {
+        String host = settings.listen().host();
+        Address address = new Address(Address.isWildcard(host) ? Address.LOOPBACK : host, node.port());
+        ProcessBuilder builder = ToolProcess.builder(
+                settings.backupMemoryMib(), "-D" + ToolProcess.LOG_PROGRESS_PROPERTY + "=true", KV, "--server=" + address, "--timeout=60s");
+        builder.command().addAll(List.of(command));
+        builder.environment().keySet().removeIf(name -> name.startsWith("KV_") || name.startsWith("RINGKV_"));
+        builder.environment().putAll(Map.of("RINGKV_USER", Login.LOADER, "RINGKV_PASSWORD", password));
+        Process started = builder.start();
+        process = started;
+        started.getOutputStream().close();
+        String last = "";
+        try (BufferedReader lines = started.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                last = line;
+                if (!line.equals("OK")) {
+                    LOG.info("{}: {}", file.getFileName(), line);
+                }
+            }
+        }
+        if (started.waitFor() != 0) {
+            throw failure(file + " cannot be loaded: " + last);
+        }
+    }
+
+    private static ServerMain.OperatorError failure(String problem) {
+        return new ServerMain.OperatorError(
+                problem + ". The next start loads everything again. To start empty, move the files of Redis away, and delete RingKV's data directories",
+                null);
+    }
+
+    @Override
+    public void close() {
+        Process running = process;
+        if (running != null) {
+            running.destroy();
+        }
+    }
+}

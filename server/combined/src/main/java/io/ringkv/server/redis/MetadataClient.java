@@ -1,0 +1,97 @@
+package io.ringkv.server.redis;
+
+import java.time.Duration;
+import io.ringkv.protocol.ErrorClass;
+import java.util.concurrent.ExecutionException;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.process.ServerMain;
+import io.ringkv.protocol.access.Setting;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.Verb;
+
+/** Changes the cluster's users and settings through the coordinator of this process, and waits until that is possible. */
+final class MetadataClient {
+    static final Duration POLL = Duration.ofMillis(50);
+
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataClient.class);
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
+
+    private final ServerLoop coordinator;
+    private long loggedAt = System.nanoTime();
+    private long version;
+
+    MetadataClient(ServerLoop coordinator) {
+        this.coordinator = coordinator;
+    }
+
+    Users users() throws InterruptedException {
+        while (!coordinator.receivedUsers().areKnown()) {
+            pause("no coordinator leads");
+        }
+        Users users = coordinator.receivedUsers();
+        version = Math.max(version, users.version());
+        return users;
+    }
+
+    /** Returns a version of the users that has everything that was read or changed so far. */
+    long version() {
+        return version;
+    }
+
+    /** Returns why the cluster refuses the change; null once it is made. Repeating it must be harmless. */
+    @Nullable String tryChange(Request.Builder change) throws InterruptedException {
+        Request request = change.build();
+        while (true) {
+            try {
+                Reply reply = coordinator.submit(request).get(REPLY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+                if (reply.isOk()) {
+                    version = Math.max(version, reply.longField("users", 0));
+                    return null;
+                }
+                if (reply.errorClass() == ErrorClass.FATAL) {
+                    return reply.text();
+                }
+                pause(reply.text());
+            } catch (ExecutionException | TimeoutException e) {
+                pause("the coordinator does not reply");
+            }
+        }
+    }
+
+    /** Like {@link #tryChange}, for a change without which the server must not run. */
+    void change(Request.Builder change, String purpose) throws InterruptedException {
+        String refusal = tryChange(change);
+        if (refusal != null) {
+            throw new ServerMain.OperatorError("cannot " + purpose + ": " + refusal, null);
+        }
+    }
+
+    static Request.Builder setUser(String name, List<String> rules) {
+        Request.Builder request = Request.builder(Verb.SET_USER).argument(name);
+        rules.forEach(request::argument);
+        return request;
+    }
+
+    /** An empty value resets the setting. */
+    static Request.Builder set(Setting setting, String value) {
+        Request.Builder request = Request.builder(Verb.SET_CONFIG).argument(setting.toString());
+        return value.isEmpty() ? request : request.argument(value);
+    }
+
+    void pause(String reason) throws InterruptedException {
+        if (System.nanoTime() - loggedAt > LOG_INTERVAL.toNanos()) {
+            loggedAt = System.nanoTime();
+            LOG.warn("clients wait until the configuration of Redis is applied: {}", reason);
+        }
+        Thread.sleep(POLL.toMillis());
+    }
+}
