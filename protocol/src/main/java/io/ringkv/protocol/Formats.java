@@ -142,6 +142,9 @@ public final class Formats {
     /** The first format whose members can store a Bloom filter in Redis' layout. */
     public static final int CLASSIC_FILTERS = 5;
 
+    /** The first format whose members can read and enforce ACL selectors. */
+    public static final int SELECTORS = 5;
+
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 
     private Formats() {}

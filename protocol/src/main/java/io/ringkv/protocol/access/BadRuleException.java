@@ -4,6 +4,8 @@ package io.ringkv.protocol.access;
 public final class BadRuleException extends Exception {
     private static final long serialVersionUID = 1L;
 
+    public static final String UNMATCHED = "Unmatched parenthesis in acl selector";
+
     static final String SYNTAX = "Syntax error";
 
     private final String rule;

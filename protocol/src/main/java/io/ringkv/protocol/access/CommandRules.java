@@ -2,6 +2,8 @@ package io.ringkv.protocol.access;
 
 import io.ringkv.protocol.Formats;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -9,8 +11,8 @@ import java.util.function.Predicate;
 
 /** A user's {@code +command} and {@code -command} rules. The last rule that matches a command decides. Immutable. */
 final class CommandRules {
-    static final CommandRules NONE = new CommandRules(false, List.of());
-    static final CommandRules ALL = new CommandRules(true, List.of());
+    static final CommandRules NONE = new CommandRules(false, List.of(), null);
+    static final CommandRules ALL = new CommandRules(true, List.of(), null);
 
     private static final String EVERYTHING = "@all";
     private static final String SELECT_ONE = "select|";
@@ -32,25 +34,42 @@ final class CommandRules {
 
     private final List<Rule> rules;
 
-    private CommandRules(boolean allowedByDefault, List<Rule> rules) {
+    /**
+     * The root rules, if these belong to a selector. What a user may do unless a rule denies it, a selector must not
+     * bring back by its silence once the root rules have denied it.
+     */
+    private final @Nullable CommandRules root;
+
+    private CommandRules(boolean allowedByDefault, List<Rule> rules, @Nullable CommandRules root) {
         this.allowedByDefault = allowedByDefault;
         this.rules = rules;
+        this.root = root;
+    }
+
+    CommandRules asSelectorOf(CommandRules rootRules) {
+        return new CommandRules(allowedByDefault, rules, rootRules);
     }
 
     boolean allow(AclCommand command) {
-        return command.unrestricted()
+        return allow(command, command.unrestricted() && (root == null || root.allow(command)));
+    }
+
+    private boolean allow(AclCommand command, boolean needsNoPermission) {
+        return needsNoPermission
                 ? decide(command, rule -> rule.allows || !rule.isCategory(), true)
                 : decide(command, rule -> true, allowedByDefault);
     }
 
     /** Whether a rule other than {@code -@all} denies the command. */
     boolean deny(AclCommand command) {
-        return !decide(command, rule -> true, true);
+        return !decide(command, rule -> true, allowedByDefault || root == null || !root.deny(command));
     }
 
     /** A rule that allows one database, such as {@code +select|1}, would mean nothing if the others stayed open. */
     boolean allowSelect(AclCommand select, int database) {
-        return allow(new AclCommand(SELECT_ONE + database, select.categories(), !namesDatabases()));
+        return allow(
+                new AclCommand(SELECT_ONE + database, select.categories(), false),
+                !namesDatabases() && (root == null || root.allowSelect(select, database)));
     }
 
     private boolean namesDatabases() {
@@ -73,11 +92,11 @@ final class CommandRules {
 
     /** Returns the first format whose members can read these rules. */
     int format() {
-        return namesDatabases()
-                ? Formats.DATABASE_RULES
-                : rules.stream()
-                        .mapToInt(rule -> AclNames.format(rule.target))
-                        .reduce(2, Math::max);
+        return rules.stream()
+                .mapToInt(rule -> rule.target.startsWith(SELECT_ONE)
+                        ? Formats.DATABASE_RULES
+                        : AclNames.format(rule.target))
+                .reduce(2, Math::max);
     }
 
     /** @param rule starts with a plus or a minus */
@@ -108,7 +127,7 @@ final class CommandRules {
         next.removeIf(earlier ->
                 earlier.target.equals(target) || earlier.target.startsWith(target + "|"));
         next.add(new Rule(allows, target));
-        return new CommandRules(allowedByDefault, List.copyOf(next));
+        return new CommandRules(allowedByDefault, List.copyOf(next), root);
     }
 
     /** Returns the rules as {@code ACL SETUSER} takes them. */

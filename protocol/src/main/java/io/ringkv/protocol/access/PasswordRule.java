@@ -22,6 +22,9 @@ public record PasswordRule(boolean adds, byte[] digest) {
 
     /** Returns the rule with its secret masked, for errors and logs. */
     static String redact(String rule) {
+        if (rule.startsWith("(")) {
+            return rule.replaceFirst("(?s)([(\\s][><#!]).*", "$1***");
+        }
         return isPasswordRule(rule) ? rule.charAt(0) + "***" : rule;
     }
 

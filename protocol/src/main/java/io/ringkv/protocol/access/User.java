@@ -1,164 +1,96 @@
 package io.ringkv.protocol.access;
 
 import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.keys.Glob;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
- * An ACL user: credentials and permissions. Immutable; {@link UserRules} derives changed copies.
+ * An ACL user: credentials and permissions. Immutable; {@link UserRules} derives changed copies. A command is allowed if
+ * the root permissions or one selector allow all of it, so ask with {@link #denial} or {@link #allows}.
  *
  * @param on whether the user is enabled, and so can log in
  * @param nopass whether any password is accepted
- * @param channels the patterns from {@code &} rules
  */
 public record User(
         String name,
         boolean on,
         boolean nopass,
         List<StoredPassword> passwords,
-        List<KeyPattern> keys,
-        List<String> channels,
-        Databases databases,
-        CommandRules commands) {
+        PermissionSet root,
+        List<PermissionSet> selectors) {
     /** The name of the user that each connection starts as. */
     public static final String DEFAULT = "default";
 
     /** The initial {@link #DEFAULT} user, who needs no password and may do everything. */
-    static final User UNRESTRICTED_DEFAULT = new User(
-            DEFAULT,
-            true,
-            true,
-            List.of(),
-            List.of(KeyPattern.ALL),
-            List.of("*"),
-            Databases.ALL,
-            CommandRules.ALL);
+    static final User UNRESTRICTED_DEFAULT =
+            new User(DEFAULT, true, true, List.of(), PermissionSet.ALL, List.of());
 
     /** Returns a new user, who is disabled and has no permissions. */
     static User named(String name) {
-        return new User(
-                name,
-                false,
-                false,
-                List.of(),
-                List.of(),
-                List.of(),
-                Databases.ALL,
-                CommandRules.NONE);
+        return new User(name, false, false, List.of(), PermissionSet.NONE, List.of());
     }
 
-    /** Whether the user may run all commands on all keys. */
+    /** Whether the root permissions allow all commands on all keys. */
     boolean isUnrestricted() {
-        return commands.allowAll() && mayUseAllKeys() && mayUseAllDatabases();
+        return root.isUnrestricted();
+    }
+
+    /** Whether the root permissions allow all channels. */
+    boolean mayUseAllChannels() {
+        return root.mayUseAllChannels();
     }
 
     /** Returns the cluster format that a member must support in order to read this user's rules. */
     public int format() {
-        return mayUseAllDatabases() ? commands.format() : Formats.DATABASE_RULES;
+        return selectors.stream()
+                .mapToInt(selector -> Math.max(Formats.SELECTORS, selector.format()))
+                .reduce(root.format(), Math::max);
     }
 
     boolean canLogIn() {
         return on && (nopass || !passwords.isEmpty());
     }
 
-    public boolean may(AclCommand command) {
-        return commands.allow(command);
-    }
-
-    /** Whether a rule denies the command by its name or its category, rather than just not allowing it. */
-    public boolean isDenied(AclCommand command) {
-        return commands.deny(command);
-    }
-
-    public boolean maySelect(AclCommand select, int database) {
-        return commands.allowSelect(select, database);
-    }
-
-    public boolean mayUseAllDatabases() {
-        return databases.equals(Databases.ALL);
-    }
-
-    /** Returns null if the user may access all of these databases. */
-    public @Nullable Denial denialOf(Databases accessed) {
-        int denied = accessed.firstNotIn(databases);
-        return denied < 0 ? null : new Denial(Denial.Kind.DATABASE, Integer.toString(denied));
-    }
-
-    public boolean mayUseAllKeys() {
-        return keys.contains(KeyPattern.ALL);
-    }
-
-    /** Whether one of the user's key patterns grants this access to the key. */
-    public boolean mayUse(byte[] key, boolean reads, boolean writes) {
-        for (KeyPattern pattern : keys) {
-            if (merged(pattern).covers(key, reads, writes)) {
-                return true;
-            }
+    /** Returns null if the root permissions or a selector pass the check; otherwise the denial of the one that came closest. */
+    public @Nullable Denial denial(Function<PermissionSet, @Nullable Denial> check) {
+        Denial closest = check.apply(root);
+        for (int i = 0; closest != null && i < selectors.size(); i++) {
+            Denial next = check.apply(selectors.get(i));
+            closest = next == null || next.isCloserThan(closest) ? next : closest;
         }
-        return false;
+        return closest;
     }
 
-    /** As in Redis, {@code %R~a* %W~a*} is the same as {@code ~a*}. */
-    private KeyPattern merged(KeyPattern one) {
-        return one.reads() != one.writes()
-                        && keys.contains(new KeyPattern(one.pattern(), !one.reads(), !one.writes()))
-                ? new KeyPattern(one.pattern(), true, true)
-                : one;
+    /** Whether the root permissions or a selector pass the check. */
+    public boolean allows(Predicate<PermissionSet> check) {
+        return check.test(root) || selectors.stream().anyMatch(check);
     }
 
-    /** Whether one of the user's key patterns grants this access to every key with the prefix. */
-    public boolean mayUsePrefix(byte[] prefix, boolean reads, boolean writes) {
-        return keys.stream().anyMatch(pattern -> pattern.coversPrefix(prefix, reads, writes));
+    /** Whether the user may run a command that has no keys, channels or databases. */
+    public boolean may(AclCommand command) {
+        return allows(permissions -> permissions.may(command));
     }
 
-    boolean mayUseAllChannels() {
-        return channels.contains("*");
+    /** Returns the rules about keys, channels, databases and commands. */
+    String permissions() {
+        return permissions(false);
     }
 
-    /** As in Redis, a pattern is allowed only by a rule with the same text, or by the rule for all channels. */
-    public boolean mayUseChannel(byte[] name, boolean isPattern) {
-        return mayUseAllChannels()
-                || channels.stream()
-                        .map(rule -> rule.getBytes(StandardCharsets.UTF_8))
-                        .anyMatch(rule -> isPattern
-                                ? Arrays.equals(rule, name)
-                                : new Glob(rule).matches(name));
+    private String permissions(boolean isListing) {
+        StringBuilder text = new StringBuilder(root.rules(isListing));
+        selectors.forEach(
+                selector -> text.append(" (").append(selector.rules(isListing)).append(')'));
+        return text.toString();
     }
 
     /** Returns "on" or "off", and "nopass" if any password is accepted. */
     public List<String> flags() {
         return nopass ? List.of(on ? "on" : "off", "nopass") : List.of(on ? "on" : "off");
-    }
-
-    /** Returns the key patterns as space-separated rules. */
-    public String keyRules() {
-        return String.join(" ", keys.stream().map(KeyPattern::rule).toList());
-    }
-
-    /** Returns the channel patterns as space-separated rules. */
-    public String channelRules() {
-        return String.join(" ", channels.stream().map(entry -> "&" + entry).toList());
-    }
-
-    public String commandRules() {
-        return commands.text();
-    }
-
-    /** Returns the rules about keys, channels, databases and commands. */
-    String permissions() {
-        return keyRules()
-                + (keys.isEmpty() ? "" : " ")
-                + channelRules()
-                + (channels.isEmpty() ? "" : " ")
-                + (mayUseAllDatabases() ? "" : databases.rule() + " ")
-                + commandRules();
     }
 
     /** Returns a temporary user with the permissions that are attached to a script request. */
@@ -179,14 +111,7 @@ public record User(
     private String rules(Function<StoredPassword, String> password) {
         List<String> words = new ArrayList<>(flags());
         passwords.forEach(entry -> words.add("#" + password.apply(entry)));
-        if (!keys.isEmpty()) {
-            words.add(keyRules());
-        }
-        words.add(channels.isEmpty() ? "resetchannels" : channelRules());
-        if (!mayUseAllDatabases()) {
-            words.add(databases.rule());
-        }
-        words.add(commandRules());
+        words.add(permissions(true));
         return String.join(" ", words);
     }
 

@@ -1,8 +1,10 @@
 package io.ringkv.protocol.access;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.StringTokenizer;
 
 /** Applies rules to a user, from left to right, as {@code ACL SETUSER} of Redis does. */
 public final class UserRules {
@@ -13,33 +15,37 @@ public final class UserRules {
     private final String name;
     private boolean on;
     private boolean nopass;
-    private List<StoredPassword> passwords;
-    private List<KeyPattern> keys;
-    private List<String> channels;
-    private Databases databases;
-    private CommandRules commands;
+    private final List<StoredPassword> passwords;
+    private PermissionRules root;
+    private final List<PermissionSet> selectors;
 
     private UserRules(User user) {
         name = user.name();
         on = user.on();
         nopass = user.nopass();
         passwords = new ArrayList<>(user.passwords());
-        keys = new ArrayList<>(user.keys());
-        channels = new ArrayList<>(user.channels());
-        databases = user.databases();
-        commands = user.commands();
+        root = new PermissionRules(user.root());
+        selectors = new ArrayList<>(user.selectors());
     }
 
-    /** Returns the user with these rules applied. Passwords must be in stored form, see {@link PasswordRule}. */
+    /**
+     * Returns the user with these rules applied. Passwords must be in stored form, see {@link PasswordRule}. A selector
+     * may be one element, or be spread over several.
+     */
     public static User apply(User user, List<String> rules) throws BadRuleException {
         UserRules next = new UserRules(user);
-        for (String rule : rules) {
-            next.apply(rule);
+        for (Iterator<String> rest = rules.iterator(); rest.hasNext(); ) {
+            String rule = rest.next();
+            if (rule.startsWith("(")) {
+                next.selectors.add(parseSelector(joinSelector(rule, rest)));
+            } else {
+                next.apply(rule);
+            }
         }
         User changed = next.user();
         // The space after the channels does not count, because stored users were measured without
         // it.
-        if (changed.permissions().length() - Math.min(1, changed.channels().size())
+        if (changed.permissions().length() - Math.min(1, changed.root().channels().size())
                 > PERMISSIONS_CHARS_MAX) {
             throw new BadRuleException(
                     user.name(),
@@ -50,15 +56,44 @@ public final class UserRules {
     }
 
     private User user() {
+        PermissionSet changed = root.result();
         return new User(
                 name,
                 on,
                 nopass,
                 List.copyOf(passwords),
-                List.copyOf(keys),
-                List.copyOf(channels),
-                databases,
-                commands);
+                changed,
+                selectors.stream().map(selector -> selector.asSelectorOf(changed)).toList());
+    }
+
+    private static String joinSelector(String first, Iterator<String> rest) throws BadRuleException {
+        StringBuilder selector = new StringBuilder(first);
+        while (selector.charAt(selector.length() - 1) != ')') {
+            if (!rest.hasNext()) {
+                throw new BadRuleException(first, BadRuleException.UNMATCHED);
+            }
+            selector.append(' ').append(rest.next());
+        }
+        return selector.toString();
+    }
+
+    private static PermissionSet parseSelector(String selector) throws BadRuleException {
+        PermissionRules rules = new PermissionRules(PermissionSet.NONE);
+        StringTokenizer words = new StringTokenizer(selector.substring(1, selector.length() - 1));
+        try {
+            while (words.hasMoreTokens()) {
+                String rule = words.nextToken();
+                rules.apply(rule);
+                // The stored form is split at spaces, where this pattern would end the selector.
+                if (rule.endsWith(")")) {
+                    throw new BadRuleException(
+                            rule, "A pattern in a selector cannot end with ')'; write '[)]'");
+                }
+            }
+        } catch (BadRuleException e) {
+            throw new BadRuleException(selector, e.reason());
+        }
+        return rules.result();
     }
 
     private void apply(String rule) throws BadRuleException {
@@ -73,18 +108,19 @@ public final class UserRules {
                 nopass = false;
                 passwords.clear();
             }
-            case "allkeys" -> keys = new ArrayList<>(List.of(KeyPattern.ALL));
-            case "resetkeys" -> keys.clear();
-            case "allchannels" -> channels = new ArrayList<>(List.of("*"));
-            case "resetchannels" -> channels.clear();
-            case "alldbs" -> databases = Databases.ALL;
-            case "resetdbs" -> databases = Databases.NONE;
-            case "allcommands" -> commands = CommandRules.ALL;
-            case "nocommands" -> commands = CommandRules.NONE;
             case "reset" -> reset();
-            // RingKV has no selectors, and always validates the payload of a RESTORE.
-            case "clearselectors", "sanitize-payload", "skip-sanitize-payload" -> {}
-            default -> applyPrefixedRule(rule);
+            case "clearselectors" -> selectors.clear();
+            // RingKV always validates the payload of a RESTORE.
+            case "sanitize-payload", "skip-sanitize-payload" -> {}
+            default -> {
+                if (rule.startsWith("#")) {
+                    addPassword(rule);
+                } else if (rule.startsWith("!")) {
+                    removePassword(rule);
+                } else {
+                    root.apply(rule);
+                }
+            }
         }
     }
 
@@ -92,72 +128,8 @@ public final class UserRules {
         on = false;
         nopass = false;
         passwords.clear();
-        keys.clear();
-        channels.clear();
-        databases = Databases.ALL;
-        commands = CommandRules.NONE;
-    }
-
-    private void applyPrefixedRule(String rule) throws BadRuleException {
-        if (rule.chars().anyMatch(c -> c <= ' ' || c == 0x7f)) {
-            throw new BadRuleException(rule, BadRuleException.SYNTAX);
-        }
-        if (rule.toLowerCase(Locale.ROOT).startsWith(Databases.RULE_PREFIX)) {
-            databases = Databases.parse(rule);
-            return;
-        }
-        switch (rule.isEmpty() ? ' ' : rule.charAt(0)) {
-            case '+', '-' -> commands = commands.with(rule);
-            case '~' -> addKeys(rule, new KeyPattern(rule.substring(1), true, true));
-            case '%' -> addKeys(rule, parseReadWritePattern(rule));
-            case '&' -> addChannel(rule);
-            case '#' -> addPassword(rule);
-            case '!' -> removePassword(rule);
-            case '(' ->
-                throw new BadRuleException(
-                        rule, "Selectors are not supported, so create a separate user instead");
-            default -> throw new BadRuleException(rule, BadRuleException.SYNTAX);
-        }
-    }
-
-    private static KeyPattern parseReadWritePattern(String rule) throws BadRuleException {
-        int tilde = rule.indexOf('~');
-        String access = tilde < 0 ? "" : rule.substring(1, tilde).toUpperCase(Locale.ROOT);
-        if (!access.matches("R|W|RW|WR")) {
-            throw new BadRuleException(rule, BadRuleException.SYNTAX);
-        }
-        return new KeyPattern(
-                rule.substring(tilde + 1), access.contains("R"), access.contains("W"));
-    }
-
-    private void addKeys(String rule, KeyPattern pattern) throws BadRuleException {
-        if (pattern.isAll()) {
-            keys = new ArrayList<>(List.of(pattern));
-        } else if (keys.contains(KeyPattern.ALL)) {
-            throw patternAfterWildcardError(rule, "allkeys", "resetkeys");
-        } else if (!keys.contains(pattern)) {
-            keys.add(pattern);
-        }
-    }
-
-    private void addChannel(String rule) throws BadRuleException {
-        String pattern = rule.substring(1);
-        if (pattern.equals("*")) {
-            channels = new ArrayList<>(List.of(pattern));
-        } else if (channels.contains("*")) {
-            throw patternAfterWildcardError(rule, "allchannels", "resetchannels");
-        } else if (!channels.contains(pattern)) {
-            channels.add(pattern);
-        }
-    }
-
-    private static BadRuleException patternAfterWildcardError(
-            String rule, String all, String reset) {
-        return new BadRuleException(
-                rule,
-                "Adding a pattern after the * pattern (or the '" + all + "' flag) is not valid and"
-                        + " does not have any effect. Try '" + reset
-                        + "' to start with an empty list of patterns");
+        root = new PermissionRules(PermissionSet.NONE);
+        selectors.clear();
     }
 
     private void addPassword(String rule) throws BadRuleException {

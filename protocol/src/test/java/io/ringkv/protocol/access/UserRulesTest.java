@@ -15,7 +15,7 @@ class UserRulesTest {
     void rules_may_name_commands_of_redis_that_do_not_exist_here() throws BadRuleException {
         User user = UserRules.apply(
                 User.named("a"), List.of("+@all", "-debug", "+xinfo", "-config|rewrite"));
-        assertThat(user.commandRules()).isEqualTo("+@all -debug +xinfo -config|rewrite");
+        assertThat(user.root().commandRules()).isEqualTo("+@all -debug +xinfo -config|rewrite");
         assertThat(user.may(new AclCommand("config|get", List.of("admin", "slow"), false)))
                 .isTrue();
         assertThat(user.format()).isEqualTo(3);

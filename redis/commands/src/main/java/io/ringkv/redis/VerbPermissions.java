@@ -10,6 +10,7 @@ import io.ringkv.protocol.access.Databases;
 import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.access.PermissionSet;
 import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.access.User;
 import io.ringkv.redis.command.Args;
@@ -61,9 +62,17 @@ public final class VerbPermissions {
 
     /** Naming a database other than 0 is the same as SELECT. */
     private static @Nullable Denial selectDenial(User user, Request request) {
-        return request.database() == 0 || user.maySelect(acl("select"), request.database())
-                ? null
-                : Denial.ofCommand("select");
+        int database = request.database();
+        if (database == 0) {
+            return null;
+        }
+        return user.denial(permissions -> {
+            if (!permissions.maySelect(acl("select"), database)) {
+                return Denial.ofCommand("select");
+            }
+            // Otherwise the check of the request itself covers the database.
+            return user.selectors().isEmpty() ? null : permissions.denialOf(Databases.of(database));
+        });
     }
 
     private static @Nullable Reply error(User denied, @Nullable Denial denial) {
@@ -84,7 +93,7 @@ public final class VerbPermissions {
             case KEY -> "~PATTERN";
             case CHANNEL -> "&PATTERN";
             case DATABASE ->
-                denied.databases()
+                denied.root().databases()
                         .and(Databases.of(Integer.parseInt(denial.name())))
                         .rule();
         };
@@ -112,8 +121,12 @@ public final class VerbPermissions {
                 return denial;
             }
         }
+        return user.denial(permissions -> verbDenial(permissions, request, database));
+    }
+
+    private static @Nullable Denial verbDenial(PermissionSet permissions, Request request, int database) {
         for (String related : relatedCommands(request)) {
-            if (user.isDenied(acl(related))) {
+            if (permissions.isDenied(acl(related))) {
                 return Denial.ofCommand(related);
             }
         }
@@ -123,15 +136,15 @@ public final class VerbPermissions {
         }
         if (request.verb() == Verb.SET_CONFIG
                 && Settings.concernsBackups(request)
-                && !user.may(acl("backup"))) {
+                && !permissions.may(acl("backup"))) {
             return Denial.ofCommand("backup");
         }
-        if (!user.may(acl(name))) {
+        if (!permissions.may(acl(name))) {
             return Denial.ofCommand(name);
         }
-        Denial ofDatabase = user.denialOf(databases(request, database));
+        Denial ofDatabase = permissions.denialOf(databases(request, database));
         return ofDatabase == null
-                ? accessDenial(user, request, RedisCommands.TABLE.named(name))
+                ? accessDenial(permissions, request, RedisCommands.TABLE.named(name))
                 : ofDatabase;
     }
 
@@ -150,39 +163,39 @@ public final class VerbPermissions {
 
     /** @param command the equivalent of the verb; null if Redis has none */
     private static @Nullable Denial accessDenial(
-            User user, Request request, @Nullable Command command) {
+            PermissionSet permissions, Request request, @Nullable Command command) {
         if (command != null && (request.verb().isData() || request.verb() == Verb.EXPLAIN)) {
-            return keyDenial(user, request, command);
+            return keyDenial(permissions, request, command);
         }
         if (request.verb() == Verb.DELETE_ALL) {
-            return user.mayUsePrefix(prefix(request), false, true)
+            return permissions.mayUsePrefix(prefix(request), false, true)
                     ? null
                     : Denial.ofKey(prefix(request));
         }
         boolean showsValues = request.verb() == Verb.FOLLOW
                 || request.verb() == Verb.SCAN && request.has(Option.VALUES);
-        return showsValues ? readDenial(user, prefix(request)) : null;
+        return showsValues ? readDenial(permissions, prefix(request)) : null;
     }
 
-    private static @Nullable Denial keyDenial(User user, Request request, Command command) {
+    private static @Nullable Denial keyDenial(PermissionSet permissions, Request request, Command command) {
         List<KeySpec> specs = command.keySpecs();
         List<byte[]> keys = request.arguments();
         for (int i = 0; i < keys.size(); i++) {
             KeySpec.Access access = specs.get(Math.min(i, specs.size() - 1)).access();
-            if (!user.mayUse(
+            if (!permissions.mayUse(
                     keys.get(i), access.reads() || request.has(Option.GET), access.writes())) {
-                return Denial.ofKey(keys.get(i));
+                return Denial.ofKey(keys.get(i), i);
             }
         }
         return null;
     }
 
     /** Returns why the user may not read every value with this prefix, or null. */
-    private static @Nullable Denial readDenial(User user, byte[] prefix) {
-        if (!user.may(acl("get"))) {
+    private static @Nullable Denial readDenial(PermissionSet permissions, byte[] prefix) {
+        if (!permissions.may(acl("get"))) {
             return Denial.ofCommand("get");
         }
-        return user.mayUsePrefix(prefix, true, false) ? null : Denial.ofKey(prefix);
+        return permissions.mayUsePrefix(prefix, true, false) ? null : Denial.ofKey(prefix);
     }
 
     /** Returns the prefix that the request is limited to; empty if it may cover any key. */

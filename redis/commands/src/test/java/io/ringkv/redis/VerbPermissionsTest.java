@@ -109,7 +109,7 @@ class VerbPermissionsTest {
                 Request.builder(Verb.EVAL).argument("a").value(new byte[1]).build();
         String permissions = login.withPermissions(script).option(Option.RIGHTS);
         assertThat(permissions).isEqualTo("~a &* +@all -@admin");
-        assertThat(User.forScript(String.valueOf(permissions)).commandRules())
+        assertThat(User.forScript(String.valueOf(permissions)).root().commandRules())
                 .isEqualTo("+@all -@admin");
         assertThat(new Login(Users.NONE).withPermissions(script)).isSameAs(script);
     }

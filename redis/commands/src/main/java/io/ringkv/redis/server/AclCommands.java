@@ -17,6 +17,7 @@ import io.ringkv.protocol.access.AclNames;
 import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.access.PasswordRule;
+import io.ringkv.protocol.access.PermissionSet;
 import io.ringkv.protocol.access.StoredPassword;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.access.Users;
@@ -143,27 +144,39 @@ public final class AclCommands {
             return;
         }
         call.reply(out -> {
-            // Clients of Redis do not expect the field for databases.
-            out.map(user.mayUseAllDatabases() ? 6 : 7);
+            out.map(3 + fieldCount(user.root()));
             out.bulk("flags");
             out.set(user.flags().size());
             user.flags().forEach(out::bulk);
             out.bulk("passwords");
             out.array(user.passwords().size());
             user.passwords().stream().map(StoredPassword::label).forEach(out::bulk);
-            out.bulk("commands");
-            out.bulk(user.commandRules());
-            out.bulk("keys");
-            out.bulk(user.keyRules());
-            out.bulk("channels");
-            out.bulk(user.channelRules());
-            if (!user.mayUseAllDatabases()) {
-                out.bulk("databases");
-                out.bulk(user.databases().rule());
-            }
+            writeFields(user.root(), out);
             out.bulk("selectors");
-            out.array(0);
+            out.array(user.selectors().size());
+            for (PermissionSet selector : user.selectors()) {
+                out.map(fieldCount(selector));
+                writeFields(selector, out);
+            }
         });
+    }
+
+    /** Clients of Redis do not expect the field for databases. */
+    private static int fieldCount(PermissionSet permissions) {
+        return permissions.mayUseAllDatabases() ? 3 : 4;
+    }
+
+    private static void writeFields(PermissionSet permissions, RespWriter out) {
+            out.bulk("commands");
+            out.bulk(permissions.commandRules());
+            out.bulk("keys");
+            out.bulk(permissions.keyRules());
+            out.bulk("channels");
+            out.bulk(permissions.channelRules());
+            if (!permissions.mayUseAllDatabases()) {
+                out.bulk("databases");
+                out.bulk(permissions.databases().rule());
+            }
     }
 
     private static void setUser(Call call) throws RespException {
@@ -182,7 +195,9 @@ public final class AclCommands {
                     call.login().users().with(name, PasswordRule.withoutPasswordRules(rules));
         } catch (BadRuleException e) {
             throw new RespException(
-                    "ERR Error in ACL SETUSER modifier '" + e.rule() + "': " + e.reason());
+                    e.reason().equals(BadRuleException.UNMATCHED)
+                    ? "ERR " + e.reason() + " starting at '" + e.rule() + "'."
+                    : "ERR Error in ACL SETUSER modifier '" + e.rule() + "': " + e.reason());
         }
         call.send(request, ReplyHandlers.OK);
     }

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.cluster.pubsub;
 
+import io.ringkv.protocol.access.AclCommand;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.Network;
@@ -159,14 +160,25 @@ public final class LocalSubscribers implements MessageLinks.Receiver {
     }
 
     private static boolean isAllowed(@Nullable User user, Topic topic) {
-        return user != null
+        if (user == null) {
+            return false;
+        }
+        String name = switch (topic.kind()) {
+            case CHANNEL -> "subscribe";
+            case SHARD_CHANNEL -> "ssubscribe";
+            case PATTERN -> "psubscribe";
+            case KEY_PREFIX -> "client|tracking";
+            case MONITOR -> "monitor";
+        };
+        AclCommand command = Objects.requireNonNull(RedisCommands.TABLE.named(name)).acl();
+        // As in Redis, a subscription outlasts the permission for its command. But a selector that
+        // only lets the user publish to a channel must not keep it subscribed.
+        return user.allows(permissions -> (user.selectors().isEmpty() || permissions.may(command))
                 && switch (topic.kind()) {
-                    case CHANNEL, SHARD_CHANNEL -> user.mayUseChannel(topic.bytes(), false);
-                    case PATTERN -> user.mayUseChannel(topic.bytes(), true);
-                    case KEY_PREFIX -> user.mayUsePrefix(topic.bytes(), true, false);
-                    case MONITOR ->
-                        user.may(Objects.requireNonNull(RedisCommands.TABLE.named("monitor"))
-                                .acl());
-                };
+                    case CHANNEL, SHARD_CHANNEL -> permissions.mayUseChannel(topic.bytes(), false);
+                    case PATTERN -> permissions.mayUseChannel(topic.bytes(), true);
+                    case KEY_PREFIX -> permissions.mayUsePrefix(topic.bytes(), true, false);
+                    case MONITOR -> permissions.may(command);
+                });
     }
 }

@@ -13,7 +13,7 @@ class PermissionCacheTest {
         Permissions idle = cache.of("+set");
         Permissions used = cache.of("+get");
         for (int i = 0; i < 5_000; i++) {
-            assertThat(cache.of("~" + i).user().keyRules()).isEqualTo("~" + i);
+            assertThat(cache.of("~" + i).user().root().keyRules()).isEqualTo("~" + i);
             assertThat(cache.of("+get")).isSameAs(used);
         }
         assertThat(cache.of("+set")).isNotSameAs(idle);
