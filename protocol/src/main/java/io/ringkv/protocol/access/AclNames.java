@@ -5,15 +5,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The command names and categories that ACL rules may use: those of Redis, and RingKV's administrative verbs. Rules are stored
- * and replicated, so these lists are part of a format and do not follow the command table. A rule for a command that this
- * build lacks is kept, and takes effect once the command exists.
+ * The command names and categories that ACL rules may use: those of Redis 8.8 with its modules and of Valkey 9.1, and
+ * RingKV's administrative verbs. Rules are stored and replicated, so these lists are part of a format and do not follow
+ * the command table. A rule for a command that this build lacks is kept, and takes effect once the command exists.
  */
 public final class AclNames {
     /** The categories, in the order of {@code ACL CAT}. */
     public static final List<String> CATEGORIES = words("""
             keyspace read write set sortedset list hash string bitmap hyperloglog geo stream pubsub admin fast slow
-            blocking dangerous connection transaction scripting json bloom
+            blocking dangerous connection transaction scripting json bloom array cms cuckoo search tdigest timeseries topk
             """);
 
     private static final Set<String> FORMAT_2 = new TreeSet<>(words("""
@@ -70,7 +70,48 @@ public final class AclNames {
             """));
 
     private static final Set<String> FORMAT_5 = new TreeSet<>(words("""
-            json.numpowby
+            @array @cms @cuckoo @search @tdigest @timeseries @topk _ft._aliasaddifnx _ft._aliasdelifx _ft._alterifnx
+            _ft._createifnx _ft._dropifx _ft._dropindexifx _ft._restoreifnx _ft._restoreifnx|schema _ft.aggregate
+            _ft.aliasadd _ft.aliasdel _ft.aliasupdate _ft.alter _ft.config _ft.config|get _ft.config|help _ft.config|set
+            _ft.create _ft.cursor _ft.cursor|del _ft.cursor|gc _ft.cursor|profile _ft.cursor|read _ft.debug
+            _ft.debug|_ft.aggregate _ft.debug|_ft.hybrid _ft.debug|_ft.profile _ft.debug|_ft.search
+            _ft.debug|bg_scan_controller _ft.debug|clear_pending_topology _ft.debug|coord_threads
+            _ft.debug|delete_local_cursors _ft.debug|disk_flush _ft.debug|disk_io_control _ft.debug|docidtoid
+            _ft.debug|docinfo _ft.debug|dump_deleted_ids _ft.debug|dump_geomidx _ft.debug|dump_hnsw
+            _ft.debug|dump_invidx _ft.debug|dump_numidx _ft.debug|dump_numidxtree _ft.debug|dump_phonetic_hash
+            _ft.debug|dump_prefix_trie _ft.debug|dump_schema _ft.debug|dump_suffix_trie _ft.debug|dump_tagidx
+            _ft.debug|dump_terms _ft.debug|ft.aggregate _ft.debug|ft.hybrid _ft.debug|ft.profile _ft.debug|ft.search
+            _ft.debug|gc_clean_numeric _ft.debug|gc_continue_schedule _ft.debug|gc_forcebginvoke
+            _ft.debug|gc_forceinvoke _ft.debug|gc_stop_schedule _ft.debug|gc_wait_for_jobs
+            _ft.debug|get_hide_user_data_from_logs _ft.debug|get_max_doc_id _ft.debug|git_sha _ft.debug|help
+            _ft.debug|idtodocid _ft.debug|indexer_sleep_before_yield_micros _ft.debug|indexes _ft.debug|info
+            _ft.debug|info_tagidx _ft.debug|invidx_summary _ft.debug|numidx_summary _ft.debug|pause_topology_updater
+            _ft.debug|query_controller _ft.debug|register_test_scorers _ft.debug|resume_topology_updater
+            _ft.debug|set_max_indexes _ft.debug|set_monitor_expiration _ft.debug|shard_connection_states
+            _ft.debug|spec_invidxes_info _ft.debug|ttl _ft.debug|ttl_expire _ft.debug|ttl_pause _ft.debug|vecsim_info
+            _ft.debug|vecsim_mock_timeout _ft.debug|workers _ft.debug|yields_counter _ft.del _ft.dictadd _ft.dictdel
+            _ft.drop _ft.dropindex _ft.hybrid _ft.info _ft.mget _ft.profile _ft.safeadd _ft.search _ft.spellcheck
+            _ft.synupdate _ft.tagvals arcount ardel ardelrange arget argetrange argrep arinfo arinsert arlastitems arlen
+            armget armset arnext arop arring arscan arseek arset cf.add cf.addnx cf.compact cf.count cf.debug cf.del
+            cf.exists cf.info cf.insert cf.insertnx cf.loadchunk cf.mexists cf.reserve cf.scandump client|capa
+            client|import-source clusterscan cluster|cancelslotmigrations cluster|flushslot cluster|getslotmigrations
+            cluster|migrateslots cluster|migration cluster|slot-stats cluster|syncslots cms.incrby cms.info
+            cms.initbydim cms.initbyprob cms.merge cms.query commandlog commandlog|get commandlog|help commandlog|len
+            commandlog|reset ft._aliasaddifnx ft._aliasdelifx ft._alterifnx ft._createifnx ft._dropifx ft._dropindexifx
+            ft._list ft._restoreifnx ft._restoreifnx|schema ft.add ft.aggregate ft.aliasadd ft.aliasdel ft.aliasupdate
+            ft.alter ft.config ft.config|get ft.config|help ft.config|set ft.create ft.cursor ft.cursor|del ft.cursor|gc
+            ft.cursor|read ft.del ft.dictadd ft.dictdel ft.dictdump ft.drop ft.dropindex ft.explain ft.explaincli ft.get
+            ft.hybrid ft.info ft.mget ft.profile ft.safeadd ft.search ft.spellcheck ft.sugadd ft.sugdel ft.sugget
+            ft.suglen ft.synadd ft.syndump ft.synupdate ft.tagvals hotkeys hotkeys|get hotkeys|help hotkeys|reset
+            hotkeys|start hotkeys|stop increx json.numpowby search.clusterinfo search.clusterrefresh search.clusterset
+            tdigest.add tdigest.byrank tdigest.byrevrank tdigest.cdf tdigest.create tdigest.info tdigest.max
+            tdigest.merge tdigest.min tdigest.quantile tdigest.rank tdigest.reset tdigest.revrank tdigest.trimmed_mean
+            timeseries.clusterset timeseries.clustersetfromshard timeseries.forceshardsconnection timeseries.hello
+            timeseries.infocluster timeseries.innercommunication timeseries.networktest timeseries.refreshcluster
+            topk.add topk.count topk.incrby topk.info topk.list topk.query topk.reserve trimslots ts.add ts.alter
+            ts.create ts.createrule ts.decrby ts.del ts.deleterule ts.get ts.incrby ts.info ts.madd ts.mget ts.mrange
+            ts.mrevrange ts.queryindex ts.range ts.revrange vadd vcard vdim vemb vgetattr vinfo vismember vlinks
+            vrandmember vrange vrem vsetattr vsim xcfgset xidmprecord xnack
             """));
 
     /** The commands that rules could name in format 3, but that its members cannot run. */
