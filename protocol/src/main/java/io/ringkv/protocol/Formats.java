@@ -145,6 +145,9 @@ public final class Formats {
     /** The first format whose members can read and enforce ACL selectors. */
     public static final int SELECTORS = 5;
 
+    /** The first format whose nodes answer a request for a backup that has no destination. */
+    public static final int LOCAL_BACKUPS = 5;
+
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 
     private Formats() {}

@@ -291,9 +291,9 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                                 + " read-match=6 read-repaired=0 read-not-comparable=0");
             case BACKUP ->
                 help(
-                        "BACKUP BEGIN | BACKUP --pos=n [--format=n] READ id | BACKUP SAVED [at-ms] | BACKUP START | BACKUP STATUS",
+                        "BACKUP BEGIN | BACKUP --pos=n [--format=n] READ id | BACKUP SAVED [at-ms] | BACKUP START | BACKUP RUN | BACKUP STATUS",
                         "Takes a consistent snapshot on all nodes, for kv backup. READ then fetches the parts of each node that BEGIN lists, starting at 0, until a reply has last=1."
-                                + " SAVED records a completed backup. START has the servers make one, and STATUS shows their schedule.",
+                                + " SAVED records a completed backup. START has the servers make one, RUN also waits for it, and STATUS shows their schedule.",
                         "BACKUP BEGIN",
                         "* NODE n1 10.0.0.1:5001\nOK backup=5f1c epoch=17 at-ms=1760000000000 held-us=900");
             case FOLLOW ->

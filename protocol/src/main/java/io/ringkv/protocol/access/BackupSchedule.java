@@ -22,7 +22,7 @@ public record BackupSchedule(Settings settings) {
 
     private static final int ERROR_CHARS_MAX = 500;
 
-    /** Returns null if none has been set. */
+    /** Returns null if none has been set. A requested backup then goes into the runner's data directory. */
     public @Nullable BackupDestination destination() {
         String text = text(Setting.BACKUP_DESTINATION);
         return text.isEmpty() ? null : new BackupDestination(text);
@@ -62,7 +62,7 @@ public record BackupSchedule(Settings settings) {
 
     /** Whether the request of this number has not yet ended in a backup or an error. */
     public boolean isPending(long request) {
-        return destination() != null && settings.number(Setting.BACKUP_ANSWERED) < request;
+        return settings.number(Setting.BACKUP_ANSWERED) < request;
     }
 
     public boolean hasPendingRequest() {
@@ -93,7 +93,11 @@ public record BackupSchedule(Settings settings) {
 
     /** Returns the change that asks for a backup now. */
     public Request.Builder request() {
-        return add(Request.builder(Verb.SET_CONFIG), Setting.BACKUP_REQUESTED, requested() + 1);
+        return request(requested() + 1);
+    }
+
+    public static Request.Builder request(long number) {
+        return add(Request.builder(Verb.SET_CONFIG), Setting.BACKUP_REQUESTED, number);
     }
 
     /**

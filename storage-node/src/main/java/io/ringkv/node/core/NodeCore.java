@@ -297,6 +297,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.clients.tick(now);
         parts.scans.tick(now);
         parts.backups.tick(now);
+        parts.backupSchedule.tick(now);
         parts.subscriptions.tick(now);
         parts.handoff.termSwitch().tick(now);
         parts.promotion.termSwitch().tick(now);

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -34,6 +35,9 @@ final class BackupRunner implements AutoCloseable {
     private static final Duration RETRY_MIN = Duration.ofSeconds(2);
     private static final Duration RETRY_MAX = Duration.ofMinutes(2);
     private static final long REPORT_TIMEOUT_SECONDS = 10;
+
+    /** The folder of the data directory that takes a backup without a destination. */
+    private static final String LOCAL_FOLDER = "last-save";
 
     private final NodeSettings settings;
     private final String node;
@@ -70,11 +74,8 @@ final class BackupRunner implements AutoCloseable {
                 Thread.sleep(POLL.toMillis());
                 report();
                 BackupSchedule schedule = schedule();
-                BackupDestination destination = schedule.destination();
-                if (destination != null
-                        && mustStart(schedule)
-                        && node.equals(BackupSchedule.runner(view.get()))) {
-                    attempt(schedule, destination);
+                if (mustStart(schedule) && node.equals(BackupSchedule.runner(view.get()))) {
+                    attempt(schedule);
                 }
             }
         } catch (InterruptedException stopping) {
@@ -88,16 +89,15 @@ final class BackupRunner implements AutoCloseable {
                         && System.nanoTime() - attemptEndedAt >= backoff.toNanos();
     }
 
-    private void attempt(BackupSchedule schedule, BackupDestination destination)
-            throws InterruptedException {
+    private void attempt(BackupSchedule schedule) throws InterruptedException {
         long startedAtMs = System.currentTimeMillis();
-        BackupProcess.Outcome outcome = backUp(schedule, destination);
+        BackupProcess.Outcome outcome = backUp(schedule);
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
         String error = outcome.error().isEmpty() ? "" : node + ": " + outcome.error();
         if (!error.isEmpty()) {
-            LOG.warn("the scheduled backup has failed: {}", outcome.error());
+            LOG.warn("the backup has failed: {}", outcome.error());
         }
         Duration doubled = backoff.isZero() ? RETRY_MIN : backoff.multipliedBy(2);
         backoff = outcome.savedAtMs() > 0
@@ -109,12 +109,30 @@ final class BackupRunner implements AutoCloseable {
         report();
     }
 
-    private BackupProcess.Outcome backUp(BackupSchedule schedule, BackupDestination destination)
-            throws InterruptedException {
-        String refusal = destination.refusal(settings.backupDestinations());
-        if (refusal != null) {
-            return new BackupProcess.Outcome(0, refusal);
+    private BackupProcess.Outcome backUp(BackupSchedule schedule) throws InterruptedException {
+        BackupDestination destination = schedule.destination();
+        if (destination == null) {
+            String folder = settings.listen()
+                    .dataDir()
+                    .toAbsolutePath()
+                    .resolve(LOCAL_FOLDER)
+                    .toString();
+            // Without retention, each backup is a full one and replaces the last.
+            return backUp(schedule, folder, folder, Duration.ZERO);
         }
+        String refusal = destination.refusal(settings.backupDestinations());
+        return refusal == null
+                ? backUp(
+                        schedule,
+                        destination.text(),
+                        String.valueOf(destination.parentAmong(settings.backupDestinations())),
+                        schedule.retention())
+                : new BackupProcess.Outcome(0, refusal);
+    }
+
+    private BackupProcess.Outcome backUp(
+            BackupSchedule schedule, String address, String allowedParent, Duration retention)
+            throws InterruptedException {
         ListenOptions.Listen listen = settings.listen();
         ListenOptions.Tls tls = listen.tls();
         BackupJob job = new BackupJob(
@@ -124,14 +142,15 @@ final class BackupRunner implements AutoCloseable {
                 view.get().clusterId(),
                 listen.secret(),
                 tls != null && tls.required(),
-                destination.text(),
-                String.valueOf(destination.parentAmong(settings.backupDestinations())),
+                address,
+                allowedParent,
                 schedule.fullInterval(),
-                schedule.retention());
+                retention);
         try (BackupProcess started =
                 new BackupProcess(listen.dataDir(), settings.backupMemoryMib())) {
             process = started;
-            return started.run(job, () -> destination.equals(schedule().destination()));
+            return started.run(
+                    job, () -> Objects.equals(schedule.destination(), schedule().destination()));
         } catch (IOException e) {
             return new BackupProcess.Outcome(
                     0, "the backup process cannot run: " + FileProblem.why(e));

@@ -7,6 +7,7 @@ import static io.ringkv.redis.command.Flag.DANGEROUS;
 import static io.ringkv.redis.command.Flag.FAST;
 import static io.ringkv.redis.command.Flag.LOADING;
 import static io.ringkv.redis.command.Flag.NOSCRIPT;
+import static io.ringkv.redis.command.Flag.NO_MULTI;
 import static io.ringkv.redis.command.Flag.STALE;
 import static io.ringkv.redis.command.Flag.UNRESTRICTED;
 import static io.ringkv.redis.session.SessionHandler.session;
@@ -36,7 +37,11 @@ public final class ServerCommands {
             PubSubCommands.MONITOR,
             session("BGSAVE [SCHEDULE]", -1, ServerCommands::bgsave)
                     .flags(ADMIN, NOSCRIPT)
-                    .summary("Starts a backup to the destination of the schedule."),
+                    .summary(
+                            "Starts a backup, to the schedule's destination or else into a node's data directory."),
+            session("SAVE", 1, call -> call.sendAndPause(backup("RUN"), ReplyHandlers.OK))
+                    .flags(ADMIN, NOSCRIPT, NO_MULTI)
+                    .summary("Makes a backup like BGSAVE, and waits until it is complete."),
             session(
                             "LASTSAVE",
                             1,
@@ -81,9 +86,13 @@ public final class ServerCommands {
             throw new RespException("ERR Background save already in progress");
         }
         call.sendAndPause(
-                List.of(Request.builder(Verb.BACKUP).argument("START").build()),
+                backup("START"),
                 ReplyHandlers.single((reply, out) ->
                         out.simple("Background saving " + (isRunning ? "scheduled" : "started"))));
+    }
+
+    private static List<Request> backup(String subcommand) {
+        return List.of(Request.builder(Verb.BACKUP).argument(subcommand).build());
     }
 
     private static void role(ClientState client, RespWriter out) {

@@ -299,6 +299,7 @@ public final class Signatures {
             rpush -3 writes key=1
             rpushx -3 writes key=1
             sadd -3 writes key=1
+            save 1
             scan -2
             scard 2 key=1
             script -2

@@ -24,6 +24,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 @Tag("machine")
 class ScheduledBackupTest {
@@ -84,7 +86,6 @@ class ScheduledBackupTest {
                 RealCluster.start(1, options, RealCluster.embeddedExcept("n1"))) {
             RealServer node = cluster.nodes().get(0);
             String atStart = call(node, "LASTSAVE");
-            assertThat(call(node, "BGSAVE")).contains("kv backup schedule");
             assertThat(kv(node, "backup schedule " + dir).err()).contains("is not allowed");
             assertThat(call(node, "CONFIG SET backup-destination " + dir))
                     .contains("is not allowed");
@@ -107,6 +108,9 @@ class ScheduledBackupTest {
                         .isTrue();
             }
             assertThat(bgsave(node)).contains("rdb_last_bgsave_status:err");
+            assertThat(call(node, "SAVE"))
+                    .startsWith("-ERR the backup has failed on n1")
+                    .contains("--backup-destinations");
             assertThat(dir).isEmptyDirectory();
 
             kv(node, "backup schedule --every=off --wait " + backups).assertSucceeded();
@@ -122,6 +126,35 @@ class ScheduledBackupTest {
             kv(node, "backup restore --prefix=user: --yes --at=" + beforeFlush).assertSucceeded();
             assertThat(call(node, "MGET user:1 user:2 other"))
                     .isEqualTo("*3\r\n$1\r\na\r\n$1\r\nb\r\n$-1\r\n");
+        }
+    }
+
+    @Test
+    void without_a_destination_the_node_keeps_only_the_last_save() throws IOException {
+        RealCluster.Options options = new RealCluster.Options(Map.of(), List.of(), List.of());
+        try (RealCluster cluster =
+                RealCluster.start(1, options, RealCluster.embeddedExcept("n1"))) {
+            RealServer node = cluster.nodes().get(0);
+            assertThat(bgsave(node)).contains("rdb_last_bgsave_status:ok");
+            Matcher logged =
+                    Pattern.compile("saved the backup (\\S+/last-save)/").matcher(node.logText());
+            assertThat(logged.find()).isTrue();
+            Path folder = Path.of(logged.group(1));
+            Files.createDirectory(folder.resolve("2020-01-01T00-00-00.000Z.partial"));
+
+            call(node, "SET k v", "ACL SETUSER app (~k +get)");
+            String users = call(node, "ACL LIST");
+            try (Wire typed = node.wire()) {
+                assertThat(typed.call("SAVE").isOk()).isTrue();
+            }
+            assertThat(folder.toFile().list()).hasSize(1);
+            String backup = completeBackups(node, folder.toString()).get(0);
+            kv(node, "backup verify " + backup).assertSucceeded();
+
+            call(node, "FLUSHALL", "ACL DELUSER app");
+            kv(node, "backup restore --users " + backup).assertSucceeded();
+            assertThat(call(node, "GET k")).isEqualTo("$1\r\nv\r\n");
+            assertThat(call(node, "ACL LIST")).isEqualTo(users);
         }
     }
 

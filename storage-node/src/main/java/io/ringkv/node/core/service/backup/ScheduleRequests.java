@@ -21,15 +21,29 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** Serves the subcommands of {@code BACKUP} that read or change the {@link BackupSchedule}. */
 public final class ScheduleRequests implements StatsSource {
+    private static final int WAITING_MAX = 1_000;
+
+    /** Longer than an election of the coordinators. */
+    private static final long OUT_OF_TOUCH_NANOS_MAX = 30_000_000_000L;
+
     private final DurableView views;
     private final UserSync shared;
     private final ClusterClock clock;
     private final List<BackupDestination> allowed;
+
+    /** The clients that wait for a backup, by the number of their request in the schedule. */
+    private final NavigableMap<Long, List<Consumer<Reply>>> waiting = new TreeMap<>();
+
+    /** When the settings here were last known to be those of the coordinators. */
+    private long inTouchAt;
 
     /** The last backup that was reported here. Before format 4, the settings cannot hold it. */
     private long savedAtMs;
@@ -51,7 +65,7 @@ public final class ScheduleRequests implements StatsSource {
 
     public static boolean serves(Request backup) {
         return !backup.has(Option.FORWARDED)
-                && List.of("SAVED", "START", "STATUS").contains(subcommand(backup));
+                && List.of("RUN", "SAVED", "START", "STATUS").contains(subcommand(backup));
     }
 
     private static String subcommand(Request backup) {
@@ -61,7 +75,8 @@ public final class ScheduleRequests implements StatsSource {
     public void request(long now, Request request, Consumer<Reply> respond) {
         switch (subcommand(request)) {
             case "SAVED" -> saved(clock.millis(now), request, respond);
-            case "START" -> start(respond);
+            case "START" -> start(respond, number -> respond.accept(Reply.ok()));
+            case "RUN" -> start(respond, number -> await(number, respond));
             default -> respond.accept(status());
         }
     }
@@ -87,15 +102,75 @@ public final class ScheduleRequests implements StatsSource {
         }
     }
 
-    private void start(Consumer<Reply> respond) {
-        if (schedule().destination() == null) {
-            respond.accept(
+    /** @param onRequested takes the number of a request that only a backup which starts from now on can answer */
+    private void start(Consumer<Reply> onError, LongConsumer onRequested) {
+        if (schedule().destination() == null && views.view().format() < Formats.LOCAL_BACKUPS) {
+            onError.accept(
                     Reply.error(
                             ErrorCode.BAD_ARGUMENT,
-                            "backups have no destination; nothing was started. Set one with: kv backup schedule"));
-        } else {
-            shared.change(schedule().request().build(), respond);
+                            "backups need a destination until every member runs this version; nothing was started. Set one with: kv backup schedule"));
+            return;
         }
+        // Another node may have taken the next number for a backup that is running already.
+        // Repeating the last number changes nothing, but brings the settings here up to date.
+        ask(schedule().requested(), onError, () -> {
+            long number = schedule().requested() + 1;
+            ask(number, onError, () -> onRequested.accept(number));
+        });
+    }
+
+    private void ask(long number, Consumer<Reply> onError, Runnable next) {
+        shared.change(BackupSchedule.request(number).build(), reply -> {
+            if (reply.isOk() && reply.longField("users", 0) <= shared.users().version()) {
+                next.run();
+            } else {
+                onError.accept(Reply.error(
+                        ErrorCode.UNAVAILABLE,
+                        "the request for a backup was not confirmed; see kv status, and try again. The cause: "
+                                + (reply.isOk() ? "this node is declared down" : reply.text())));
+            }
+        });
+    }
+
+    private void await(long number, Consumer<Reply> respond) {
+        if (waiting.values().stream().mapToInt(List::size).sum() >= WAITING_MAX) {
+            respond.accept(
+                    Reply.error(
+                            ErrorCode.OVERLOADED,
+                            "a backup will be made, but too many clients wait for one; watch LASTSAVE instead"));
+        } else {
+            waiting.computeIfAbsent(number, any -> new ArrayList<>()).add(respond);
+        }
+    }
+
+    /** Replies to the clients whose backups have ended. */
+    public void tick(long now) {
+        if (waiting.isEmpty() || shared.isCurrent()) {
+            inTouchAt = now;
+        }
+        while (!waiting.isEmpty()) {
+            Reply outcome = outcome(now, waiting.firstKey());
+            if (outcome == null) {
+                return;
+            }
+            waiting.pollFirstEntry().getValue().forEach(respond -> respond.accept(outcome));
+        }
+    }
+
+    /** Returns null while the client must wait. */
+    private @Nullable Reply outcome(long now, long number) {
+        if (!schedule().isPending(number)) {
+            String error = schedule().error();
+            return error.isEmpty()
+                    ? Reply.ok()
+                    : Reply.error(
+                            ErrorCode.COMMAND_FAILED, "ERR the backup has failed on " + error);
+        }
+        return now - inTouchAt <= OUT_OF_TOUCH_NANOS_MAX
+                ? null
+                : Reply.error(
+                        ErrorCode.UNAVAILABLE,
+                        "this node cannot reach a coordinator, and so cannot tell whether the backup is complete; see kv status, and try again");
     }
 
     /** Lists the settings of the backups, and the destinations that this node allows. */

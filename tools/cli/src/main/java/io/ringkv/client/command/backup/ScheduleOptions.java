@@ -36,7 +36,7 @@ final class ScheduleOptions {
             names = "--every",
             paramLabel = "PERIOD|off",
             description =
-                    "Time between scheduled backups, from 1m (default: 1h); off leaves only BGSAVE.")
+                    "Time between scheduled backups, from 1m (default: 1h); off leaves only SAVE and BGSAVE.")
     private @Nullable String every;
 
     @Option(

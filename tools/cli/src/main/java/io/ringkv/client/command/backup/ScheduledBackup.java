@@ -82,6 +82,7 @@ public final class ScheduledBackup {
         try (Storage storage = Storage.at(job.destination(), System.getenv());
                 ServerTls tls = ServerTls.forDialing(job.requiresTls(), job.secret())) {
             refuseLinks();
+            deleteLeftovers(storage);
             // A chain can be deleted only when it has ended.
             Duration chainAgeMax = Collections.min(List.of(job.fullInterval(), job.retention()));
             // If the chain turns out to be damaged, a full backup starts a new one.
@@ -106,6 +107,20 @@ public final class ScheduledBackup {
                 throw new IOException(
                         path
                                 + " is a symbolic link; name its target, or add it to --backup-destinations");
+            }
+        }
+    }
+
+    /**
+     * Only the node's own folder has no retention, and nobody else writes there. What crashed attempts have left would
+     * otherwise fill the node's disk until one succeeds.
+     */
+    private void deleteLeftovers(Storage storage) throws IOException {
+        if (job.retention().isZero() && Files.isDirectory(Path.of(job.destination()))) {
+            for (String folder : storage.folders()) {
+                if (folder.endsWith(Storage.UNPUBLISHED) && !storage.isLink(folder)) {
+                    storage.deleteFolder(folder, BackupWriter.OWNER);
+                }
             }
         }
     }
