@@ -62,7 +62,8 @@ final class CommandRules {
 
     /** Whether a rule other than {@code -@all} denies the command. */
     boolean deny(AclCommand command) {
-        return !decide(command, rule -> true, allowedByDefault || root == null || !root.deny(command));
+        return !decide(
+                command, rule -> true, allowedByDefault || root == null || !root.deny(command));
     }
 
     /** A rule that allows one database, such as {@code +select|1}, would mean nothing if the others stayed open. */

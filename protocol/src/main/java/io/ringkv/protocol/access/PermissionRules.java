@@ -67,7 +67,7 @@ final class PermissionRules {
         if (pattern.isAll()) {
             keys = new ArrayList<>(List.of(pattern));
         } else if (keys.contains(KeyPattern.ALL)) {
-            throw patternAfterWildcardError(rule, "allkeys", "resetkeys");
+            throw patternAfterWildcardError(rule, "keys", "patterns");
         } else if (!keys.contains(pattern)) {
             keys.add(pattern);
         }
@@ -78,18 +78,19 @@ final class PermissionRules {
         if (pattern.equals("*")) {
             channels = new ArrayList<>(List.of(pattern));
         } else if (channels.contains("*")) {
-            throw patternAfterWildcardError(rule, "allchannels", "resetchannels");
+            throw patternAfterWildcardError(rule, "channels", "channels");
         } else if (!channels.contains(pattern)) {
             channels.add(pattern);
         }
     }
 
     private static BadRuleException patternAfterWildcardError(
-            String rule, String all, String reset) {
+            String rule, String subject, String entries) {
         return new BadRuleException(
                 rule,
-                "Adding a pattern after the * pattern (or the '" + all + "' flag) is not valid and"
-                        + " does not have any effect. Try '" + reset
-                        + "' to start with an empty list of patterns");
+                "Adding a pattern after the * pattern (or the 'all" + subject
+                        + "' flag) is not valid and"
+                        + " does not have any effect. Try 'reset" + subject
+                        + "' to start with an empty list of " + entries);
     }
 }

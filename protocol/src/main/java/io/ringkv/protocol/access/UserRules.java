@@ -45,7 +45,8 @@ public final class UserRules {
         User changed = next.user();
         // The space after the channels does not count, because stored users were measured without
         // it.
-        if (changed.permissions().length() - Math.min(1, changed.root().channels().size())
+        if (changed.permissions().length()
+                        - Math.min(1, changed.root().channels().size())
                 > PERMISSIONS_CHARS_MAX) {
             throw new BadRuleException(
                     user.name(),
@@ -63,10 +64,13 @@ public final class UserRules {
                 nopass,
                 List.copyOf(passwords),
                 changed,
-                selectors.stream().map(selector -> selector.asSelectorOf(changed)).toList());
+                selectors.stream()
+                        .map(selector -> selector.asSelectorOf(changed))
+                        .toList());
     }
 
-    private static String joinSelector(String first, Iterator<String> rest) throws BadRuleException {
+    private static String joinSelector(String first, Iterator<String> rest)
+            throws BadRuleException {
         StringBuilder selector = new StringBuilder(first);
         while (selector.charAt(selector.length() - 1) != ')') {
             if (!rest.hasNext()) {
@@ -87,7 +91,7 @@ public final class UserRules {
                 // The stored form is split at spaces, where this pattern would end the selector.
                 if (rule.endsWith(")")) {
                     throw new BadRuleException(
-                            rule, "A pattern in a selector cannot end with ')'; write '[)]'");
+                            rule, "A pattern in a selector cannot end with ')', so write '[)]'");
                 }
             }
         } catch (BadRuleException e) {

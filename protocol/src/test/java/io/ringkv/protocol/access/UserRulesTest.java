@@ -47,7 +47,10 @@ class UserRulesTest {
             allcommands -@dangerous       ; off resetchannels +@all -@dangerous
             allcommands nocommands        ; off resetchannels -@all
             on ~a &b +get reset           ; off resetchannels -@all
-            clearselectors                ; off resetchannels -@all
+            (+get ~a) +set                ; off resetchannels -@all +set (~a resetchannels -@all +get)
+            ( &a db=1 ) ()                ; off resetchannels -@all (&a db=1 -@all) (resetchannels -@all)
+            +get (+set) clearselectors    ; off resetchannels -@all +get
+            (+set) reset                  ; off resetchannels -@all
             #STORED !STORED               ; off resetchannels -@all
             """)
     void rules_apply_from_left_to_right(String rules, String result) throws BadRuleException {
@@ -62,7 +65,12 @@ class UserRulesTest {
             +foo          ; +foo  ; Unknown command or category name in ACL
             +@foo         ; +@foo ; Unknown command or category name in ACL
             -config|foo   ; -config|foo ; Unknown command or category name in ACL
-            (+get)        ; (+get) ; Selectors are not supported, so create a separate user instead
+            (+get ~a      ; (+get ; Unmatched parenthesis in acl selector
+            (~a +foo)     ; (~a +foo) ; Unknown command or category name in ACL
+            (on)          ; (on)  ; Syntax error
+            ((+get))      ; ((+get)) ; Syntax error
+            (+get >pw ~a) ; (+get >*** ; Syntax error
+            (~a))         ; (~a)) ; A pattern in a selector cannot end with ')', so write '[)]'
             !STORED       ; !***  ; The password you are trying to remove from the user does not exist
             #pbkdf2:1:2:3 ; #***  ; This is not a valid stored password hash
             """)
@@ -73,5 +81,28 @@ class UserRulesTest {
                     assertThat(error.rule()).isEqualTo(rule);
                     assertThat(error.reason()).isEqualTo(reason);
                 });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            +get -@read             ; 2
+            db=1                    ; 4
+            +select|1               ; 4
+            (+get)                  ; 5
+            (+get) clearselectors   ; 2
+            -@cuckoo                ; 5
+            +FT.CONFIG|GET          ; 5
+            db=1 +vadd              ; 5
+            +select|1 -commandlog   ; 5
+            """)
+    void a_user_needs_the_format_of_its_newest_rule(String rules, int format)
+            throws BadRuleException {
+        assertThat(apply(rules).format()).isEqualTo(format);
+    }
+
+    @Test
+    void selectors_count_toward_the_length_of_the_rules() {
+        assertThatThrownBy(() -> apply("(+get) ".repeat(500)))
+                .hasMessageContaining("at most 4096 characters");
     }
 }

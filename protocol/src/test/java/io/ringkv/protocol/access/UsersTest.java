@@ -38,4 +38,15 @@ class UsersTest {
         assertThat(Users.NONE.without(List.of(User.DEFAULT)).defaultUser())
                 .isEqualTo(User.UNRESTRICTED_DEFAULT);
     }
+
+    @Test
+    void selectors_are_stored_and_travel_with_scripts() throws BadRuleException {
+        Users users =
+                with(Users.NONE, User.DEFAULT, "resetkeys", "~(a)", "(~(b[)] &c db=1 +get)", "()");
+        User user = Users.decode(users.encode()).defaultUser();
+        assertThat(user.rules())
+                .isEqualTo(
+                        "on nopass ~(a) &* +@all (~(b[)] &c db=1 -@all +get) (resetchannels -@all)");
+        assertThat(User.forScript(user.permissions()).permissions()).isEqualTo(user.permissions());
+    }
 }

@@ -93,7 +93,8 @@ public final class VerbPermissions {
             case KEY -> "~PATTERN";
             case CHANNEL -> "&PATTERN";
             case DATABASE ->
-                denied.root().databases()
+                denied.root()
+                        .databases()
                         .and(Databases.of(Integer.parseInt(denial.name())))
                         .rule();
         };
@@ -124,7 +125,8 @@ public final class VerbPermissions {
         return user.denial(permissions -> verbDenial(permissions, request, database));
     }
 
-    private static @Nullable Denial verbDenial(PermissionSet permissions, Request request, int database) {
+    private static @Nullable Denial verbDenial(
+            PermissionSet permissions, Request request, int database) {
         for (String related : relatedCommands(request)) {
             if (permissions.isDenied(acl(related))) {
                 return Denial.ofCommand(related);
@@ -177,7 +179,8 @@ public final class VerbPermissions {
         return showsValues ? readDenial(permissions, prefix(request)) : null;
     }
 
-    private static @Nullable Denial keyDenial(PermissionSet permissions, Request request, Command command) {
+    private static @Nullable Denial keyDenial(
+            PermissionSet permissions, Request request, Command command) {
         List<KeySpec> specs = command.keySpecs();
         List<byte[]> keys = request.arguments();
         for (int i = 0; i < keys.size(); i++) {

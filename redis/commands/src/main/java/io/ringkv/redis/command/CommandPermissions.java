@@ -23,8 +23,9 @@ public final class CommandPermissions {
         if (!mayRun(permissions, args)) {
             return Denial.ofCommand(command.name());
         }
-        Denial ofDatabase =
-                permissions.mayUseAllDatabases() ? null : permissions.denialOf(command.databases(args, database));
+        Denial ofDatabase = permissions.mayUseAllDatabases()
+                ? null
+                : permissions.denialOf(command.databases(args, database));
         if (ofDatabase != null) {
             return ofDatabase;
         }

@@ -167,16 +167,16 @@ public final class AclCommands {
     }
 
     private static void writeFields(PermissionSet permissions, RespWriter out) {
-            out.bulk("commands");
-            out.bulk(permissions.commandRules());
-            out.bulk("keys");
-            out.bulk(permissions.keyRules());
-            out.bulk("channels");
-            out.bulk(permissions.channelRules());
-            if (!permissions.mayUseAllDatabases()) {
-                out.bulk("databases");
-                out.bulk(permissions.databases().rule());
-            }
+        out.bulk("commands");
+        out.bulk(permissions.commandRules());
+        out.bulk("keys");
+        out.bulk(permissions.keyRules());
+        out.bulk("channels");
+        out.bulk(permissions.channelRules());
+        if (!permissions.mayUseAllDatabases()) {
+            out.bulk("databases");
+            out.bulk(permissions.databases().rule());
+        }
     }
 
     private static void setUser(Call call) throws RespException {
@@ -196,8 +196,9 @@ public final class AclCommands {
         } catch (BadRuleException e) {
             throw new RespException(
                     e.reason().equals(BadRuleException.UNMATCHED)
-                    ? "ERR " + e.reason() + " starting at '" + e.rule() + "'."
-                    : "ERR Error in ACL SETUSER modifier '" + e.rule() + "': " + e.reason());
+                            ? "ERR " + e.reason() + " starting at '" + e.rule() + "'."
+                            : "ERR Error in ACL SETUSER modifier '" + e.rule() + "': "
+                                    + e.reason());
         }
         call.send(request, ReplyHandlers.OK);
     }

@@ -208,8 +208,13 @@ public final class ClientCommands {
             options.succeed(earlier);
         }
         if (options != null
-                && !call.login().user().allows(permissions -> permissions.may(call.args().command().acl())
-                        && options.prefixes().stream().allMatch(prefix -> permissions.mayUsePrefix(prefix, true, false)))) {
+                && !call.login()
+                        .user()
+                        .allows(permissions ->
+                                permissions.may(call.args().command().acl())
+                                        && options.prefixes().stream()
+                                                .allMatch(prefix -> permissions.mayUsePrefix(
+                                                        prefix, true, false)))) {
             throw new RespException(
                     "NOPERM this user has no permissions to read all keys with one of the prefixes");
         }

@@ -19,6 +19,8 @@ import io.ringkv.simulation.world.SimHost;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every node enforces the ACL users, whichever servers are down. */
 class UsersScenarioTest {
@@ -155,5 +157,19 @@ class UsersScenarioTest {
                 script.call(script.cluster().coordinators().first(), Request.of(Verb.STATUS));
         assertThat(status.items())
                 .anyMatch(item -> item.line().text().equals(Users.NO_SECRET_WARNING));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"(~a +get)", "-@cuckoo"})
+    void a_rule_that_some_members_cannot_read_waits_for_their_upgrade(String rule) {
+        Script older = new Script(Script.fewSlots(Rules.ALL), 4);
+        SimHost first = older.cluster().nodes().get(0);
+        Request change =
+                Request.builder(Verb.SET_USER).argument("app").argument(rule).build();
+        assertThat(older.call(first, change).text())
+                .contains("once every member runs this version");
+        older.upgrade();
+        older.waitFor("the upgrade", () -> older.cluster().view().format() == Formats.NEWEST);
+        assertThat(older.call(first, change).isOk()).isTrue();
     }
 }

@@ -116,7 +116,7 @@ class RedisItselfTest extends SharedClusterTestBase {
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void theTableHasWhatRedisAnswers(int version) throws IOException {
-        RespTable.check(redis.port(), "commands|collections|databases", version);
+        RespTable.check(redis.port(), "commands|collections|databases|upgraded", version);
         RespTable.check(redis.port(), "functions", version);
     }
 

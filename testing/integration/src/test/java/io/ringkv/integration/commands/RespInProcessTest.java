@@ -46,7 +46,7 @@ class RespInProcessTest {
     void commands_get_the_replies_of_redis(int version) throws IOException {
         RespTable.check(
                 version == 2 ? server.port() : REDIS_PORT,
-                "commands|collections|databases",
+                "commands|collections|databases|upgraded",
                 version);
     }
 

@@ -17,7 +17,9 @@ class RespRepliesTest extends SharedClusterTestBase {
     @ValueSource(ints = {2, 3})
     void commandsAreAnsweredAsByRedis(int version) throws IOException {
         RespTable.check(
-                cluster.nodes().get(version - 1).port(), "commands|collections|databases", version);
+                cluster.nodes().get(version - 1).port(),
+                "commands|collections|databases|upgraded",
+                version);
     }
 
     @Test

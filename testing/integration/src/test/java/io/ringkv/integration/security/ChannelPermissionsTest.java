@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -79,10 +80,15 @@ class ChannelPermissionsTest {
         }
     }
 
-    @Test
-    void losing_a_permission_closes_the_subscriber_and_the_blocked_client() throws IOException {
-        try (RespWire subscriber = logIn("fading", "~jobs &news +@all");
-                RespWire worker = logIn("fading", "+@all");
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            ~jobs &news +@all    ; resetkeys resetchannels
+            (~jobs &news +@all)  ; clearselectors +blpop +subscribe (~jobs &news +lpush +publish)
+            """)
+    void losing_a_permission_closes_the_subscriber_and_the_blocked_client(
+            String before, String change) throws IOException {
+        try (RespWire subscriber = logIn("fading", "reset on nopass " + before);
+                RespWire worker = logIn("fading", "on");
                 RespWire admin = new RespWire(KV.get().port(), Tool.TIMEOUT)) {
             subscriber.call("SUBSCRIBE", "news");
             worker.send(RespWire.command(List.of("BLPOP", "jobs", "0")));
@@ -90,9 +96,28 @@ class ChannelPermissionsTest {
                     "the worker waits",
                     Tool.TIMEOUT,
                     () -> admin.call("INFO", "clients").contains("blocked_clients:1"));
-            setUser("fading resetkeys resetchannels");
+            setUser("fading (+get)");
+            assertThat(admin.call("PUBLISH", "news", "m")).isEqualTo(":1\r\n");
+            assertThat(subscriber.readReply()).contains("message");
+            setUser("fading " + change);
             assertThat(subscriber.readToEnd()).isEmpty();
             assertThat(worker.readToEnd()).isEmpty();
+        }
+    }
+
+    @Test
+    void selectors_apply_to_each_command_of_a_script_and_of_a_transaction() throws IOException {
+        try (RespWire wire = logIn("split", "+eval +@transaction (~in:* +get) (~out:* +set)")) {
+            assertThat(wire.call("EVAL", "return redis.call('SET', 'out:1', 'v')", "0"))
+                    .isEqualTo("+OK\r\n");
+            assertThat(wire.call("EVAL", "return redis.call('GET', 'out:1')", "0"))
+                    .startsWith("-ERR The user executing");
+            assertThat(wire.call("CLIENT", "TRACKING", "ON", "BCAST", "PREFIX", "in:"))
+                    .startsWith("-NOPERM");
+            wire.call("MULTI");
+            assertThat(wire.call("GET", "in:1")).isEqualTo("+QUEUED\r\n");
+            assertThat(wire.call("SET", "out:1", "v")).isEqualTo("+QUEUED\r\n");
+            assertThat(wire.call("SET", "in:1", "v")).startsWith("-NOPERM");
         }
     }
 }

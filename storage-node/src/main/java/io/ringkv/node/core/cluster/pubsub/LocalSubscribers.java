@@ -170,7 +170,8 @@ public final class LocalSubscribers implements MessageLinks.Receiver {
             case KEY_PREFIX -> "client|tracking";
             case MONITOR -> "monitor";
         };
-        AclCommand command = Objects.requireNonNull(RedisCommands.TABLE.named(name)).acl();
+        AclCommand command =
+                Objects.requireNonNull(RedisCommands.TABLE.named(name)).acl();
         // As in Redis, a subscription outlasts the permission for its command. But a selector that
         // only lets the user publish to a channel must not keep it subscribed.
         return user.allows(permissions -> (user.selectors().isEmpty() || permissions.may(command))

@@ -37,6 +37,7 @@ import java.util.List;
             "  ~PATTERN %R~PATTERN resetkeys   the keys; %R~ may be read, %W~ written",
             "  +get -get +@read -@dangerous    commands and categories; @admin is for",
             "                                  changes of the cluster and of users",
+            "  '(~log:* +xadd)'                a selector: further, separate permissions",
             "Write -- before rules that begin with a minus: kv users set -- app -get",
             "",
             "Examples: kv users set app on ~app:* +@read +@write --new-password",
