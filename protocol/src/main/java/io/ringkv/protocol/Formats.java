@@ -145,6 +145,12 @@ public final class Formats {
     /** A new cluster can refuse clients while one of its servers loads the files of Redis. */
     public static final int INITIAL_LOADS = 5;
 
+    /** The first format whose members can read and enforce ACL selectors. */
+    public static final int SELECTORS = 5;
+
+    /** The first format whose nodes answer a request for a backup that has no destination. */
+    public static final int LOCAL_BACKUPS = 5;
+
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 
     private Formats() {}
