@@ -142,8 +142,8 @@ public final class Formats {
     /** The first format whose members can store a Bloom filter in Redis' layout. */
     public static final int CLASSIC_FILTERS = 5;
 
-    /** A new cluster can refuse clients while one of its servers loads the files of Redis. */
-    public static final int INITIAL_LOADS = 5;
+    /** The first format with the settings for loading the files of Redis at the start, and for sending RDB files. */
+    public static final int REDIS_FILES = 5;
 
     /** The first format whose members can read and enforce ACL selectors. */
     public static final int SELECTORS = 5;

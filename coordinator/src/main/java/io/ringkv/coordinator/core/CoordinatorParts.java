@@ -107,7 +107,13 @@ final class CoordinatorParts {
         this.formatUpgrade = new FormatUpgrade(
                 network, metadata, nodeStates, () -> log.group().self());
         this.userChanges = new UserChanges(
-                metadata, nodeStates, proposals, formatUpgrade, userPropagation, accessWarnings, config.colocation());
+                metadata,
+                nodeStates,
+                proposals,
+                formatUpgrade,
+                userPropagation,
+                accessWarnings,
+                config.colocation());
         this.colocator = new Colocator(metadata, nodeStates, moves, journal);
         LossReport lossReport = new LossReport(metadata);
         LostMajorities lostMajorities = new LostMajorities(metadata);

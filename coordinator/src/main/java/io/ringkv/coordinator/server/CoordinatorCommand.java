@@ -1,8 +1,7 @@
 package io.ringkv.coordinator.server;
 
-import io.ringkv.runtime.UsersGate;
-
 import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.UsersGate;
 import io.ringkv.runtime.process.Address;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.Problems;
@@ -66,6 +65,8 @@ public final class CoordinatorCommand implements ServerCommand {
     public Running start(Consumer<Throwable> onFailure) throws Exception {
         return CoordinatorProcess.start(
                 Objects.requireNonNull(settings, "checked before"),
-                ServerLoop.budgetOfHeap(), UsersGate.open(), onFailure);
+                ServerLoop.budgetOfHeap(),
+                UsersGate.open(),
+                onFailure);
     }
 }

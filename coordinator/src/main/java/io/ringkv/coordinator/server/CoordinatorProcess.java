@@ -1,9 +1,5 @@
 package io.ringkv.coordinator.server;
 
-import io.ringkv.protocol.access.Users;
-
-import io.ringkv.runtime.UsersGate;
-
 import io.ringkv.coordinator.core.CoordinatorCore;
 import io.ringkv.coordinator.log.RatisLog;
 import io.ringkv.coordinator.log.RatisLogConfig;
@@ -22,11 +18,13 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.runtime.MemberClient;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.ShardGroup;
+import io.ringkv.runtime.UsersGate;
 import io.ringkv.runtime.process.Address;
 import io.ringkv.runtime.process.DataDirectoryGuard;
 import io.ringkv.runtime.process.LogSetup;
@@ -70,7 +68,10 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     private @Nullable HttpPort http;
 
     private CoordinatorProcess(
-            CoordinatorSettings settings, MemoryBudget memory, UsersGate usersGate, Consumer<Throwable> reportFailure)
+            CoordinatorSettings settings,
+            MemoryBudget memory,
+            UsersGate usersGate,
+            Consumer<Throwable> reportFailure)
             throws IOException {
         this.settings = settings;
         this.usersGate = usersGate;
@@ -101,7 +102,10 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     }
 
     public static CoordinatorProcess start(
-            CoordinatorSettings settings, MemoryBudget memory, UsersGate usersGate, Consumer<Throwable> onFailure)
+            CoordinatorSettings settings,
+            MemoryBudget memory,
+            UsersGate usersGate,
+            Consumer<Throwable> onFailure)
             throws IOException, InterruptedException {
         LogSetup.startAsync(settings.listen().logFormat());
         CoordinatorProcess process = new CoordinatorProcess(settings, memory, usersGate, onFailure);

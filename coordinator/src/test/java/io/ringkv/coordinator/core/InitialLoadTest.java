@@ -1,15 +1,24 @@
 package io.ringkv.coordinator.core;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import org.junit.jupiter.api.Test;
 import io.ringkv.protocol.Verb;
-import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
 
 class InitialLoadTest {
     private static Reply announce(ScriptedCoordinator coordinator, String server) {
-        return coordinator.send(9, Request.builder(Verb.SET_CONFIG).argument("initial-load").argument(server).build());
+        Request request = Request.builder(Verb.SET_CONFIG)
+                .argument("initial-load")
+                .argument(server)
+                .build();
+        coordinator.core.request(coordinator.now(), 9, 0, request);
+        coordinator.seconds(0.1);
+        coordinator.core.endTurn(coordinator.now());
+        return coordinator.network.lastReplyOn(9);
     }
 
     @Test
@@ -24,6 +33,7 @@ class InitialLoadTest {
 
     @Test
     void aClusterThatMayHaveTakenWritesRefuses() {
-        assertThat(announce(ScriptedCoordinator.ofThree(), "s1").text()).contains("has already formed");
+        assertThat(announce(ScriptedCoordinator.ofThree(), "s1").text())
+                .contains("has already formed");
     }
 }

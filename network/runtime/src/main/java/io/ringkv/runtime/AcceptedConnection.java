@@ -22,11 +22,8 @@ import io.ringkv.runtime.tls.CertifiedUser;
 import io.ringkv.runtime.tls.TlsDetector;
 import io.ringkv.transport.ReadSlice;
 import io.ringkv.transport.ReplyClock;
-import io.ringkv.transport.Sockets;
 
 import org.jspecify.annotations.Nullable;
-
-import java.net.InetSocketAddress;
 
 /**
  * An inbound connection: requests come in, and replies go out in request order. Reading pauses while the connection has
@@ -77,7 +74,12 @@ final class AcceptedConnection extends PausableConnection {
     private boolean refusesResp;
 
     AcceptedConnection(
-            long id, Connections owner, Channel channel, ClientPort port, Limits limits, Limits nodeLimits) {
+            long id,
+            Connections owner,
+            Channel channel,
+            ClientPort port,
+            Limits limits,
+            Limits nodeLimits) {
         super(id, owner);
         this.clock = owner.turns().clock();
         this.loopback = port.isLocal(channel.remoteAddress());
@@ -92,7 +94,8 @@ final class AcceptedConnection extends PausableConnection {
         RequestTimes times = owner.requestTimes(clientAddress);
         this.negotiator = new ProtocolNegotiator(
                 clusterMode -> {
-                    ClientState client = owner.newClient(id, clientAddress, localAddress, clusterMode);
+                    ClientState client =
+                            owner.newClient(id, clientAddress, localAddress, clusterMode);
                     client.useBuffers(
                             () -> received().readableBytes(), () -> responder().unsentBytes());
                     client.observeWith(times.commands());
@@ -166,7 +169,9 @@ final class AcceptedConnection extends PausableConnection {
 
     /** Makes a Redis client's connection close after the replies to all that has been read from it. */
     void drainIfResp() {
-        if (negotiator.isResp()) {
+        if (transportRequests.sendsSnapshot()) {
+            close();
+        } else if (negotiator.isResp()) {
             discardFurtherInput();
             cancelWaitQuietly();
             scheduleFlush();
@@ -472,6 +477,14 @@ final class AcceptedConnection extends PausableConnection {
 
     ClientState client() {
         return negotiator.client();
+    }
+
+    /** Returns the channel if the current request is the only one of a Redis client that has all earlier replies; otherwise null. */
+    @Nullable
+    Channel channelForRawReply() {
+        return negotiator.isResp() && pipeline.size() == 1 && responder.unsentBytes() == 0
+                ? channel()
+                : null;
     }
 
     Responder responder() {

@@ -1,9 +1,7 @@
 package io.ringkv.runtime;
 
-import io.ringkv.protocol.Refusal;
-import java.nio.charset.StandardCharsets;
-
 import io.netty.channel.Channel;
+import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
@@ -13,6 +11,7 @@ import io.ringkv.redis.VerbPermissions;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
@@ -28,8 +27,9 @@ final class Admission {
 
     static final Refusal PROTECTED_MODE = Refusal.raw(
             ("-DENIED RingKV is running in protected mode, because the default user has no password, and accepts"
-                    + " only clients of its own machine. Set a password there with CONFIG SET requirepass, or"
-                    + " restart the server with protected-mode no\r\n").getBytes(StandardCharsets.US_ASCII),
+                            + " only clients of its own machine. Set a password there with CONFIG SET requirepass, or"
+                            + " restart the server with protected-mode no\r\n")
+                    .getBytes(StandardCharsets.US_ASCII),
             true);
 
     private final Login login;

@@ -1,11 +1,13 @@
 package io.ringkv.runtime;
 
-import java.net.InetSocketAddress;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
 import io.ringkv.runtime.tls.ServerTls;
-import java.net.SocketAddress;
 import io.ringkv.transport.Sockets;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.file.Path;
 
 /**
  * What a listening socket offers, and to whom.
@@ -16,7 +18,12 @@ import io.ringkv.transport.Sockets;
  * @param socketFile null unless it is a Unix socket
  */
 public record ClientPort(
-        PortKind kind, String hostOption, String portOption, boolean isProtected, @Nullable ServerTls tls, @Nullable Path socketFile) {
+        PortKind kind,
+        String hostOption,
+        String portOption,
+        boolean isProtected,
+        @Nullable ServerTls tls,
+        @Nullable Path socketFile) {
     public static ClientPort of(PortKind kind) {
         return new ClientPort(kind, "--host", kind.option(), false, null, null);
     }
@@ -27,6 +34,8 @@ public record ClientPort(
     }
 
     boolean isLocal(SocketAddress client) {
-        return socketFile != null || client instanceof InetSocketAddress from && from.getAddress().isLoopbackAddress();
+        return socketFile != null
+                || client instanceof InetSocketAddress from
+                        && from.getAddress().isLoopbackAddress();
     }
 }

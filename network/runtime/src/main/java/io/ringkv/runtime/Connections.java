@@ -37,7 +37,6 @@ import io.ringkv.transport.ActorLoop;
 import io.ringkv.transport.Connection;
 import io.ringkv.transport.ConnectionTable;
 import io.ringkv.transport.OutboundConnection;
-import io.ringkv.transport.Sockets;
 import io.ringkv.transport.Turns;
 
 import org.jspecify.annotations.Nullable;
@@ -322,8 +321,8 @@ final class Connections implements Network {
         if (shards.connectionLimit().refuses(channel, port.kind())) {
             return null;
         }
-        AcceptedConnection accepted =
-                new AcceptedConnection(table.newId(), this, channel, port, limits, table.nodeLimits());
+        AcceptedConnection accepted = new AcceptedConnection(
+                table.newId(), this, channel, port, limits, table.nodeLimits());
         if (port.kind() != PortKind.MAIN) {
             accepted.forceResp(port.kind());
         }

@@ -1,37 +1,37 @@
 package io.ringkv.runtime;
 
-import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.ringkv.runtime.process.FileProblem;
-import java.nio.file.Files;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
-import java.nio.file.Path;
-import io.netty.channel.ServerChannel;
-
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ServerChannel;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
+import io.netty.channel.epoll.EpollServerDomainSocketChannel;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.socket.SocketProtocolFamily;
+import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.unix.DomainSocketAddress;
+import io.ringkv.runtime.process.FileProblem;
 import io.ringkv.transport.Connection;
 import io.ringkv.transport.Sockets;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.spi.SelectorProvider;
-import io.netty.channel.ChannelFactory;
-import io.netty.channel.epoll.EpollServerDomainSocketChannel;
-import io.netty.channel.socket.SocketProtocolFamily;
-import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
-import io.netty.channel.unix.DomainSocketAddress;
-import java.net.BindException;
-import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -65,9 +65,11 @@ final class Listeners {
         if (!onlyIpv4) {
             server.channel(sockets.serverChannel());
         } else if (usesEpoll()) {
-            server.channelFactory((ChannelFactory<ServerChannel>) () -> new EpollServerSocketChannel(SocketProtocolFamily.INET));
+            server.channelFactory((ChannelFactory<ServerChannel>)
+                    () -> new EpollServerSocketChannel(SocketProtocolFamily.INET));
         } else {
-            server.channelFactory((ChannelFactory<ServerChannel>) () -> new NioServerSocketChannel(SelectorProvider.provider(), SocketProtocolFamily.INET));
+            server.channelFactory((ChannelFactory<ServerChannel>) () -> new NioServerSocketChannel(
+                    SelectorProvider.provider(), SocketProtocolFamily.INET));
         }
         ChannelFuture bound = bind(server, new InetSocketAddress(host, port), offered);
         if (bound.cause() != null) {
@@ -81,14 +83,23 @@ final class Listeners {
         try {
             socket.create(path -> {
                 ChannelFuture bound = usesEpoll()
-                        ? bind(new ServerBootstrap().channel(EpollServerDomainSocketChannel.class), new DomainSocketAddress(path.toString()), offered)
-                        : bind(new ServerBootstrap().channel(NioServerDomainSocketChannel.class), UnixDomainSocketAddress.of(path), offered);
+                        ? bind(
+                                new ServerBootstrap().channel(EpollServerDomainSocketChannel.class),
+                                new DomainSocketAddress(path.toString()),
+                                offered)
+                        : bind(
+                                new ServerBootstrap().channel(NioServerDomainSocketChannel.class),
+                                UnixDomainSocketAddress.of(path),
+                                offered);
                 if (bound.cause() != null) {
                     throw new IOException(bound.cause().getMessage(), bound.cause());
                 }
             });
         } catch (IOException e) {
-            throw new IOException("cannot listen on " + socket.file() + ": " + FileProblem.why(e) + "; check --unixsocket", e);
+            throw new IOException(
+                    "cannot listen on " + socket.file() + ": " + FileProblem.why(e)
+                            + "; check --unixsocket",
+                    e);
         }
         socketFiles.add(socket.file());
     }
@@ -178,7 +189,8 @@ final class Listeners {
         return ((InetSocketAddress) server.localAddress()).getPort();
     }
 
-    private static IOException cannotListen(String host, int port, ClientPort offered, Throwable cause) {
+    private static IOException cannotListen(
+            String host, int port, ClientPort offered, Throwable cause) {
         String option = offered.portOption();
         String message = String.valueOf(cause.getMessage());
         boolean isInUse = message.contains("in use");

@@ -135,7 +135,8 @@ public final class ServerLoop implements AutoCloseable {
     }
 
     /** @param onlyIpv4 without it, the wildcard address also accepts IPv6 */
-    public int bind(String host, int port, boolean onlyIpv4, ClientPort offered) throws IOException {
+    public int bind(String host, int port, boolean onlyIpv4, ClientPort offered)
+            throws IOException {
         return listeners.bind(host, port, onlyIpv4, offered);
     }
 

@@ -26,6 +26,7 @@ public final class ShardGroup {
     private final Set<Integer> servingClients = ConcurrentHashMap.newKeySet();
     private final Map<Long, SiblingClients.Client> clients = new ConcurrentHashMap<>();
     private volatile @Nullable NodeWideRequests nodeWide;
+    private volatile @Nullable SnapshotSender snapshots;
 
     /** Only the first loop uses this. */
     private int lastChosen;
@@ -115,6 +116,16 @@ public final class ShardGroup {
 
     public void answerWith(NodeWideRequests requests) {
         nodeWide = requests;
+    }
+
+    public void sendSnapshotsWith(SnapshotSender sender) {
+        snapshots = sender;
+    }
+
+    /** Returns null in a server without data. */
+    @Nullable
+    SnapshotSender snapshots() {
+        return snapshots;
     }
 
     /** Returns null for a request that one shard answers alone. */

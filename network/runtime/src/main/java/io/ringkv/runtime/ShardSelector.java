@@ -72,7 +72,8 @@ final class ShardSelector extends ChannelInboundHandlerAdapter {
                                 rest.release();
                                 ChannelFuture unused = channel.close();
                             } else if (registered.isSuccess()
-                                    && target.accept(channel, ClientPort.of(PortKind.MAIN)) != null) {
+                                    && target.accept(channel, ClientPort.of(PortKind.MAIN))
+                                            != null) {
                                 channel.config().setAutoRead(true);
                                 channel.pipeline().fireChannelActive();
                                 passOn(channel, rest);

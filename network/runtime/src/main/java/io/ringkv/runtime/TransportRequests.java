@@ -1,5 +1,6 @@
 package io.ringkv.runtime;
 
+import io.netty.channel.Channel;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
@@ -7,7 +8,10 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.User;
+import io.ringkv.protocol.request.SyncOption;
 import io.ringkv.runtime.auth.PasswordRequests;
+
+import java.util.Objects;
 
 /** Serves those requests of an inbound connection that do not go straight to the actor. */
 final class TransportRequests {
@@ -17,6 +21,7 @@ final class TransportRequests {
     private final String clientAddress;
     private final boolean loopback;
     private boolean awaitsPasswordCheck;
+    private boolean sendsSnapshot;
 
     TransportRequests(
             AcceptedConnection connection,
@@ -35,6 +40,10 @@ final class TransportRequests {
         return awaitsPasswordCheck;
     }
 
+    boolean sendsSnapshot() {
+        return sendsSnapshot;
+    }
+
     private boolean mayHaveLeft() {
         return connection.isInputClosed() || connection.closing();
     }
@@ -47,6 +56,12 @@ final class TransportRequests {
         }
         if (request.verb() == Verb.RUN_AS && isServer) {
             owner.inProcess().runAs(request, reply -> connection.sendReply(sequence, reply));
+            return true;
+        }
+        if (SyncOption.isSync(request) && owner.shards().snapshots() != null) {
+            connection.sendReply(
+                    sequence,
+                    startSnapshot(request, Objects.requireNonNull(owner.shards().snapshots())));
             return true;
         }
         NodeWideRequests nodeWide = owner.shards().handlerOf(request);
@@ -67,6 +82,24 @@ final class TransportRequests {
             return true;
         }
         return false;
+    }
+
+    /** After an OK, which the client does not get, the connection carries only the snapshot. */
+    private Reply startSnapshot(Request request, SnapshotSender snapshots) {
+        Channel channel = connection.channelForRawReply();
+        if (channel == null) {
+            return Reply.error(
+                    ErrorCode.BAD_ARGUMENT,
+                    "SYNC needs a Redis connection without pending replies; use redis-cli --rdb, or kv export --format=rdb");
+        }
+        if (!snapshots.tryStart(request.argument(1), new RawReply(channel, clientAddress))) {
+            return Reply.error(
+                    ErrorCode.OVERLOADED,
+                    "this node is sending other snapshots; try again when one is complete");
+        }
+        connection.blockReading();
+        sendsSnapshot = true;
+        return Reply.ok();
     }
 
     /**

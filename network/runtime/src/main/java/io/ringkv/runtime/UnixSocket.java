@@ -1,21 +1,21 @@
 package io.ringkv.runtime;
 
-import java.util.stream.Collectors;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
 import io.ringkv.runtime.auth.PasswordHash;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
-import java.nio.file.StandardCopyOption;
 
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The file of a Unix socket. Connecting to it needs the permission to write.
@@ -24,7 +24,8 @@ import java.nio.file.attribute.PosixFilePermission;
  */
 public record UnixSocket(Path file, int mode) {
     /** From the highest bit of a mode to the lowest. */
-    private static final List<PosixFilePermission> PERMISSIONS = List.of(PosixFilePermission.values());
+    private static final List<PosixFilePermission> PERMISSIONS =
+            List.of(PosixFilePermission.values());
 
     interface Binder {
         void bind(Path path) throws IOException;
@@ -41,7 +42,9 @@ public record UnixSocket(Path file, int mode) {
     void create(Binder binder) throws IOException {
         requireUnused();
         Path hidden = file.resolveSibling("." + PasswordHash.randomHex(3));
-        Files.createDirectory(hidden, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectory(
+                hidden,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         Path bound = hidden.resolve("s");
         try {
             binder.bind(bound);
@@ -58,7 +61,8 @@ public record UnixSocket(Path file, int mode) {
         if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
-        if (!Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS).isOther()) {
+        if (!Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                .isOther()) {
             throw new IOException("it exists, and is not a socket");
         }
         try {

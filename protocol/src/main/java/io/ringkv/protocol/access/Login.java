@@ -21,7 +21,8 @@ public final class Login {
     /** The temporary user that loads the files of Redis, while all others wait. */
     public static final String LOADER = "ringkv-initial-load";
 
-    public static final String LOADING = "RingKV is loading the dataset of Redis; nothing was applied. Try again later";
+    public static final String LOADING =
+            "RingKV is loading the dataset of Redis; nothing was applied. Try again later";
 
     private Users users;
     private User user;

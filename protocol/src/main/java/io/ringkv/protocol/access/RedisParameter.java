@@ -1,9 +1,10 @@
 package io.ringkv.protocol.access;
 
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
+
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * A parameter of Redis or Valkey that is not a {@link Setting}. One table decides for {@code redis.conf} and for {@code CONFIG SET}
@@ -16,7 +17,8 @@ import java.util.TreeMap;
 public record RedisParameter(boolean isAlwaysHarmless, Pattern harmless, String advice) {
     private static final String ONE_WORD = "\\S*";
     private static final String NONE = "(?!)";
-    private static final Pattern OF_MODULE = Pattern.compile("(search-|ts-|json\\.|bf\\.|search\\.).+");
+    private static final Pattern OF_MODULE =
+            Pattern.compile("(search-|ts-|json\\.|bf\\.|search\\.).+");
     private static final RedisParameter PLAIN = of(true, ONE_WORD, "");
     private static final Map<String, RedisParameter> BY_NAME = new TreeMap<>();
 
@@ -80,38 +82,81 @@ public record RedisParameter(boolean isAlwaysHarmless, Pattern harmless, String 
         ignore("proto-max-bulk-len", ONE_WORD, "see --max-value-bytes");
         ignore("io-threads", ONE_WORD, "see --shards");
         ignore("availability-zone", ONE_WORD, "see --zone");
-        ignore("client-output-buffer-limit oom-score-adj-values latency-tracking-info-percentiles shutdown-on-sigint shutdown-on-sigterm rdma-bind", ".*", "");
+        ignore(
+                "client-output-buffer-limit oom-score-adj-values latency-tracking-info-percentiles shutdown-on-sigint shutdown-on-sigterm rdma-bind",
+                ".*",
+                "");
         ignore("masterauth primaryauth proc-title-template ignore-warnings", ".*", "");
 
         // Other values of these matter. kv server applies some of them when it starts.
         restrict("requirepass", NONE, "set it with kv users set default --new-password");
         restrict("user aclfile", NONE, "create users with kv users set");
         restrict("acl-pubsub-default", "resetchannels", "give each user the rule allchannels");
-        restrict("rename-command", NONE, "deny the command with an ACL rule instead, as in: user default on >PASSWORD ~* &* +@all -flushall");
+        restrict(
+                "rename-command",
+                NONE,
+                "deny the command with an ACL rule instead, as in: user default on >PASSWORD ~* &* +@all -flushall");
         restrict("port", NONE, "start the server with --redis-port");
         restrict("bind", NONE, "start the server with --redis-host");
         restrict("protected-mode", NONE, "start the server with or without --redis-protected-mode");
-        restrict("unixsocket unixsocketperm", NONE, "start the server with --unixsocket and --unixsocketperm");
-        restrict("unixsocketgroup", "", "put the socket into a directory that has this group and the setgid bit");
-        restrict("tls-port tls-cert-file tls-key-file tls-ca-cert-file tls-auth-clients tls-auth-clients-user", NONE, "start the server with --redis-tls-port and the options that follow it in --help");
-        restrict("tls-ca-cert-dir", "", "put the certificates into one file, and name it in tls-ca-cert-file");
-        restrict("tls-key-file-pass", "", "decrypt the key with openssl pkey, into a file that only the server can read");
-        restrict("tls-protocols", "|(?=.*TLSv1\\.2)(?=.*TLSv1\\.3).*", "RingKV offers TLS 1.2 and 1.3; allow both");
-        restrict("tls-ciphers tls-ciphersuites", "", "RingKV offers a fixed list of ciphers; remove the line to accept it");
-        restrict("tls-replication tls-cluster", "no", "encrypt the connections between servers with --tls-required instead");
-        restrict("dir dbfilename appenddirname appendfilename include", NONE, "start the server with --data-dir, and load the files of Redis with kv load");
+        restrict(
+                "unixsocket unixsocketperm",
+                NONE,
+                "start the server with --unixsocket and --unixsocketperm");
+        restrict(
+                "unixsocketgroup",
+                "",
+                "put the socket into a directory that has this group and the setgid bit");
+        restrict(
+                "tls-port tls-cert-file tls-key-file tls-ca-cert-file tls-auth-clients tls-auth-clients-user",
+                NONE,
+                "start the server with --redis-tls-port and the options that follow it in --help");
+        restrict(
+                "tls-ca-cert-dir",
+                "",
+                "put the certificates into one file, and name it in tls-ca-cert-file");
+        restrict(
+                "tls-key-file-pass",
+                "",
+                "decrypt the key with openssl pkey, into a file that only the server can read");
+        restrict(
+                "tls-protocols",
+                "|(?=.*TLSv1\\.2)(?=.*TLSv1\\.3).*",
+                "RingKV offers TLS 1.2 and 1.3; allow both");
+        restrict(
+                "tls-ciphers tls-ciphersuites",
+                "",
+                "RingKV offers a fixed list of ciphers; remove the line to accept it");
+        restrict(
+                "tls-replication tls-cluster",
+                "no",
+                "encrypt the connections between servers with --tls-required instead");
+        restrict(
+                "dir dbfilename appenddirname appendfilename include",
+                NONE,
+                "start the server with --data-dir, and load the files of Redis with kv load");
         restrict("appendfsync", "everysec|no", "start the server with --durability fsync");
         restrict("databases", "[1-9]|1[0-6]", "RingKV has the databases 0 to 15");
-        restrict("replicaof slaveof", "no one", "form a cluster with --peers, or follow a Redis with kv load --from-redis --live");
-        restrict("cluster-enabled", "no", "form a cluster with --peers; every server takes cluster clients on its --cluster-port");
+        restrict(
+                "replicaof slaveof",
+                "no one",
+                "form a cluster with --peers, or follow a Redis with kv load --from-redis --live");
+        restrict(
+                "cluster-enabled",
+                "no",
+                "form a cluster with --peers; every server takes cluster clients on its --cluster-port");
         restrict("sentinel", NONE, "start the servers with --sentinel-port");
-        restrict("loadmodule", ".*(rejson|redisbloom|libjson|valkey_bloom)[^/]*\\.so( .*)?", "JSON and Bloom filters are built in, and other modules cannot be loaded");
+        restrict(
+                "loadmodule",
+                ".*(rejson|redisbloom|libjson|valkey_bloom)[^/]*\\.so( .*)?",
+                "JSON and Bloom filters are built in, and other modules cannot be loaded");
         restrict("rdma-port", "0", "use a TCP port");
         restrict("client-default-resp", "2", "let the clients send HELLO 3");
     }
 
     private static RedisParameter of(boolean isAlwaysHarmless, String harmless, String advice) {
-        return new RedisParameter(isAlwaysHarmless, Pattern.compile(harmless, Pattern.CASE_INSENSITIVE), advice);
+        return new RedisParameter(
+                isAlwaysHarmless, Pattern.compile(harmless, Pattern.CASE_INSENSITIVE), advice);
     }
 
     private static void ignore(String names, String wellFormed, String advice) {

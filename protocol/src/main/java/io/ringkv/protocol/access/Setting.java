@@ -27,6 +27,7 @@ public enum Setting {
     SLOWLOG_MAX_LEN("128", Setting::slowLogLength),
     LATENCY_MONITOR_THRESHOLD("0", integer(0, Long.MAX_VALUE)),
     BUSY_REPLY_THRESHOLD("0", integer(0, Long.MAX_VALUE), "lua-time-limit"),
+    RDB_TARGET("redis-8.8", Setting::rdbTarget),
     BACKUP_DESTINATION("", text -> text.isEmpty() ? "" : new BackupDestination(text).text()),
     BACKUP_INTERVAL("0", text -> text.equals("0") ? text : period().apply(text)),
     BACKUP_FULL_INTERVAL("86400", period()),
@@ -58,6 +59,11 @@ public enum Setting {
     STREAM_NODE_MAX_ENTRIES("100", integer(0, Long.MAX_VALUE)),
     ZSET_MAX_LISTPACK_ENTRIES("128", integer(0, Long.MAX_VALUE), "zset-max-ziplist-entries"),
     ZSET_MAX_LISTPACK_VALUE("64", Setting::bytes, "zset-max-ziplist-value");
+
+    /** The names of the servers for which an RDB file can be written. */
+    public static final Pattern RDB_TARGETS = Pattern.compile(
+            "(?<product>redis|valkey)(?<edition>|(?<=redis)-stack|(?<=valkey)-bundle)"
+                    + "-(?<major>[7-9]|[1-9][0-9])\\.(?<minor>[0-9]{1,2})(?:\\.[0-9]+)?");
 
     private static final int SLOW_LOG_LENGTH_MAX = 10_000;
     private static final Pattern BYTES = Pattern.compile("([0-9]{1,19})([kmg]?)(b?)");
@@ -117,7 +123,7 @@ public enum Setting {
     }
 
     public boolean existsInRedis() {
-        return isListed() && !concernsBackups() && this != CROSS_SLOT;
+        return isListed() && !concernsBackups() && this != CROSS_SLOT && this != RDB_TARGET;
     }
 
     /** Returns the first format whose members know the setting. */
@@ -125,7 +131,7 @@ public enum Setting {
         return switch (this) {
             case NOTIFY_KEYSPACE_EVENTS -> Formats.MESSAGES;
             case CROSS_SLOT -> Formats.CONSISTENCY_GROUPS;
-            case INITIAL_LOAD -> Formats.INITIAL_LOADS;
+            case INITIAL_LOAD, RDB_TARGET -> Formats.REDIS_FILES;
             default -> Formats.SETTINGS;
         };
     }
@@ -143,6 +149,14 @@ public enum Setting {
     private static String slowLogLength(String text) {
         long wanted = Long.parseLong(integer(0, Long.MAX_VALUE).apply(text));
         return Long.toString(Math.min(wanted, SLOW_LOG_LENGTH_MAX));
+    }
+
+    private static String rdbTarget(String text) {
+        if (!RDB_TARGETS.matcher(text).matches()) {
+            throw new IllegalArgumentException(
+                    "argument must be a server of version 7 or later, such as redis-7.2 or valkey-9.0");
+        }
+        return text;
     }
 
     private static String serverId(String text) {

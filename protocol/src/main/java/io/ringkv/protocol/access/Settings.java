@@ -102,7 +102,9 @@ public record Settings(Map<Setting, String> values) {
             if (setting == null) {
                 String name = change.argument(i);
                 throw new IllegalArgumentException("there is no setting " + name + "; "
-                        + (RedisParameter.exists(name) ? RedisParameter.equivalentOf(name) : "kv config lists them"));
+                        + (RedisParameter.exists(name)
+                                ? RedisParameter.equivalentOf(name)
+                                : "kv config lists them"));
             }
             try {
                 next = next.with(setting, count == 1 ? null : change.argument(i + 1));

@@ -24,6 +24,7 @@ import io.ringkv.redis.server.PubSubCommands;
 import io.ringkv.redis.server.ScanCommands;
 import io.ringkv.redis.server.ScriptCommands;
 import io.ringkv.redis.server.ServerCommands;
+import io.ringkv.redis.server.SyncCommands;
 import io.ringkv.redis.session.TransactionCommands;
 import io.ringkv.redis.stream.GroupCommands;
 import io.ringkv.redis.stream.PendingCommands;
@@ -95,7 +96,8 @@ public final class RedisCommands {
                     MemoryCommands.ALL,
                     ConfigCommands.ALL,
                     LatencyCommands.ALL,
-                    ServerCommands.ALL)
+                    ServerCommands.ALL,
+                    SyncCommands.ALL)
             .flatMap(List::stream)
             .toList());
 

@@ -44,7 +44,9 @@ public final class VerbPermissions {
         if (!login.isAuthenticated()) {
             return login.unauthenticatedError(request);
         }
-        if (login.waitsForLoad() && request.verb().side() == Verb.Side.STORAGE && request.verb() != Verb.STATS) {
+        if (login.waitsForLoad()
+                && request.verb().side() == Verb.Side.STORAGE
+                && request.verb() != Verb.STATS) {
             return Reply.error(ErrorCode.STARTING, Login.LOADING);
         }
         Denial ofSelect = selectDenial(login.user(), request);

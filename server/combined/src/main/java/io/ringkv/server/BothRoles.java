@@ -1,14 +1,14 @@
 package io.ringkv.server;
 
-import org.jspecify.annotations.Nullable;
-import io.ringkv.server.redis.RedisConfig;
-import io.ringkv.server.redis.RedisStart;
-import io.ringkv.runtime.UsersGate;
-
 import io.ringkv.coordinator.server.CoordinatorProcess;
 import io.ringkv.node.server.NodeProcess;
 import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.runtime.UsersGate;
 import io.ringkv.runtime.process.ServerCommand;
+import io.ringkv.server.redis.RedisConfig;
+import io.ringkv.server.redis.RedisStart;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -24,7 +24,11 @@ final class BothRoles implements ServerCommand.Running {
     private final NodeProcess node;
     private final @Nullable RedisStart redisStart;
 
-    private BothRoles(String id, CoordinatorProcess coordinator, NodeProcess node, @Nullable RedisStart redisStart) {
+    private BothRoles(
+            String id,
+            CoordinatorProcess coordinator,
+            NodeProcess node,
+            @Nullable RedisStart redisStart) {
         this.redisStart = redisStart;
         this.id = id;
         this.coordinator = coordinator;
@@ -38,7 +42,10 @@ final class BothRoles implements ServerCommand.Running {
         UsersGate gate = redis == null ? UsersGate.open() : UsersGate.closed();
         CoordinatorProcess coordinator =
                 CoordinatorProcess.start(settings.coordinator(), memory, gate, onFailure);
-        RedisStart redisStart = redis == null ? null : RedisStart.prepare(redis, settings.dataDir(), settings.node(), coordinator.loop(), gate);
+        RedisStart redisStart = redis == null
+                ? null
+                : RedisStart.prepare(
+                        redis, settings.dataDir(), settings.node(), coordinator.loop(), gate);
         NodeProcess node = NodeProcess.start(settings.node(), memory, gate, onFailure);
         if (redisStart != null) {
             redisStart.finish(node, onFailure);

@@ -1,7 +1,5 @@
 package io.ringkv.server;
 
-import io.ringkv.server.redis.RedisConfig;
-
 import io.ringkv.coordinator.server.CoordinatorOptions;
 import io.ringkv.coordinator.server.Peer;
 import io.ringkv.node.server.NodeOptions;
@@ -14,15 +12,16 @@ import io.ringkv.runtime.process.Problems;
 import io.ringkv.runtime.process.ServerCommand;
 import io.ringkv.runtime.process.ServerDirectory;
 import io.ringkv.runtime.process.ServerMain;
+import io.ringkv.server.redis.RedisConfig;
+import io.ringkv.server.redis.RedisOptions;
 
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.Model.CommandSpec;
-import io.ringkv.server.redis.RedisOptions;
 
 import java.nio.file.Path;
 import java.util.List;

@@ -1,23 +1,24 @@
 package io.ringkv.server;
 
-import java.nio.charset.Charset;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.runtime.process.ServerMain;
+import io.ringkv.server.redis.RedisConfig;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import io.ringkv.server.redis.RedisConfig;
-import io.ringkv.runtime.process.ServerMain;
-import io.ringkv.protocol.access.Setting;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import picocli.CommandLine.Model.CommandSpec;
 
 class RedisDirectivesTest {
     @TempDir
@@ -41,14 +42,27 @@ class RedisDirectivesTest {
 
     /** Semicolons separate the lines. */
     private String file(String lines) throws IOException {
-        return Files.writeString(dir.resolve("redis.conf"), lines.replace(";", "\n").replace("DIR", dir.toString().replace('\\', '/'))).toString();
+        return Files.writeString(
+                        dir.resolve("redis.conf"),
+                        lines.replace(";", "\n").replace("DIR", dir.toString().replace('\\', '/')))
+                .toString();
     }
 
     @Test
     void theOptionsOfAComposeFileOpenTheRedisPortWithAPassword() {
-        RedisConfig config = accept("--appendonly", "yes", "--save", "60", "1", "--requirepass", "--$ecret", "--maxmemory", "256mb");
+        RedisConfig config = accept(
+                "--appendonly",
+                "yes",
+                "--save",
+                "60",
+                "1",
+                "--requirepass",
+                "--$ecret",
+                "--maxmemory",
+                "256mb");
 
-        assertThat(config.users()).containsExactly(Map.entry("default", List.of("resetpass", ">--$ecret")));
+        assertThat(config.users())
+                .containsExactly(Map.entry("default", List.of("resetpass", ">--$ecret")));
         assertThat(config.settings()).containsExactly(Map.entry(Setting.MAXMEMORY, "268435456"));
         assertThat(config.notes()).hasSize(2).allMatch(note -> note.contains("has no effect here"));
         assertThat(option("--redis-port")).isEqualTo("6379");
@@ -59,7 +73,8 @@ class RedisDirectivesTest {
 
     @Test
     void ringKvsOwnOptionsOpenNoRedisPort() {
-        assertThat(problems("--port", "5001", "--cluster-port", "0", "--max-store-bytes", "2gb")).isEmpty();
+        assertThat(problems("--port", "5001", "--cluster-port", "0", "--max-store-bytes", "2gb"))
+                .isEmpty();
 
         assertThat(command.settings().redis()).isNull();
         assertThat(command.settings().node().storeLimit().bytesMax()).isEqualTo(2L << 30);
@@ -82,7 +97,8 @@ class RedisDirectivesTest {
             unixsocketperm 0                           | --id=s1             | --unixsocketperm       | 700
             tls-ciphers HIGH;tls-cert-file missing.pem | --id=s1             | --redis-tls-cert       | null
             """)
-    void directivesBecomeOptions(String lines, String argument, String name, String value) throws IOException {
+    void directivesBecomeOptions(String lines, String argument, String name, String value)
+            throws IOException {
         accept(file(lines), argument);
 
         assertThat(option(name)).isEqualTo(value);
@@ -119,27 +135,39 @@ class RedisDirectivesTest {
             hz 10 other.conf                            | malformed
             backup-destination /tmp                     | is not a directive
             """)
-    void aDirectiveIsRefusedWithAdviceAndWithoutItsSecret(String lines, String advice) throws IOException {
-        assertThat(problems(file(lines))).anyMatch(problem -> problem.contains(advice)).noneMatch(problem -> problem.contains("s3cret"));
+    void aDirectiveIsRefusedWithAdviceAndWithoutItsSecret(String lines, String advice)
+            throws IOException {
+        assertThat(problems(file(lines)))
+                .anyMatch(problem -> problem.contains(advice))
+                .noneMatch(problem -> problem.contains("s3cret"));
     }
 
     @Test
     void anOptionCannotOpenThePlaintextPortThatTheFileCloses() throws IOException {
-        assertThat(problems(file("port 0"), "--redis-port=6379")).singleElement().asString().contains("no plaintext port");
+        assertThat(problems(file("port 0"), "--redis-port=6379"))
+                .singleElement()
+                .asString()
+                .contains("no plaintext port");
     }
 
     @Test
     void aRedisConfAsConfigNamesTheRightWay() throws IOException {
-        assertThat(problems("--config", file("requirepass s3cret"))).singleElement().asString()
-                .contains("a redis.conf as its argument").doesNotContain("remove it", "s3cret");
+        assertThat(problems("--config", file("requirepass s3cret")))
+                .singleElement()
+                .asString()
+                .contains("a redis.conf as its argument")
+                .doesNotContain("remove it", "s3cret");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "windows-1252"})
     void aFileFromWindowsIsRead(String encoding) throws IOException {
-        String text = (encoding.startsWith("UTF") ? "\uFEFF" : "") + "port 7001\r\n  # Zürich's \"cache\r\nrequirepass \"a b\"\r\n";
+        String text = (encoding.startsWith("UTF") ? "\uFEFF" : "")
+                + "port 7001\r\n  # Zürich's \"cache\r\nrequirepass \"a b\"\r\n";
 
-        RedisConfig config = accept(Files.writeString(dir.resolve("redis.conf"), text, Charset.forName(encoding)).toString());
+        RedisConfig config =
+                accept(Files.writeString(dir.resolve("redis.conf"), text, Charset.forName(encoding))
+                        .toString());
 
         assertThat(option("--redis-port")).isEqualTo("7001");
         assertThat(config.users().get("default")).contains(">a b");
@@ -150,21 +178,38 @@ class RedisDirectivesTest {
         Files.writeString(dir.resolve("1.part"), "timeout 2\nmaxclients 2\n");
         Files.writeString(dir.resolve("2.part"), "timeout 3\nslowlog-max-len 3\n");
 
-        RedisConfig config = accept(file("timeout 1;include DIR/*.part;include DIR/*.none;maxclients 4"), "--slowlog-max-len 5");
+        RedisConfig config = accept(
+                file("timeout 1;include DIR/*.part;include DIR/*.none;maxclients 4"),
+                "--slowlog-max-len 5");
 
-        assertThat(config.settings()).containsOnly(Map.entry(Setting.TIMEOUT, "3"), Map.entry(Setting.MAXCLIENTS, "4"), Map.entry(Setting.SLOWLOG_MAX_LEN, "5"));
+        assertThat(config.settings())
+                .containsOnly(
+                        Map.entry(Setting.TIMEOUT, "3"),
+                        Map.entry(Setting.MAXCLIENTS, "4"),
+                        Map.entry(Setting.SLOWLOG_MAX_LEN, "5"));
     }
 
     @Test
     void requirepassProtectsTheDefaultUserUnlessItsOwnLineDoes() throws IOException {
-        assertThat(accept(file("requirepass old;user default on nopass ~* +@all")).users().get("default")).endsWith("resetpass", ">old");
-        assertThat(accept(file("requirepass old;user default on >new ~* +@all")).users().get("default")).contains(">new").doesNotContain(">old");
+        assertThat(accept(file("requirepass old;user default on nopass ~* +@all"))
+                        .users()
+                        .get("default"))
+                .endsWith("resetpass", ">old");
+        assertThat(accept(file("requirepass old;user default on >new ~* +@all"))
+                        .users()
+                        .get("default"))
+                .contains(">new")
+                .doesNotContain(">old");
     }
 
     @Test
     void theDataFileThatRedisWouldLoadIsPreferred() throws IOException {
-        assertThat(accept(file("dir DIR;dbfilename a.rdb")).dataFiles()).first().isEqualTo(dir.resolve("a.rdb"));
-        assertThat(accept(file("dir DIR;appendonly yes")).dataFiles()).first().isEqualTo(dir.resolve("appendonlydir/appendonly.aof.manifest"));
+        assertThat(accept(file("dir DIR;dbfilename a.rdb")).dataFiles())
+                .first()
+                .isEqualTo(dir.resolve("a.rdb"));
+        assertThat(accept(file("dir DIR;appendonly yes")).dataFiles())
+                .first()
+                .isEqualTo(dir.resolve("appendonlydir/appendonly.aof.manifest"));
         assertThat(command.settings().dataDir()).isEqualTo(dir.resolve("ringkv-s1"));
     }
 }

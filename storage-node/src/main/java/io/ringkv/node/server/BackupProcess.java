@@ -1,8 +1,7 @@
 package io.ringkv.node.server;
 
-import io.ringkv.runtime.process.ToolProcess;
-
 import io.ringkv.runtime.process.BackupJob;
+import io.ringkv.runtime.process.ToolProcess;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,10 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -56,7 +52,9 @@ final class BackupProcess implements AutoCloseable {
     BackupProcess(String mainClass, Path scratch, int memoryMib, Duration silenceMax)
             throws IOException {
         this.silenceMax = silenceMax;
-        process = ToolProcess.builder(memoryMib, "-D" + BackupJob.SCRATCH_PROPERTY + "=" + scratch, mainClass).start();
+        process = ToolProcess.builder(
+                        memoryMib, BackupJob.SCRATCH_PROPERTY + "=" + scratch, mainClass)
+                .start();
     }
 
     /** @param isWanted the process is stopped when this returns false */

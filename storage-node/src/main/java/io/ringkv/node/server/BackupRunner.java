@@ -6,10 +6,10 @@ import io.ringkv.protocol.access.BackupSchedule;
 import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.view.View;
 import io.ringkv.runtime.ServerLoop;
-import io.ringkv.runtime.process.Address;
 import io.ringkv.runtime.process.BackupJob;
 import io.ringkv.runtime.process.FileProblem;
 import io.ringkv.runtime.process.ListenOptions;
+import io.ringkv.runtime.process.NodeAccess;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -134,14 +134,8 @@ final class BackupRunner implements AutoCloseable {
             BackupSchedule schedule, String address, String allowedParent, Duration retention)
             throws InterruptedException {
         ListenOptions.Listen listen = settings.listen();
-        ListenOptions.Tls tls = listen.tls();
         BackupJob job = new BackupJob(
-                new Address(
-                        Address.isWildcard(listen.host()) ? Address.LOOPBACK : listen.host(),
-                        loop.boundPort()),
-                view.get().clusterId(),
-                listen.secret(),
-                tls != null && tls.required(),
+                NodeAccess.of(listen, loop.boundPort(), view.get().clusterId()),
                 address,
                 allowedParent,
                 schedule.fullInterval(),

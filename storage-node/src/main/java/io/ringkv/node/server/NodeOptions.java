@@ -1,7 +1,5 @@
 package io.ringkv.node.server;
 
-import io.ringkv.protocol.access.Setting;
-
 import io.ringkv.hashing.Locations;
 import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.config.Durability;
@@ -11,16 +9,16 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Port;
 import io.ringkv.protocol.access.BackupDestination;
 import io.ringkv.protocol.access.Eviction;
+import io.ringkv.protocol.access.Setting;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 import io.ringkv.runtime.process.Problems;
 
 import org.jspecify.annotations.Nullable;
 
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.util.List;
 import java.util.Objects;

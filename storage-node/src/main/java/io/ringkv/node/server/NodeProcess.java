@@ -1,8 +1,5 @@
 package io.ringkv.node.server;
 
-import org.jspecify.annotations.Nullable;
-import io.ringkv.runtime.UsersGate;
-
 import io.ringkv.http.HttpPort;
 import io.ringkv.http.console.HistorySampler;
 import io.ringkv.node.directory.ShardDirectories;
@@ -17,12 +14,14 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.ShardGroup;
+import io.ringkv.runtime.UsersGate;
 import io.ringkv.runtime.process.Address;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.ServerCommand;
 import io.ringkv.runtime.process.ServerMain;
 import io.ringkv.runtime.tls.ServerTls;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,7 +73,9 @@ public final class NodeProcess implements ServerCommand.Running {
         try {
             loop.bind(listen.host(), listen.port());
             redisPorts = RedisPorts.open(loop, settings, redisTls);
-            loop.activity().server().useStartParameters(redisPorts.parameters(settings, loop.boundPort()));
+            loop.activity()
+                    .server()
+                    .useStartParameters(redisPorts.parameters(settings, loop.boundPort()));
             sentinel = SentinelPort.open(settings, group, tls, onFailure);
         } catch (IOException e) {
             loop.close();
@@ -106,6 +107,8 @@ public final class NodeProcess implements ServerCommand.Running {
                 loop, () -> openStore.directory().disk().usage().usable());
         backups = new BackupRunner(
                 settings, openStore.directory().nodeId(), loop, shards::currentView);
+        group.sendSnapshotsWith(new RdbSnapshots(
+                settings, openStore.directory().nodeId(), loop, shards::currentView));
         warmUp = new WarmUp(
                 new ScratchSettings(
                         listen.dataDir().resolve(".warm-up"),
@@ -127,10 +130,14 @@ public final class NodeProcess implements ServerCommand.Running {
 
     /** Starts a node that shares its memory budget with a coordinator. */
     public static NodeProcess start(
-            NodeSettings settings, MemoryBudget memory, UsersGate usersGate, Consumer<Throwable> onFailure)
+            NodeSettings settings,
+            MemoryBudget memory,
+            UsersGate usersGate,
+            Consumer<Throwable> onFailure)
             throws IOException {
         try {
-            NodeProcess process = listen(settings, memory, usersGate, OpenStore.open(settings), onFailure);
+            NodeProcess process =
+                    listen(settings, memory, usersGate, OpenStore.open(settings), onFailure);
             process.startShards();
             OpenStore store = process.openStore;
             if (!store.newlyCreated().isEmpty()) {
@@ -224,7 +231,8 @@ public final class NodeProcess implements ServerCommand.Running {
 
     /** Whether the cluster has formed, and every shard of this node enforces at least this version of the users. */
     public boolean isReadyFor(long usersVersion) {
-        return shards.currentView().formed() && group.loops().stream().allMatch(each -> each.users().version() >= usersVersion);
+        return shards.currentView().formed()
+                && group.loops().stream().allMatch(each -> each.users().version() >= usersVersion);
     }
 
     public int port() {

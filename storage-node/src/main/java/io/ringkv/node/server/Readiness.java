@@ -1,12 +1,11 @@
 package io.ringkv.node.server;
 
-import java.util.function.Supplier;
-import io.ringkv.protocol.access.Users;
-
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.StartPhase;
 
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * A node is ready once it has joined and is in sync, so that a rolling update waits for it. It then stays ready unless it is isolated: a

@@ -1,18 +1,20 @@
 package io.ringkv.node.server;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
 import io.ringkv.protocol.Port;
-import io.ringkv.runtime.process.Problems;
-import java.util.stream.Stream;
 import io.ringkv.runtime.UnixSocket;
-
 import io.ringkv.runtime.process.ListenOptions.ClientCertificates;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 import io.ringkv.runtime.process.ListenOptions.Tls;
+import io.ringkv.runtime.process.Problems;
+
+import org.jspecify.annotations.Nullable;
+
 import picocli.CommandLine.Option;
+
 import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The options of a node's ports for Redis clients. */
 public final class RedisPortOptions {
@@ -35,36 +37,64 @@ public final class RedisPortOptions {
             description = "Starts without the Redis port if another program has it.")
     private boolean redisPortIfFree;
 
-    @Option(names = "--redis-host", paramLabel = "HOST[,...]",
-            description = "Addresses of the Redis port and the Redis TLS port, as for Redis' bind: * is every IPv4 address, ::* every IPv6 address, and one that starts with - may be missing (default: --host).")
+    @Option(
+            names = "--redis-host",
+            paramLabel = "HOST[,...]",
+            description =
+                    "Addresses of the Redis port and the Redis TLS port, as for Redis' bind: * is every IPv4 address, ::* every IPv6 address, and one that starts with - may be missing (default: --host).")
     private @Nullable String redisHosts;
 
-    @Option(names = "--redis-protected-mode",
-            description = "Makes those ports refuse other machines while the default user has no password.")
+    @Option(
+            names = "--redis-protected-mode",
+            description =
+                    "Makes those ports refuse other machines while the default user has no password.")
     private boolean protectedMode;
 
-    @Option(names = "--redis-tls-port", defaultValue = "0", paramLabel = "PORT",
+    @Option(
+            names = "--redis-tls-port",
+            defaultValue = "0",
+            paramLabel = "PORT",
             description = "A Redis port that requires TLS (default: 0, for none).")
     private String tlsPort = "0";
 
-    @Option(names = "--redis-tls-cert", paramLabel = "FILE", description = "Certificate chain (PEM) of that port.")
+    @Option(
+            names = "--redis-tls-cert",
+            paramLabel = "FILE",
+            description = "Certificate chain (PEM) of that port.")
     private @Nullable String tlsCert;
 
-    @Option(names = "--redis-tls-key", paramLabel = "FILE", description = "Its private key (PEM, PKCS #8, not encrypted).")
+    @Option(
+            names = "--redis-tls-key",
+            paramLabel = "FILE",
+            description = "Its private key (PEM, PKCS #8, not encrypted).")
     private @Nullable String tlsKey;
 
-    @Option(names = "--redis-tls-client-ca", paramLabel = "FILE", description = "CAs (PEM) of the client certificates on that port.")
+    @Option(
+            names = "--redis-tls-client-ca",
+            paramLabel = "FILE",
+            description = "CAs (PEM) of the client certificates on that port.")
     private @Nullable String tlsClientCa;
 
-    @Option(names = "--redis-tls-clients", defaultValue = "required", paramLabel = "required|login|required-login",
-            description = "With those CAs, whether every client needs a certificate, and whether its CN logs the client in (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--redis-tls-clients",
+            defaultValue = "required",
+            paramLabel = "required|login|required-login",
+            description =
+                    "With those CAs, whether every client needs a certificate, and whether its CN logs the client in (default: ${DEFAULT-VALUE}).")
     private String tlsClients = "required";
 
-    @Option(names = "--unixsocket", paramLabel = "FILE", description = "A Unix socket for Redis clients.")
+    @Option(
+            names = "--unixsocket",
+            paramLabel = "FILE",
+            description = "A Unix socket for Redis clients.")
     private @Nullable String unixSocket;
 
-    @Option(names = "--unixsocketperm", defaultValue = "700", paramLabel = "MODE",
-            description = "Its permissions in octal digits (default: ${DEFAULT-VALUE}, for its owner only).")
+    @Option(
+            names = "--unixsocketperm",
+            defaultValue = "700",
+            paramLabel = "MODE",
+            description =
+                    "Its permissions in octal digits (default: ${DEFAULT-VALUE}, for its owner only).")
     private String unixSocketMode = "700";
 
     @Option(
@@ -126,7 +156,8 @@ public final class RedisPortOptions {
         }
         int secure = problems.number("--redis-tls-port", tlsPort, 0, Port.MAX);
         if (secure != 0 && (secure == standalone || secure == listen.port())) {
-            problems.add("--redis-tls-port=" + secure + " is also the " + (secure == standalone ? "--redis-port" : "--port") + "; choose another");
+            problems.add("--redis-tls-port=" + secure + " is also the "
+                    + (secure == standalone ? "--redis-port" : "--port") + "; choose another");
         }
         return new RedisPorts.Requested(
                 hosts(problems),
@@ -144,19 +175,26 @@ public final class RedisPortOptions {
         if (redisHosts == null) {
             return List.of();
         }
-        List<String> hosts = Stream.of(redisHosts.split(",", -1)).map(String::strip).toList();
-        if (!hosts.stream().allMatch(host -> host.matches("-?([A-Za-z0-9._:%][A-Za-z0-9._:%-]*|\\*|::\\*)"))) {
-            problems.add("--redis-host=" + redisHosts + " is not a list of addresses, such as 127.0.0.1,-::1");
+        List<String> hosts =
+                Stream.of(redisHosts.split(",", -1)).map(String::strip).toList();
+        if (!hosts.stream()
+                .allMatch(host -> host.matches("-?([A-Za-z0-9._:%][A-Za-z0-9._:%-]*|\\*|::\\*)"))) {
+            problems.add("--redis-host=" + redisHosts
+                    + " is not a list of addresses, such as 127.0.0.1,-::1");
         }
-        if (hosts.stream().anyMatch(RedisPorts::isAllOfIpv6) && hosts.stream().noneMatch(RedisPorts::isAllOfIpv4)) {
-            problems.add("--redis-host=" + redisHosts + " has every IPv6 address, which would include those of IPv4; add *, or name single addresses");
+        if (hosts.stream().anyMatch(RedisPorts::isAllOfIpv6)
+                && hosts.stream().noneMatch(RedisPorts::isAllOfIpv4)) {
+            problems.add(
+                    "--redis-host=" + redisHosts
+                            + " has every IPv6 address, which would include those of IPv4; add *, or name single addresses");
         }
         return hosts;
     }
 
     private @Nullable Tls tls(Problems problems) {
         if (tlsCert == null || tlsKey == null) {
-            problems.add("--redis-tls-port needs a certificate; give --redis-tls-cert and --redis-tls-key");
+            problems.add(
+                    "--redis-tls-port needs a certificate; give --redis-tls-cert and --redis-tls-key");
             return null;
         }
         return new Tls(
@@ -172,14 +210,17 @@ public final class RedisPortOptions {
             return null;
         }
         if (!unixSocketMode.matches("0?[0-7]{3}")) {
-            problems.add("--unixsocketperm=" + unixSocketMode + " must be three octal digits, such as 770");
+            problems.add("--unixsocketperm=" + unixSocketMode
+                    + " must be three octal digits, such as 770");
             return null;
         }
         if (!FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
-            problems.add("--unixsocket needs POSIX permissions, which this system lacks; use a TCP port");
+            problems.add(
+                    "--unixsocket needs POSIX permissions, which this system lacks; use a TCP port");
             return null;
         }
-        return new UnixSocket(Path.of(unixSocket).toAbsolutePath(), Integer.parseInt(unixSocketMode, 8));
+        return new UnixSocket(
+                Path.of(unixSocket).toAbsolutePath(), Integer.parseInt(unixSocketMode, 8));
     }
 
     SentinelPort.Requested sentinel(Problems problems, Listen listen) {

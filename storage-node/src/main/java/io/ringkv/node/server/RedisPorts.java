@@ -1,23 +1,22 @@
 package io.ringkv.node.server;
 
-import io.ringkv.runtime.ClientPort;
-import java.net.InetSocketAddress;
-import java.util.List;
-import java.util.Map;
-import io.ringkv.runtime.tls.ServerTls;
-import java.net.Socket;
-import io.ringkv.runtime.UnixSocket;
-
 import io.ringkv.protocol.Port;
+import io.ringkv.runtime.ClientPort;
 import io.ringkv.runtime.PortKind;
 import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.UnixSocket;
+import io.ringkv.runtime.process.ListenOptions.Tls;
+import io.ringkv.runtime.tls.ServerTls;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import io.ringkv.runtime.process.ListenOptions.Tls;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.List;
+import java.util.Map;
 
 /**
  * The open ports of a node that speak only RESP. Only a port that the user asked for must be free: a default port that
@@ -56,19 +55,34 @@ record RedisPorts(int standalone, int secure, int cluster, int replica) {
     }
 
     /** @param tls for the TLS port; null if there is none */
-    static RedisPorts open(ServerLoop loop, NodeSettings settings, @Nullable ServerTls tls) throws IOException {
+    static RedisPorts open(ServerLoop loop, NodeSettings settings, @Nullable ServerTls tls)
+            throws IOException {
         Requested wanted = settings.redisPorts();
         SentinelPort.Requested sentinel = settings.sentinel();
         String host = settings.listen().host();
         PortKind kind = wanted.hidesCluster() ? PortKind.REDIS_WITHOUT_CLUSTER : PortKind.REDIS;
         String hostOption = wanted.hosts().isEmpty() ? "--host" : "--redis-host";
-        ClientPort plain = new ClientPort(kind, hostOption, "--redis-port", wanted.isProtected(), null, null);
-        ClientPort secure = new ClientPort(kind, hostOption, "--redis-tls-port", wanted.isProtected(), tls, null);
+        ClientPort plain =
+                new ClientPort(kind, hostOption, "--redis-port", wanted.isProtected(), null, null);
+        ClientPort secure = new ClientPort(
+                kind, hostOption, "--redis-tls-port", wanted.isProtected(), tls, null);
         RedisPorts ports = new RedisPorts(
-                openOptional(loop, wanted.standalone(), wanted.standaloneIfFree(), () -> bindAll(loop, settings, wanted.standalone(), plain)),
-                openOptional(loop, wanted.secure(), false, () -> bindAll(loop, settings, wanted.secure(), secure)),
+                openOptional(
+                        loop,
+                        wanted.standalone(),
+                        wanted.standaloneIfFree(),
+                        () -> bindAll(loop, settings, wanted.standalone(), plain)),
+                openOptional(
+                        loop,
+                        wanted.secure(),
+                        false,
+                        () -> bindAll(loop, settings, wanted.secure(), secure)),
                 openCluster(loop, settings),
-                openOptional(loop, sentinel.replicaPort(), sentinel.ifFree(), () -> loop.bind(host, sentinel.replicaPort(), PortKind.REPLICA)));
+                openOptional(
+                        loop,
+                        sentinel.replicaPort(),
+                        sentinel.ifFree(),
+                        () -> loop.bind(host, sentinel.replicaPort(), PortKind.REPLICA)));
         UnixSocket socket = wanted.socket();
         if (socket != null) {
             loop.bind(socket, kind);
@@ -84,7 +98,9 @@ record RedisPorts(int standalone, int secure, int cluster, int replica) {
         return host.matches("-?::[*0]?");
     }
 
-    private static void bindAll(ServerLoop loop, NodeSettings settings, int port, ClientPort offered) throws IOException {
+    private static void bindAll(
+            ServerLoop loop, NodeSettings settings, int port, ClientPort offered)
+            throws IOException {
         List<String> hosts = settings.redisPorts().hosts();
         if (hosts.isEmpty()) {
             loop.bind(settings.listen().host(), port, false, offered);
@@ -120,14 +136,24 @@ record RedisPorts(int standalone, int secure, int cluster, int replica) {
         UnixSocket socket = wanted.socket();
         boolean hasOnlyMainPort = standalone == 0 && secure == 0 && socket == null;
         return Map.of(
-                "port", Integer.toString(hasOnlyMainPort ? mainPort : standalone),
-                "tls-port", Integer.toString(secure),
-                "bind", wanted.hosts().isEmpty() || standalone + secure == 0 ? settings.listen().host() : String.join(" ", wanted.hosts()),
-                "protected-mode", wanted.isProtected() ? "yes" : "no",
-                "unixsocket", socket == null ? "" : socket.file().toString(),
-                "unixsocketperm", Integer.toOctalString(socket == null ? 0 : socket.mode()),
-                "proto-max-bulk-len", Integer.toString(settings.limits().valueBytesMax()),
-                "appendfsync", switch (settings.durability()) {
+                "port",
+                Integer.toString(hasOnlyMainPort ? mainPort : standalone),
+                "tls-port",
+                Integer.toString(secure),
+                "bind",
+                wanted.hosts().isEmpty() || standalone + secure == 0
+                        ? settings.listen().host()
+                        : String.join(" ", wanted.hosts()),
+                "protected-mode",
+                wanted.isProtected() ? "yes" : "no",
+                "unixsocket",
+                socket == null ? "" : socket.file().toString(),
+                "unixsocketperm",
+                Integer.toOctalString(socket == null ? 0 : socket.mode()),
+                "proto-max-bulk-len",
+                Integer.toString(settings.limits().valueBytesMax()),
+                "appendfsync",
+                switch (settings.durability()) {
                     case FSYNC -> "always";
                     case INTERVAL -> "everysec";
                     case OS -> "no";

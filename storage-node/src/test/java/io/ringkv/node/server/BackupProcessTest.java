@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.runtime.process.Address;
 import io.ringkv.runtime.process.BackupJob;
+import io.ringkv.runtime.process.NodeAccess;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,10 +18,7 @@ import java.time.Duration;
 
 class BackupProcessTest {
     private static final BackupJob JOB = new BackupJob(
-            Address.parse("127.0.0.1:1"),
-            "cluster",
-            "",
-            false,
+            new NodeAccess(Address.parse("127.0.0.1:1"), "cluster", "", false),
             "/backups/a",
             "/backups",
             Duration.ZERO,

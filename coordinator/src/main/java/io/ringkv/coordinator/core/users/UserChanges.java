@@ -1,10 +1,8 @@
 package io.ringkv.coordinator.core.users;
 
-import java.util.ArrayList;
-import io.ringkv.coordinator.core.metadata.Colocation;
-
 import io.ringkv.coordinator.core.group.FormatUpgrade;
 import io.ringkv.coordinator.core.liveness.NodeStates;
+import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
@@ -21,6 +19,7 @@ import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.Member;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -107,7 +106,8 @@ public final class UserChanges {
         try {
             Users next = metadata.users().with(metadata.users().settings().with(request));
             requireCapacity(next.settings());
-            // A new cluster gets the newest format only when it forms, which is too late for a load.
+            // A new cluster gets the newest format only when it forms, which is too late for a
+            // load.
             List<MetadataRecord> records = new ArrayList<>(
                     startsLoad(next.settings()) && metadata.created()
                             ? formatUpgrade.upgradeRecords(true, initialColocation)
@@ -133,7 +133,8 @@ public final class UserChanges {
             return false;
         }
         if (current.isLoading()) {
-            throw new IllegalArgumentException(current.loadingServer() + " is loading its files of Redis");
+            throw new IllegalArgumentException(
+                    current.loadingServer() + " is loading its files of Redis");
         }
         if (metadata.view().formed()) {
             throw new IllegalArgumentException("the cluster has already formed");
@@ -203,7 +204,7 @@ public final class UserChanges {
     private Decision changed(Users users, Reply reply) {
         if (users.all().stream()
                 .anyMatch(user -> user.format() > metadata.view().format())) {
-            return upgradePending("rules about databases and newer commands");
+            return upgradePending("selectors, and rules about databases and newer commands,");
         }
         if (metadata.users().hasUserAdmin() && !users.hasUserAdmin()) {
             return Decision.refused(

@@ -100,6 +100,11 @@ public final class Pipeline {
         order.allowOutOfOrder();
     }
 
+    /** Returns the number of requests whose replies have not been written. */
+    public long size() {
+        return order.pending();
+    }
+
     public boolean isEmpty() {
         return order.pending() == 0;
     }

@@ -8,17 +8,12 @@ import java.io.OutputStream;
 import java.time.Duration;
 
 /**
- * What a node tells the process that makes a scheduled backup. It has the cluster secret, so it goes to the standard input.
- * The process ends when that is closed, so that it does not outlive its node.
+ * What a node tells the process that makes a scheduled backup, on its standard input.
  *
- * @param node where the node listens
  * @param allowedParent the one of the node's {@code --backup-destinations} that the destination is in
  */
 public record BackupJob(
-        Address node,
-        String cluster,
-        String secret,
-        boolean requiresTls,
+        NodeAccess access,
         String destination,
         String allowedParent,
         Duration fullInterval,
@@ -40,10 +35,7 @@ public record BackupJob(
 
     public void writeTo(OutputStream input) throws IOException {
         DataOutputStream out = new DataOutputStream(input);
-        out.writeUTF(node.toString());
-        out.writeUTF(cluster);
-        out.writeUTF(secret);
-        out.writeBoolean(requiresTls);
+        access.writeTo(out);
         out.writeUTF(destination);
         out.writeUTF(allowedParent);
         out.writeLong(fullInterval.toSeconds());
@@ -62,10 +54,7 @@ public record BackupJob(
     public static BackupJob readFrom(InputStream input) throws IOException {
         DataInputStream in = new DataInputStream(input);
         BackupJob job = new BackupJob(
-                Address.parse(in.readUTF()),
-                in.readUTF(),
-                in.readUTF(),
-                in.readBoolean(),
+                NodeAccess.readFrom(in),
                 in.readUTF(),
                 in.readUTF(),
                 Duration.ofSeconds(in.readLong()),

@@ -15,7 +15,7 @@ public final class ServerDirectory {
     private static final Role NODE = new Role(
             "storage node",
             "identity.properties",
-            Set.of("lock", "view", "store", "quarantine", "ballast", "native"));
+            Set.of("lock", "view", "store", "quarantine", "ballast", "native", "last-save"));
     private static final Role COORDINATOR =
             new Role("coordinator", "coordinator.properties", Set.of("lock", "log", "quarantine"));
     private static final Role BOTH = new Role(

@@ -107,7 +107,9 @@ public final class ServerMain {
     static @Nullable ParseResult parse(
             CommandLine line, String[] given, Map<String, String> environment, Problems problems) {
         line.getCommandSpec().parser().collectErrors(true);
-        String[] own = line.getCommand() instanceof ServerCommand server ? server.takeForeignArguments(given) : given;
+        String[] own = line.getCommand() instanceof ServerCommand server
+                ? server.takeForeignArguments(given)
+                : given;
         String[] args = OptionValue.cleanArguments(own, problems);
         LayeredDefaults defaults =
                 LayeredDefaults.read(line.getCommandSpec(), args, environment, problems);

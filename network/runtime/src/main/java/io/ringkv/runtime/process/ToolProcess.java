@@ -1,8 +1,9 @@
 package io.ringkv.runtime.process;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.nio.file.Path;
 import java.util.Set;
 
 /** Starts a class of the server's own jars in a JVM of its own, which takes nothing from the server's heap. */
@@ -15,6 +16,9 @@ public final class ToolProcess {
 
     private static final List<String> JVM_OPTIONS = List.of(
             "-Xms32m",
+            "-XX:+DisplayVMOutputToStderr",
+            "-Xlog:all=off:stdout",
+            "-Xlog:all=error:stderr",
             "-XX:+UseSerialGC",
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:+IgnoreUnrecognizedVMOptions",
@@ -31,9 +35,15 @@ public final class ToolProcess {
      * Returns a builder whose process writes its errors to its output.
      *
      * @param memoryMib the process fails by itself before it takes more. A container's limit would kill the server too
-     * @param words further options of the JVM, the main class, and its arguments
+     * @param property a system property, as NAME=VALUE
      */
-    public static ProcessBuilder builder(int memoryMib, String... words) {
+    public static ProcessBuilder builder(
+            int memoryMib, String property, String mainClass, String... arguments)
+            throws IOException {
+        if (ToolProcess.class.getResource("/" + mainClass.replace('.', '/') + ".class") == null) {
+            throw new IOException(
+                    "this embedded server lacks the command line, which it needs for that");
+        }
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JVM_OPTIONS);
@@ -41,9 +51,11 @@ public final class ToolProcess {
         command.addAll(List.of(
                 "-Xmx" + 2 * directMib + "m",
                 "-XX:MaxDirectMemorySize=" + directMib + "m",
+                "-D" + property,
                 "-cp",
-                System.getProperty("java.class.path")));
-        command.addAll(List.of(words));
+                System.getProperty("java.class.path"),
+                mainClass));
+        command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         // These may start an agent on a port that the server has already.
         builder.environment()

@@ -4,8 +4,8 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
-import io.ringkv.runtime.process.ListenOptions.Tls;
 import io.ringkv.runtime.process.ListenOptions.ClientCertificates;
+import io.ringkv.runtime.process.ListenOptions.Tls;
 import io.ringkv.transport.tls.ChangingFiles;
 import io.ringkv.transport.tls.Identity;
 
@@ -52,7 +52,11 @@ final class ServerCertificate {
                     .sslProvider(identity.suitsBoringSsl() ? ServerTls.provider() : SslProvider.JDK)
                     .protocols("TLSv1.3", "TLSv1.2");
             if (!cas.isEmpty()) {
-                builder.trustManager(cas).clientAuth(files.clients() == ClientCertificates.LOGIN ? ClientAuth.OPTIONAL : ClientAuth.REQUIRE);
+                builder.trustManager(cas)
+                        .clientAuth(
+                                files.clients() == ClientCertificates.LOGIN
+                                        ? ClientAuth.OPTIONAL
+                                        : ClientAuth.REQUIRE);
             }
             return new LoadedContext(builder.build(), identity.end());
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {

@@ -1,9 +1,11 @@
 package io.ringkv.redis.json;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.ringkv.redis.collection.JsonText;
 import io.ringkv.redis.wire.RespException;
 
-import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -71,28 +73,28 @@ public final class ForeignDocument {
         if (!problem.isEmpty()) {
             return stored.bytes();
         }
-        ByteArrayOutputStream out = new ByteArrayOutputStream(stored.length());
+        ByteBuf out = Unpooled.buffer(stored.length());
         writeComparable(stored, out);
-        return out.toByteArray();
+        return ByteBufUtil.getBytes(out);
     }
 
-    private static void writeComparable(JsonText value, ByteArrayOutputStream out) {
+    private static void writeComparable(JsonText value, ByteBuf out) {
         switch (value.first()) {
             case '{' -> {
                 List<JsonText> members = new ArrayList<>();
                 value.forEachChild(members::add);
                 members.sort(BY_TEXT);
-                out.write('{');
+                out.writeByte('{');
                 for (JsonText member : members) {
                     out.writeBytes(member.name().copy());
                     writeComparable(member.value(), out);
                 }
-                out.write('}');
+                out.writeByte('}');
             }
             case '[' -> {
-                out.write('[');
+                out.writeByte('[');
                 value.forEachChild(element -> writeComparable(element, out));
-                out.write(']');
+                out.writeByte(']');
             }
             case '"', 't', 'f', 'n' -> out.writeBytes(value.copy());
             default -> {

@@ -1,19 +1,15 @@
 package io.ringkv.redis.rdb;
 
+import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.record.ValueType;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The server that is to load an RDB file. It would refuse the whole file for one value that it does not know. */
 public final class RdbTarget {
     public static final RdbTarget DEFAULT = new RdbTarget("redis", "", 8, 8);
-
-    private static final Pattern NAME = Pattern.compile(
-            "(?<product>redis|valkey)(?<edition>|(?<=redis)-stack|(?<=valkey)-bundle)"
-                    + "-(?<major>[7-9]|[1-9][0-9])\\.(?<minor>[0-9]{1,2})(?:\\.[0-9]+)?");
 
     private final String product;
     private final String edition;
@@ -30,7 +26,7 @@ public final class RdbTarget {
 
     /** Takes a name such as {@code redis-7.2} or {@code valkey-bundle-9.0.1}. Returns null for others, and before version 7. */
     public static @Nullable RdbTarget parse(String name) {
-        Matcher parts = NAME.matcher(name);
+        Matcher parts = Setting.RDB_TARGETS.matcher(name);
         if (!parts.matches()) {
             return null;
         }

@@ -1,13 +1,5 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.redis.session.ClientState;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.access.PasswordRule;
-import java.util.regex.Pattern;
-import io.ringkv.protocol.access.RedisParameter;
-import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.access.Users;
-
 import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Declaration.local;
 import static io.ringkv.redis.command.Flag.ADMIN;
@@ -21,12 +13,19 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.AclCommand;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.access.PasswordRule;
+import io.ringkv.protocol.access.RedisParameter;
 import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.access.Settings;
+import io.ringkv.protocol.access.User;
+import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.keys.Glob;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.session.Call;
+import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.state.NodeReport;
 import io.ringkv.redis.wire.RespException;
@@ -36,6 +35,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** {@code CONFIG}. */
@@ -59,7 +59,8 @@ public final class ConfigCommands {
 
     private static final int PATTERN_BYTES_MAX = 256;
 
-    private static final Pattern PATH = Pattern.compile(".*(file|filename|dir|dirname)|unixsocket|loadmodule|include");
+    private static final Pattern PATH =
+            Pattern.compile(".*(file|filename|dir|dirname)|unixsocket|loadmodule|include");
 
     private ConfigCommands() {}
 
@@ -127,7 +128,8 @@ public final class ConfigCommands {
             }
         }
         if (password != null && !changes.isEmpty()) {
-            throw new RespException("ERR requirepass cannot change atomically with other settings; nothing was changed. Send it in a CONFIG SET of its own");
+            throw new RespException(
+                    "ERR requirepass cannot change atomically with other settings; nothing was changed. Send it in a CONFIG SET of its own");
         }
         if (password != null) {
             setPassword(call, password);
@@ -138,9 +140,16 @@ public final class ConfigCommands {
         }
     }
 
+    private static boolean mayAlso(Call call, AclCommand other) {
+        return call.login()
+                .user()
+                .allows(permissions ->
+                        permissions.may(call.args().command().acl()) && permissions.may(other));
+    }
+
     private static void setPassword(Call call, String password) throws RespException {
         Login login = call.login();
-        if (!login.user().may(Users.CHANGE_USERS)) {
+        if (!mayAlso(call, Users.CHANGE_USERS)) {
             throw new RespException("NOPERM requirepass needs the permission +acl|setuser");
         }
         // As in Redis, the connection that sets the password does not have to send it.
@@ -152,7 +161,7 @@ public final class ConfigCommands {
 
     private static void change(Call call, Map<Setting, String> changes) throws RespException {
         if (changes.keySet().stream().anyMatch(Setting::concernsBackups)
-                && !call.login().user().may(AdminPermissions.named("backup"))) {
+                && !mayAlso(call, AdminPermissions.named("backup"))) {
             throw new RespException("NOPERM the settings of backups need the permission +backup");
         }
         Request.Builder request = Request.builder(Verb.SET_CONFIG);
@@ -178,8 +187,12 @@ public final class ConfigCommands {
             throw new IllegalArgumentException("can't set protected config");
         }
         String refusal = parameter.refusal(value);
-        if (refusal != null && !value.equalsIgnoreCase(fixedParameters(call.client()).get(name))) {
-            throw new IllegalArgumentException(parameter.isAlwaysHarmless() ? refusal : "can't set immutable config: " + refusal);
+        if (refusal != null
+                && !value.equalsIgnoreCase(fixedParameters(call.client()).get(name))) {
+            throw new IllegalArgumentException(
+                    parameter.isAlwaysHarmless()
+                            ? refusal
+                            : "can't set immutable config: " + refusal);
         }
     }
 

@@ -7,6 +7,7 @@ import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.actor.BusyScript;
 import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.WallClock;
+import io.ringkv.protocol.request.SyncOption;
 import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
@@ -16,8 +17,10 @@ import io.ringkv.redis.state.ServerState;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
@@ -96,6 +99,7 @@ public final class ClientState {
     private boolean blocked;
     private boolean noEvict;
     private boolean noTouch;
+    private @Nullable Set<SyncOption> syncOptions;
     private Subscriptions subscriptions = Subscriptions.NONE;
     private @Nullable Tracking tracking;
 
@@ -232,6 +236,14 @@ public final class ClientState {
     /** Whether {@code cross-slot} is {@code strict}, and this client has not opted out. */
     public boolean isStrict() {
         return server.isStrict() && !clusterMode && !readOnly;
+    }
+
+    /** Returns the modifiable set of what {@code REPLCONF} has declared. */
+    public Set<SyncOption> syncOptions() {
+        if (syncOptions == null) {
+            syncOptions = EnumSet.noneOf(SyncOption.class);
+        }
+        return syncOptions;
     }
 
     public boolean clusterMode() {

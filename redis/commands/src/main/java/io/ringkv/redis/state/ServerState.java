@@ -1,7 +1,5 @@
 package io.ringkv.redis.state;
 
-import java.util.Collections;
-
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.access.BackupSchedule;
 import io.ringkv.protocol.access.Setting;
@@ -11,6 +9,7 @@ import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

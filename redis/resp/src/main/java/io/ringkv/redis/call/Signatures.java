@@ -290,6 +290,7 @@ public final class Signatures {
             readwrite 1 stateful
             rename 3 writes key=1 key=2
             renamenx 3 writes key=1 key=2
+            replconf -1 stateful
             replicaof 3
             reset 1 stateful
             restore -4 writes key=1
@@ -344,6 +345,7 @@ public final class Signatures {
             sunion -2 keys=1,end,1
             sunionstore -3 writes key=1 keys=2,end,1
             sunsubscribe -1 stateful
+            sync 1 stateful
             time 1
             touch -2 keys=1,end,1
             ttl 2 key=1

@@ -1,29 +1,30 @@
 package io.ringkv.server.redis;
 
-import java.util.HexFormat;
-import io.ringkv.protocol.access.PasswordRule;
-import java.nio.charset.StandardCharsets;
-
-import java.util.ArrayList;
-import io.ringkv.runtime.process.AtomicFile;
-import io.ringkv.protocol.access.BadRuleException;
-import java.io.ByteArrayOutputStream;
-import java.util.Collection;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import io.ringkv.runtime.auth.PasswordHash;
-import java.nio.file.Path;
-import java.util.Properties;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.BadRuleException;
+import io.ringkv.protocol.access.PasswordRule;
 import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.Verb;
+import io.ringkv.runtime.auth.PasswordHash;
+import io.ringkv.runtime.process.AtomicFile;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 
 /**
  * Applies the users and settings that have changed in the configuration since this server last applied it. The others keep what
@@ -53,7 +54,8 @@ final class AppliedDirectives {
     }
 
     void apply(RedisConfig config) throws BadRuleException, InterruptedException, IOException {
-        // The users may have been lost or removed, and the server must not be open while its file asks for a password.
+        // The users may have been lost or removed, and the server must not be open while its file
+        // asks for a password.
         boolean isOpenByMistake = cluster.users().admitsAnonymous() && !config.admitsAnonymous();
         applyUsers(config.users(), isOpenByMistake);
         applySettings(config.settings());
@@ -62,7 +64,8 @@ final class AppliedDirectives {
         AtomicFile.writeForOwner(file, bytes.toByteArray());
     }
 
-    private void applyUsers(Map<String, List<String>> declared, boolean appliesAll) throws BadRuleException, InterruptedException {
+    private void applyUsers(Map<String, List<String>> declared, boolean appliesAll)
+            throws BadRuleException, InterruptedException {
         List<Request.Builder> others = new ArrayList<>();
         for (Map.Entry<String, List<String>> user : declared.entrySet()) {
             String name = user.getKey();
@@ -83,10 +86,13 @@ final class AppliedDirectives {
         }
         for (String name : removed(USER, declared.keySet())) {
             if (name.equals(User.DEFAULT)) {
-                LOG.warn("the user default keeps its rules and its password, although the configuration no longer has them");
+                LOG.warn(
+                        "the user default keeps its rules and its password, although the configuration no longer has them");
             } else {
                 LOG.info("deleting the user {}, which the configuration no longer has", name);
-                cluster.change(Request.builder(Verb.DELETE_USER).argument(name), "delete the user " + name);
+                cluster.change(
+                        Request.builder(Verb.DELETE_USER).argument(name),
+                        "delete the user " + name);
             }
         }
     }
@@ -100,7 +106,9 @@ final class AppliedDirectives {
             if (value.equals(current.find(setting))) {
                 continue;
             }
-            String refusal = isUnchanged ? "the setting was changed since this line was applied; see kv config" : cluster.tryChange(MetadataClient.set(setting, value));
+            String refusal = isUnchanged
+                    ? "the setting was changed since this line was applied; see kv config"
+                    : cluster.tryChange(MetadataClient.set(setting, value));
             if (refusal != null) {
                 LOG.warn("{} {} has no effect here: {}", setting, value, refusal);
             }
@@ -108,7 +116,8 @@ final class AppliedDirectives {
                 applied.remove(SETTING + setting);
             }
         }
-        for (String name : removed(SETTING, declared.keySet().stream().map(Setting::toString).toList())) {
+        for (String name : removed(
+                SETTING, declared.keySet().stream().map(Setting::toString).toList())) {
             LOG.info("resetting {}, which the configuration no longer has", name);
             cluster.change(Request.builder(Verb.SET_CONFIG).argument(name), "reset " + name);
         }
@@ -127,6 +136,7 @@ final class AppliedDirectives {
     }
 
     private static String digest(String text) {
-        return HexFormat.of().formatHex(PasswordRule.digestOf(text.getBytes(StandardCharsets.UTF_8)));
+        return HexFormat.of()
+                .formatHex(PasswordRule.digestOf(text.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -11,7 +11,10 @@ import java.util.Locale;
  */
 record Directive(String name, List<String> arguments, String source) {
     static Directive of(List<String> words, String source) {
-        return new Directive(words.get(0).toLowerCase(Locale.ROOT), List.copyOf(words.subList(1, words.size())), source);
+        return new Directive(
+                words.get(0).toLowerCase(Locale.ROOT),
+                List.copyOf(words.subList(1, words.size())),
+                source);
     }
 
     String value() {

@@ -1,28 +1,28 @@
 package io.ringkv.server.redis;
 
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.util.Collections;
-import java.util.function.Consumer;
-import java.io.File;
-import io.ringkv.runtime.process.FileProblem;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.ringkv.redis.wire.InlineCommand;
-import java.io.InputStream;
-import java.util.List;
-import java.util.Locale;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.util.function.Predicate;
-import io.ringkv.runtime.process.Problems;
 import io.ringkv.protocol.access.RedisParameter;
+import io.ringkv.redis.wire.InlineCommand;
 import io.ringkv.redis.wire.RespProtocolException;
-import java.nio.charset.StandardCharsets;
+import io.ringkv.runtime.process.FileProblem;
+import io.ringkv.runtime.process.Problems;
 import io.ringkv.runtime.text.TextInput;
 
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Reads directives in the syntax of Redis, from files and from a command line. Later ones override earlier ones. */
 final class DirectiveReader {
@@ -53,7 +53,8 @@ final class DirectiveReader {
         int next = 0;
         while (next < args.length) {
             String word = args[next++];
-            List<String> words = new ArrayList<>(List.of(word.replaceFirst("^--", "").split("[ =]", 2)));
+            List<String> words =
+                    new ArrayList<>(List.of(word.replaceFirst("^--", "").split("[ =]", 2)));
             String name = words.get(0).toLowerCase(Locale.ROOT);
             if (!word.startsWith("--") || isOwn.test("--" + name) || !RedisParameter.exists(name)) {
                 own.add(word);
@@ -83,7 +84,8 @@ final class DirectiveReader {
         if (!directive.name().equals("include")) {
             all.add(directive);
         } else if (depth == INCLUDE_DEPTH_MAX) {
-            throw new IllegalArgumentException(directive.describe("is nested too deeply; does a file include itself?"));
+            throw new IllegalArgumentException(
+                    directive.describe("is nested too deeply; does a file include itself?"));
         } else {
             for (String file : matches(directive)) {
                 lines(file, directive + " ", problems).forEach(line -> add(line, depth + 1));
@@ -98,12 +100,14 @@ final class DirectiveReader {
             return List.of(given);
         }
         List<String> files = new ArrayList<>();
-        try (DirectoryStream<Path> found = Files.newDirectoryStream(Path.of(given.substring(0, nameAt)), given.substring(nameAt))) {
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(
+                Path.of(given.substring(0, nameAt)), given.substring(nameAt))) {
             found.forEach(file -> files.add(file.toString()));
         } catch (NoSuchFileException e) {
             // As in Redis, a pattern need not match anything.
         } catch (IOException e) {
-            problems.add(include.describe(given + " cannot be read: " + FileProblem.whyAndWhatToDo(e)));
+            problems.add(
+                    include.describe(given + " cannot be read: " + FileProblem.whyAndWhatToDo(e)));
         }
         Collections.sort(files);
         return files;
@@ -122,7 +126,10 @@ final class DirectiveReader {
                 throw new IOException("it is too large for a configuration");
             }
             // One character for each byte, because comments may be in any encoding.
-            lines = new String(bytes, StandardCharsets.ISO_8859_1).lines().map(String::trim).toList();
+            lines = new String(bytes, StandardCharsets.ISO_8859_1)
+                    .lines()
+                    .map(String::trim)
+                    .toList();
         } catch (IOException e) {
             problems.add(namedBy + file + " cannot be read: " + FileProblem.whyAndWhatToDo(e));
             return List.of();
@@ -143,10 +150,14 @@ final class DirectiveReader {
         return directives;
     }
 
-    private static List<String> words(String line) throws RespProtocolException, CharacterCodingException {
+    private static List<String> words(String line)
+            throws RespProtocolException, CharacterCodingException {
         List<String> words = new ArrayList<>();
         for (byte[] word : InlineCommand.words(line.getBytes(StandardCharsets.ISO_8859_1))) {
-            words.add(StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(word)).toString());
+            words.add(StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(word))
+                    .toString());
         }
         return words;
     }

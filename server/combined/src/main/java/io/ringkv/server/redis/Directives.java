@@ -1,11 +1,13 @@
 package io.ringkv.server.redis;
 
+import io.ringkv.runtime.process.Problems;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 import java.util.function.Predicate;
-import io.ringkv.runtime.process.Problems;
 
 /** The directives that have not been dealt with yet. Each is taken once, so that none can be overlooked. */
 final class Directives {
@@ -24,13 +26,15 @@ final class Directives {
     }
 
     /** Returns the last one of this name, whatever its arguments are; null if there is none. */
-    @Nullable Directive takeLast(String name) {
+    @Nullable
+    Directive takeLast(String name) {
         List<Directive> taken = takeAll(directive -> directive.name().equals(name));
         return taken.isEmpty() ? null : taken.get(taken.size() - 1);
     }
 
     /** Like {@link #takeLast}, for a directive that has one argument. */
-    @Nullable Directive take(String name) {
+    @Nullable
+    Directive take(String name) {
         Directive last = takeLast(name);
         if (last != null && last.arguments().size() != 1) {
             refuse(last, "takes one value; put one that has spaces in quotes");

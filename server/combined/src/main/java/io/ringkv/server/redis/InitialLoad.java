@@ -1,28 +1,31 @@
 package io.ringkv.server.redis;
 
-import io.ringkv.runtime.process.Address;
-import java.io.BufferedReader;
-import io.ringkv.runtime.process.FileProblem;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import io.ringkv.runtime.process.ListenOptions;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.ringkv.protocol.access.Login;
-import java.util.Map;
-import java.nio.file.NoSuchFileException;
 import io.ringkv.node.server.NodeProcess;
 import io.ringkv.node.server.NodeSettings;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.runtime.auth.PasswordHash;
-import java.nio.file.Path;
 import io.ringkv.protocol.Request;
-import io.ringkv.runtime.process.ServerMain;
-import io.ringkv.protocol.access.Setting;
-import java.nio.charset.StandardCharsets;
-import io.ringkv.runtime.process.ToolProcess;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.runtime.auth.PasswordHash;
+import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.FileProblem;
+import io.ringkv.runtime.process.ListenOptions;
+import io.ringkv.runtime.process.NodeAccess;
+import io.ringkv.runtime.process.ServerMain;
+import io.ringkv.runtime.process.ToolProcess;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Loads the files of Redis into a new cluster, by running {@code kv load} as a temporary user. The setting {@code initial-load}
@@ -54,12 +57,17 @@ final class InitialLoad implements AutoCloseable {
     void announce() throws InterruptedException {
         Path file = dataFile();
         if (file == null) {
-            LOG.info("there is no data of Redis to load: found none of {}", config.dataFiles().stream().map(Path::toAbsolutePath).toList());
+            LOG.info(
+                    "there is no data of Redis to load: found none of {}",
+                    config.dataFiles().stream().map(Path::toAbsolutePath).toList());
             return;
         }
         ListenOptions.Tls tls = settings.listen().tls();
         if (tls != null && tls.required()) {
-            throw new ServerMain.OperatorError(file + " cannot be loaded with --tls-required; add that option after the first start, or move the file away and use kv load", null);
+            throw new ServerMain.OperatorError(
+                    file
+                            + " cannot be loaded with --tls-required; add that option after the first start, or move the file away and use kv load",
+                    null);
         }
         isFirstAttempt = !cluster.users().settings().isLoading();
         String refusal = cluster.tryChange(MetadataClient.set(Setting.INITIAL_LOAD, id));
@@ -77,7 +85,10 @@ final class InitialLoad implements AutoCloseable {
             } catch (NoSuchFileException e) {
                 LOG.debug("there is no {}", file);
             } catch (IOException e) {
-                throw new ServerMain.OperatorError("the data of Redis in " + file + " cannot be read: " + FileProblem.whyAndWhatToDo(e), e);
+                throw new ServerMain.OperatorError(
+                        "the data of Redis in " + file + " cannot be read: "
+                                + FileProblem.whyAndWhatToDo(e),
+                        e);
             }
         }
         return null;
@@ -101,7 +112,10 @@ final class InitialLoad implements AutoCloseable {
         // This also disconnects the loader of an earlier start, which may have survived its server.
         deleteUser();
         String hash = PasswordHash.ofGenerated(password).text();
-        cluster.change(MetadataClient.setUser(Login.LOADER, List.of("on", "#" + hash, "~*", "+@all", "-@admin")), "start the load");
+        cluster.change(
+                MetadataClient.setUser(
+                        Login.LOADER, List.of("on", "#" + hash, "~*", "+@all", "-@admin")),
+                "start the load");
         while (!node.isReadyFor(cluster.version())) {
             cluster.pause("the cluster has not formed yet");
         }
@@ -110,22 +124,36 @@ final class InitialLoad implements AutoCloseable {
             kv(node, file, "call", "FUNCTION", "FLUSH");
         }
         boolean isSnapshot = file.equals(config.snapshot().toAbsolutePath());
-        kv(node, file, "load", file.toString(), "--format=" + (isSnapshot ? "rdb" : "aof"), "--partial=" + config.partial());
+        kv(
+                node,
+                file,
+                "load",
+                file.toString(),
+                "--format=" + (isSnapshot ? "rdb" : "aof"),
+                "--partial=" + config.partial());
         deleteUser();
     }
 
     private void deleteUser() throws InterruptedException {
-        cluster.change(Request.builder(Verb.DELETE_USER).argument(Login.LOADER), "delete " + Login.LOADER);
+        cluster.change(
+                Request.builder(Verb.DELETE_USER).argument(Login.LOADER), "delete " + Login.LOADER);
     }
 
-    private void kv(NodeProcess node, Path file, String... command) throws IOException, InterruptedException {
-        String host = settings.listen().host();
-        Address address = new Address(Address.isWildcard(host) ? Address.LOOPBACK : host, node.port());
+    private void kv(NodeProcess node, Path file, String... command)
+            throws IOException, InterruptedException {
+        Address address = NodeAccess.of(settings.listen(), node.port(), "").node();
         ProcessBuilder builder = ToolProcess.builder(
-                settings.backupMemoryMib(), "-D" + ToolProcess.LOG_PROGRESS_PROPERTY + "=true", KV, "--server=" + address, "--timeout=60s");
+                settings.backupMemoryMib(),
+                ToolProcess.LOG_PROGRESS_PROPERTY + "=true",
+                KV,
+                "--server=" + address,
+                "--timeout=60s");
         builder.command().addAll(List.of(command));
-        builder.environment().keySet().removeIf(name -> name.startsWith("KV_") || name.startsWith("RINGKV_"));
-        builder.environment().putAll(Map.of("RINGKV_USER", Login.LOADER, "RINGKV_PASSWORD", password));
+        builder.environment()
+                .keySet()
+                .removeIf(name -> name.startsWith("KV_") || name.startsWith("RINGKV_"));
+        builder.environment()
+                .putAll(Map.of("RINGKV_USER", Login.LOADER, "RINGKV_PASSWORD", password));
         Process started = builder.start();
         process = started;
         started.getOutputStream().close();
@@ -145,7 +173,8 @@ final class InitialLoad implements AutoCloseable {
 
     private static ServerMain.OperatorError failure(String problem) {
         return new ServerMain.OperatorError(
-                problem + ". The next start loads everything again. To start empty, move the files of Redis away, and delete RingKV's data directories",
+                problem
+                        + ". The next start loads everything again. To start empty, move the files of Redis away, and delete RingKV's data directories",
                 null);
     }
 

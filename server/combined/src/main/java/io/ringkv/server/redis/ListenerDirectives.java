@@ -1,9 +1,11 @@
 package io.ringkv.server.redis;
 
-import java.util.function.Consumer;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.protocol.access.RedisParameter;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.Consumer;
 
 /** Translates the directives that say where Redis listens into the options of the node's Redis ports. */
 final class ListenerDirectives {
@@ -23,7 +25,10 @@ final class ListenerDirectives {
         port(directives.take("port"));
         bind(directives.takeLast("bind"));
         options.set("--hide-cluster", true, null);
-        options.set("--redis-protected-mode", directives.takeChoice("protected-mode", "yes", "no").equals("yes"), null);
+        options.set(
+                "--redis-protected-mode",
+                directives.takeChoice("protected-mode", "yes", "no").equals("yes"),
+                null);
         options.set("--unixsocket", directives.take("unixsocket"));
         Directive mode = directives.take("unixsocketperm");
         if (mode != null && !mode.value().equals("0")) {
@@ -38,9 +43,15 @@ final class ListenerDirectives {
         if (port == null && mainPort == null) {
             options.set("--redis-port", DEFAULT_PORT, null);
         } else if (port == null && redisPort == null) {
-            notes.accept("--port is the main port, which also serves Redis clients, but listens only on --host; bind and protected-mode apply to --redis-port");
-        } else if (port != null && port.value().equals("0") && redisPort != null && !redisPort.equals("0")) {
-            directives.refuse(port, "0 asks for no plaintext port, but --redis-port opens one; remove one of them");
+            notes.accept(
+                    "--port is the main port, which also serves Redis clients, but listens only on --host; bind and protected-mode apply to --redis-port");
+        } else if (port != null
+                && port.value().equals("0")
+                && redisPort != null
+                && !redisPort.equals("0")) {
+            directives.refuse(
+                    port,
+                    "0 asks for no plaintext port, but --redis-port opens one; remove one of them");
         } else {
             options.set("--redis-port", port);
         }
@@ -60,12 +71,18 @@ final class ListenerDirectives {
 
     private void tls(@Nullable Directive port) {
         if (port == null || port.value().equals("0")) {
-            List<String> unused = directives.takeAll(directive -> directive.name().startsWith("tls-")
+            List<String> unused = directives
+                    .takeAll(directive -> directive.name().startsWith("tls-")
                             && RedisParameter.exists(directive.name())
-                            && !List.of("tls-replication", "tls-cluster").contains(directive.name()))
-                    .stream().map(Directive::name).distinct().toList();
+                            && !List.of("tls-replication", "tls-cluster")
+                                    .contains(directive.name()))
+                    .stream()
+                    .map(Directive::name)
+                    .distinct()
+                    .toList();
             if (!unused.isEmpty()) {
-                notes.accept("without a tls-port, these directives have no effect: " + String.join(", ", unused));
+                notes.accept("without a tls-port, these directives have no effect: "
+                        + String.join(", ", unused));
             }
             return;
         }
@@ -74,16 +91,23 @@ final class ListenerDirectives {
         options.set("--redis-tls-key", directives.take("tls-key-file"));
         Directive cas = directives.take("tls-ca-cert-file");
         String clients = directives.takeChoice("tls-auth-clients", "yes", "no", "optional");
-        boolean logsIn = directives.takeChoice("tls-auth-clients-user", "off", "cn").equals("cn");
+        boolean logsIn =
+                directives.takeChoice("tls-auth-clients-user", "off", "cn").equals("cn");
         if (clients.equals("no")) {
             return;
         }
-        if ((cas == null || cas.value().isEmpty()) && options.given("--redis-tls-client-ca") == null) {
-            directives.refuse(port, "verifies the certificates of clients; give tls-ca-cert-file, or tls-auth-clients no");
+        if ((cas == null || cas.value().isEmpty())
+                && options.given("--redis-tls-client-ca") == null) {
+            directives.refuse(
+                    port,
+                    "verifies the certificates of clients; give tls-ca-cert-file, or tls-auth-clients no");
         } else if (clients.equals("yes") || logsIn) {
             // An optional certificate that logs nobody in decides nothing.
             options.set("--redis-tls-client-ca", cas);
-            options.set("--redis-tls-clients", !logsIn ? "required" : clients.equals("yes") ? "required-login" : "login", null);
+            options.set(
+                    "--redis-tls-clients",
+                    !logsIn ? "required" : clients.equals("yes") ? "required-login" : "login",
+                    null);
         }
     }
 }

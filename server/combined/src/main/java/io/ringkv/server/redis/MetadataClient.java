@@ -1,21 +1,23 @@
 package io.ringkv.server.redis;
 
-import java.time.Duration;
 import io.ringkv.protocol.ErrorClass;
-import java.util.concurrent.ExecutionException;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.access.Users;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.process.ServerMain;
-import io.ringkv.protocol.access.Setting;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.Verb;
 
 /** Changes the cluster's users and settings through the coordinator of this process, and waits until that is possible. */
 final class MetadataClient {
@@ -48,11 +50,14 @@ final class MetadataClient {
     }
 
     /** Returns why the cluster refuses the change; null once it is made. Repeating it must be harmless. */
-    @Nullable String tryChange(Request.Builder change) throws InterruptedException {
+    @Nullable
+    String tryChange(Request.Builder change) throws InterruptedException {
         Request request = change.build();
         while (true) {
             try {
-                Reply reply = coordinator.submit(request).get(REPLY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+                Reply reply = coordinator
+                        .submit(request)
+                        .get(REPLY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
                 if (reply.isOk()) {
                     version = Math.max(version, reply.longField("users", 0));
                     return null;

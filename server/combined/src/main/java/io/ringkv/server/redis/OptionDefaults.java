@@ -1,12 +1,14 @@
 package io.ringkv.server.redis;
 
-import java.util.function.Consumer;
 import io.ringkv.runtime.process.LayeredDefaults;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.runtime.process.Problems;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+
+import java.util.function.Consumer;
 
 /** Gives the options of a parsed command values, unless the command line, a variable or {@code --config} has set them. */
 final class OptionDefaults {
@@ -21,10 +23,12 @@ final class OptionDefaults {
     }
 
     /** Returns the value that the option was given; null if there is none. */
-    @Nullable String given(String name) {
+    @Nullable
+    String given(String name) {
         OptionSpec option = command.findOption(name);
         boolean isGiven = command.commandLine().getParseResult().hasMatchedOption(option)
-                || command.defaultValueProvider() instanceof LayeredDefaults layers && layers.defaultValue(option) != null;
+                || command.defaultValueProvider() instanceof LayeredDefaults layers
+                        && layers.defaultValue(option) != null;
         return isGiven ? String.valueOf(option.<Object>getValue()) : null;
     }
 
@@ -37,7 +41,8 @@ final class OptionDefaults {
                 problems.recordSource(name, from.toString());
             }
         } else if (from != null && !given.equals(value.toString())) {
-            notes.accept(from.describe("has no effect here, because " + name + " takes precedence"));
+            notes.accept(
+                    from.describe("has no effect here, because " + name + " takes precedence"));
         }
     }
 

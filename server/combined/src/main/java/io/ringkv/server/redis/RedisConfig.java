@@ -1,17 +1,18 @@
 package io.ringkv.server.redis;
 
+import io.ringkv.protocol.access.RedisParameter;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.runtime.process.Problems;
+
+import picocli.CommandLine.Model.CommandSpec;
+
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.nio.file.Path;
-import io.ringkv.runtime.process.Problems;
-import io.ringkv.protocol.access.RedisParameter;
-import io.ringkv.protocol.access.Setting;
 import java.util.TreeSet;
-
-import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * What remains to be done for the directives of Redis once the server runs.
@@ -32,7 +33,12 @@ public record RedisConfig(
         boolean partial,
         List<String> notes) {
     /** Applies each directive, notes that it has no effect, or adds a problem. */
-    static RedisConfig of(Directives directives, CommandSpec command, String dataDirName, boolean partial, Problems problems) {
+    static RedisConfig of(
+            Directives directives,
+            CommandSpec command,
+            String dataDirName,
+            boolean partial,
+            Problems problems) {
         List<String> notes = new ArrayList<>();
         OptionDefaults options = new OptionDefaults(command, problems, notes::add);
         new ListenerDirectives(directives, options, notes::add).apply();
@@ -46,7 +52,8 @@ public record RedisConfig(
         List<String> unused = new ArrayList<>();
         Map<Setting, String> settings = settings(directives, unused);
         reportOthers(directives, unused, notes);
-        return new RedisConfig(rules, users.admitsAnonymous(), settings, snapshot, dataFiles, partial, notes);
+        return new RedisConfig(
+                rules, users.admitsAnonymous(), settings, snapshot, dataFiles, partial, notes);
     }
 
     private static List<Path> dataFiles(Directives directives, Path dir, Path snapshot) {
@@ -54,10 +61,13 @@ public record RedisConfig(
         String logName = directives.takeValue("appendfilename", "appendonly.aof");
         Path manifest = logs.resolve(logName + ".manifest");
         Path logOfRedis6 = dir.resolve(logName);
-        return directives.has("appendonly", "yes") ? List.of(manifest, logOfRedis6, snapshot) : List.of(snapshot, manifest, logOfRedis6);
+        return directives.has("appendonly", "yes")
+                ? List.of(manifest, logOfRedis6, snapshot)
+                : List.of(snapshot, manifest, logOfRedis6);
     }
 
-    private static void durability(Directives directives, OptionDefaults options, List<String> notes) {
+    private static void durability(
+            Directives directives, OptionDefaults options, List<String> notes) {
         if (directives.has("appendfsync", "always")) {
             options.set("--durability", "fsync", directives.takeLast("appendfsync"));
         } else if (directives.takeChoice("appendfsync", "everysec", "no").equals("no")) {
@@ -67,7 +77,8 @@ public record RedisConfig(
 
     private static Map<Setting, String> settings(Directives directives, List<String> unused) {
         Map<Setting, String> settings = new EnumMap<>(Setting.class);
-        for (Directive directive : directives.takeAll(each -> RedisParameter.exists(each.name()) && Setting.named(each.name()) != null)) {
+        for (Directive directive : directives.takeAll(
+                each -> RedisParameter.exists(each.name()) && Setting.named(each.name()) != null)) {
             Setting setting = Objects.requireNonNull(Setting.named(directive.name()));
             try {
                 settings.put(setting, setting.parse(directive.value()));
@@ -81,13 +92,17 @@ public record RedisConfig(
         return settings;
     }
 
-    private static void reportOthers(Directives directives, List<String> unused, List<String> notes) {
+    private static void reportOthers(
+            Directives directives, List<String> unused, List<String> notes) {
         for (Directive directive : directives.takeAll(any -> true)) {
             RedisParameter parameter = RedisParameter.named(directive.name());
             if (parameter == null) {
-                directives.refuse(directive, "is not a directive of Redis or Valkey; correct it, or write RingKV's options into --config");
+                directives.refuse(
+                        directive,
+                        "is not a directive of Redis or Valkey; correct it, or write RingKV's options into --config");
             } else if (parameter.refusal(directive.value()) != null) {
-                directives.refuse(directive, "cannot be applied: " + parameter.refusal(directive.value()));
+                directives.refuse(
+                        directive, "cannot be applied: " + parameter.refusal(directive.value()));
             } else if (parameter.advice().isEmpty() || !parameter.isAlwaysHarmless()) {
                 unused.add(directive.name());
             } else {
@@ -95,7 +110,8 @@ public record RedisConfig(
             }
         }
         if (!unused.isEmpty()) {
-            notes.add("these directives have no effect here: " + String.join(", ", new TreeSet<>(unused)));
+            notes.add("these directives have no effect here: "
+                    + String.join(", ", new TreeSet<>(unused)));
         }
     }
 

@@ -1,17 +1,19 @@
 package io.ringkv.server.redis;
 
-import io.ringkv.protocol.access.BadRuleException;
-import java.util.function.Consumer;
-import java.io.IOException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import io.ringkv.node.server.NodeProcess;
 import io.ringkv.node.server.NodeSettings;
-import java.util.Objects;
-import java.nio.file.Path;
-import io.ringkv.runtime.process.ServerDirectory;
+import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.UsersGate;
+import io.ringkv.runtime.process.ServerDirectory;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.function.Consumer;
 
 /** Applies a {@link RedisConfig} to the cluster while a server starts. Its ports admit no client before that. */
 public final class RedisStart implements AutoCloseable {
@@ -24,7 +26,12 @@ public final class RedisStart implements AutoCloseable {
     private final InitialLoad load;
     private volatile boolean isClosed;
 
-    private RedisStart(RedisConfig config, Path dataDir, UsersGate gate, MetadataClient cluster, InitialLoad load) {
+    private RedisStart(
+            RedisConfig config,
+            Path dataDir,
+            UsersGate gate,
+            MetadataClient cluster,
+            InitialLoad load) {
         this.config = config;
         this.dataDir = dataDir;
         this.gate = gate;
@@ -33,10 +40,17 @@ public final class RedisStart implements AutoCloseable {
     }
 
     /** Does what must be done after the coordinator has started, and before the node starts. */
-    public static RedisStart prepare(RedisConfig config, Path dataDir, NodeSettings node, ServerLoop coordinator, UsersGate gate) throws InterruptedException {
+    public static RedisStart prepare(
+            RedisConfig config,
+            Path dataDir,
+            NodeSettings node,
+            ServerLoop coordinator,
+            UsersGate gate)
+            throws InterruptedException {
         config.notes().stream().distinct().forEach(LOG::info);
         MetadataClient cluster = new MetadataClient(coordinator);
-        InitialLoad load = new InitialLoad(Objects.requireNonNull(node.id()), config, node, cluster);
+        InitialLoad load =
+                new InitialLoad(Objects.requireNonNull(node.id()), config, node, cluster);
         if (!ServerDirectory.hasServerFiles(node.listen().dataDir())) {
             load.announce();
         }
@@ -45,24 +59,32 @@ public final class RedisStart implements AutoCloseable {
 
     /** Does the rest in the background, because it waits for the other servers. */
     public void finish(NodeProcess node, Consumer<Throwable> onFailure) {
-        Thread thread = new Thread(() -> {
-            try {
-                apply(node);
-            } catch (BadRuleException | InterruptedException | IOException | RuntimeException e) {
-                if (!isClosed) {
-                    onFailure.accept(e);
-                }
-            }
-        }, "redis-conf");
+        Thread thread = new Thread(
+                () -> {
+                    try {
+                        apply(node);
+                    } catch (BadRuleException
+                            | InterruptedException
+                            | IOException
+                            | RuntimeException e) {
+                        if (!isClosed) {
+                            onFailure.accept(e);
+                        }
+                    }
+                },
+                "redis-conf");
         thread.setDaemon(true);
         thread.start();
     }
 
-    private void apply(NodeProcess node) throws BadRuleException, InterruptedException, IOException {
+    private void apply(NodeProcess node)
+            throws BadRuleException, InterruptedException, IOException {
         new AppliedDirectives(dataDir, cluster).apply(config);
         gate.openAt(cluster.version());
         if (config.admitsAnonymous() && cluster.users().admitsAnonymous()) {
-            LOG.warn("there is no password, and bind, TLS and socket permissions do not apply to RingKV's own ports, such as {}; set requirepass", node.port());
+            LOG.warn(
+                    "there is no password, and bind, TLS and socket permissions do not apply to RingKV's own ports, such as {}; set requirepass",
+                    node.port());
         }
         load.run(node);
     }

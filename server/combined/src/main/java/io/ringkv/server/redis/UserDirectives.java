@@ -1,18 +1,19 @@
 package io.ringkv.server.redis;
 
-import java.util.ArrayList;
 import io.ringkv.protocol.access.BadRuleException;
-import java.util.function.BiFunction;
-import java.util.function.Consumer;
-import java.util.List;
-import java.util.Map;
-import io.ringkv.runtime.auth.PasswordHash;
 import io.ringkv.protocol.access.PasswordRule;
-import io.ringkv.runtime.process.Problems;
 import io.ringkv.protocol.access.StoredPassword;
-import java.util.TreeMap;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.runtime.auth.PasswordHash;
+import io.ringkv.runtime.process.Problems;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /** Collects the users of {@code user}, {@code aclfile} and {@code requirepass}. */
 final class UserDirectives {
@@ -32,11 +33,15 @@ final class UserDirectives {
 
     /** Returns the rules that give each user its declared state, whatever it had before. */
     Map<String, List<String>> read() {
-        boolean allChannels = directives.takeChoice("acl-pubsub-default", "resetchannels", "allchannels").equals("allchannels");
+        boolean allChannels = directives
+                .takeChoice("acl-pubsub-default", "resetchannels", "allchannels")
+                .equals("allchannels");
         if (allChannels) {
-            notes.accept("acl-pubsub-default has no effect on users that are created later; give those the rule allchannels");
+            notes.accept(
+                    "acl-pubsub-default has no effect on users that are created later; give those the rule allchannels");
         }
-        List<Directive> lines = new ArrayList<>(directives.takeAll(directive -> directive.name().equals("user")));
+        List<Directive> lines =
+                new ArrayList<>(directives.takeAll(directive -> directive.name().equals("user")));
         Directive file = directives.take("aclfile");
         if (file != null && !file.value().isEmpty()) {
             lines.addAll(DirectiveReader.lines(file.value(), file + " ", problems));
@@ -47,7 +52,8 @@ final class UserDirectives {
             requirePassword(password);
         }
         if (!checked.hasUserAdmin()) {
-            problems.add("none of the users of Redis' configuration could change users; add one, such as: user admin on >PASSWORD ~* &* +@all");
+            problems.add(
+                    "none of the users of Redis' configuration could change users; add one, such as: user admin on >PASSWORD ~* &* +@all");
         }
         return rulesByName;
     }
@@ -76,7 +82,8 @@ final class UserDirectives {
     private void requirePassword(Directive directive) {
         List<String> rules = new ArrayList<>(rulesByName.getOrDefault(User.DEFAULT, List.of()));
         if (!checked.admitsAnonymous()) {
-            notes.accept(directive.describe("has no effect here, because the line of the user default takes precedence"));
+            notes.accept(directive.describe(
+                    "has no effect here, because the line of the user default takes precedence"));
             return;
         }
         rules.addAll(PasswordRule.ofRequirepass(directive.value()));
@@ -93,11 +100,14 @@ final class UserDirectives {
     }
 
     /** Returns the rules with their passwords in the form that servers store. */
-    static List<String> hashed(List<String> rules, String salt, BiFunction<byte[], String, StoredPassword> hash) throws BadRuleException {
+    static List<String> hashed(
+            List<String> rules, String salt, BiFunction<byte[], String, StoredPassword> hash)
+            throws BadRuleException {
         List<String> hashed = new ArrayList<>();
         for (String rule : rules) {
             PasswordRule password = PasswordRule.of(rule);
-            hashed.add(password == null ? rule : password.with(hash.apply(password.digest(), salt)));
+            hashed.add(
+                    password == null ? rule : password.with(hash.apply(password.digest(), salt)));
         }
         return hashed;
     }

@@ -1,8 +1,5 @@
 package io.ringkv.integration.commands;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.integration.harness.Await;
@@ -18,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -107,12 +106,27 @@ class AdministrationTest {
     }
 
     @Test
-    void parameters_without_effect_are_accepted_and_only_true_values_are_reported() throws IOException {
-        assertThat(wire.call("CONFIG", "SET", "appendonly", "no", "save", "900 1", "tcp-keepalive", "300", "requirepass", "")).isEqualTo(OK);
+    void parameters_without_effect_are_accepted_and_only_true_values_are_reported()
+            throws IOException {
+        assertThat(wire.call(
+                        "CONFIG",
+                        "SET",
+                        "appendonly",
+                        "no",
+                        "save",
+                        "900 1",
+                        "tcp-keepalive",
+                        "300",
+                        "requirepass",
+                        ""))
+                .isEqualTo(OK);
         assertThat(call("CONFIG SET slowlog-max-len 100000 protected-mode no")).isEqualTo(OK);
 
-        assertThat(call("CONFIG GET appendonly cluster-enabled slowlog-max-len tcp-keepalive requirepass").replaceAll("[*$]\\d+\r\n", ""))
-                .isEqualTo("appendonly\r\nyes\r\ncluster-enabled\r\nno\r\nslowlog-max-len\r\n10000\r\n");
+        assertThat(
+                        call("CONFIG GET appendonly cluster-enabled slowlog-max-len tcp-keepalive requirepass")
+                                .replaceAll("[*$]\\d+\r\n", ""))
+                .isEqualTo(
+                        "appendonly\r\nyes\r\ncluster-enabled\r\nno\r\nslowlog-max-len\r\n10000\r\n");
         assertThat(call("CONFIG SET slowlog-max-len 128")).isEqualTo(OK);
     }
 
@@ -127,7 +141,8 @@ class AdministrationTest {
         "requirepass x timeout 1, nothing was changed",
         "initial-load s1, Unknown option"
     })
-    void a_parameter_that_cannot_be_applied_is_refused(String arguments, String advice) throws IOException {
+    void a_parameter_that_cannot_be_applied_is_refused(String arguments, String advice)
+            throws IOException {
         assertThat(call("CONFIG SET " + arguments)).startsWith("-ERR").contains(advice);
     }
 

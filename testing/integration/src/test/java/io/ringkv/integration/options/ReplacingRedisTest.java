@@ -1,29 +1,32 @@
 package io.ringkv.integration.options;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ringkv.integration.harness.Await;
-import java.util.stream.Collectors;
-import io.ringkv.protocol.ErrorCode;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import io.ringkv.integration.harness.RealRedis;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.RespWire;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.ringkv.runtime.tls.TestCertificate;
 import io.ringkv.integration.harness.Tool;
-import org.junit.jupiter.params.provider.ValueSource;
 import io.ringkv.integration.harness.Wire;
-import static org.assertj.core.api.Assertions.assertThat;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.runtime.tls.TestCertificate;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Starts {@code kv server} with the configuration and the files of a Redis. */
 @Tag("process")
@@ -44,7 +47,8 @@ class ReplacingRedisTest {
     }
 
     private RealServer server(String id, int port, List<String> options) {
-        List<String> command = new ArrayList<>(List.of(Tool.KV, "server", "--id=" + id, "--port=" + port, "--cluster-port=0"));
+        List<String> command = new ArrayList<>(
+                List.of(Tool.KV, "server", "--id=" + id, "--port=" + port, "--cluster-port=0"));
         command.addAll(options);
         RealServer server = new RealServer(id, port, dir, command);
         servers.add(server);
@@ -53,7 +57,13 @@ class ReplacingRedisTest {
 
     /** Returns a standalone server that reads the file of {@link #configure}. */
     private RealServer standalone() {
-        return server("s1", Tool.freePort(), List.of(dir.resolve("redis.conf").toString(), "--coordinator-port=" + coordinatorPort, "--log-port=" + Tool.freePort()));
+        return server(
+                "s1",
+                Tool.freePort(),
+                List.of(
+                        dir.resolve("redis.conf").toString(),
+                        "--coordinator-port=" + coordinatorPort,
+                        "--log-port=" + Tool.freePort()));
     }
 
     private void configure(String... lines) throws IOException {
@@ -90,7 +100,11 @@ class ReplacingRedisTest {
 
     @Test
     void passwordsHoldFromTheFirstConnectionAndFollowTheFile() throws IOException {
-        configure("requirepass one", "user app on >two ~app:* +@all", "maxmemory 256mb", "timeout 300");
+        configure(
+                "requirepass one",
+                "user app on >two ~app:* +@all",
+                "maxmemory 256mb",
+                "timeout 300");
         RealServer server = standalone();
         server.start();
 
@@ -98,14 +112,22 @@ class ReplacingRedisTest {
         assertThat(firstReply(server.port(), "ACL LIST")).startsWith("-NOAUTH");
         assertThat(firstReply(redisPort, "ACL LIST")).startsWith("-NOAUTH");
         assertThat(call(redisPort, "AUTH app two", "SET app:1 v")).isEqualTo(OK);
-        assertThat(call(redisPort, "AUTH one", "CONFIG GET maxmemory requirepass")).contains("268435456").doesNotContain("requirepass");
-        assertThat(call(redisPort, "AUTH one", "CONFIG SET requirepass rotated", "CONFIG SET maxmemory 1gb")).isEqualTo(OK);
+        assertThat(call(redisPort, "AUTH one", "CONFIG GET maxmemory requirepass"))
+                .contains("268435456")
+                .doesNotContain("requirepass");
+        assertThat(call(
+                        redisPort,
+                        "AUTH one",
+                        "CONFIG SET requirepass rotated",
+                        "CONFIG SET maxmemory 1gb"))
+                .isEqualTo(OK);
 
         configure("requirepass one", "maxmemory 256mb");
         restart(server);
 
         assertThat(firstReply(redisPort, "AUTH app two")).startsWith("-WRONGPASS");
-        assertThat(call(redisPort, "AUTH rotated", "CONFIG GET maxmemory timeout")).contains("1073741824", "timeout\r\n$1\r\n0");
+        assertThat(call(redisPort, "AUTH rotated", "CONFIG GET maxmemory timeout"))
+                .contains("1073741824", "timeout\r\n$1\r\n0");
         assertThat(call(redisPort, "AUTH rotated", "CONFIG SET requirepass ")).isEqualTo(OK);
         assertThat(call(redisPort, "GET app:1")).contains("v");
 
@@ -127,7 +149,11 @@ class ReplacingRedisTest {
             Files.copy(redis.dir().resolve("dump.rdb"), dir.resolve("dump.rdb"));
         }
         byte[] snapshot = Files.readAllBytes(dir.resolve("dump.rdb"));
-        configure("include /etc/redis/redis.conf", "port " + redisPort, "dir " + dir, "unixsocket " + dir.resolve("socket"));
+        configure(
+                "include /etc/redis/redis.conf",
+                "port " + redisPort,
+                "dir " + dir,
+                "unixsocket " + dir.resolve("socket"));
         RealServer server = standalone();
         server.start();
 
@@ -140,54 +166,57 @@ class ReplacingRedisTest {
 
         assertThat(firstReply(redisPort, "GET a")).isEqualTo("$1\r\n2\r\n");
         assertThat(dir.resolve("dump.rdb")).hasBinaryContent(snapshot);
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(dir.resolve("socket")))).isEqualTo("rwx------");
-        assertThat(Tool.run(dir, "GET a\nCLIENT INFO\n", "redis-cli", "-s", "socket").out()).startsWith("2\n").contains("addr=" + dir.resolve("socket") + ":0");
+        assertThat(PosixFilePermissions.toString(
+                        Files.getPosixFilePermissions(dir.resolve("socket"))))
+                .isEqualTo("rwx------");
+        assertThat(Tool.run(dir, "GET a\nCLIENT INFO\n", "redis-cli", "-s", "socket")
+                        .out())
+                .startsWith("2\n")
+                .contains("addr=" + dir.resolve("socket") + ":0");
         assertThat(server.stop(Tool.TIMEOUT)).isZero();
         assertThat(dir.resolve("socket")).doesNotExist();
     }
 
     private void writeLog(String... commands) throws IOException {
-        Files.writeString(dir.resolve("appendonly.aof"),
-                Stream.of(commands).map(command -> RespWire.command(List.of(command.split(" ", -1)))).collect(Collectors.joining()));
-    }
-
-    @Test
-    @Tag("full")
-    void aLoadThatFailsStopsTheServerAndStartsAgainFromNothing() throws IOException {
-        writeLog("INCR counter", "LPUSH counter x");
-        configure("appendonly yes");
-        RealServer server = standalone();
-        server.start();
-        server.awaitExit(Tool.TIMEOUT);
-
-        assertThat(server.process().exitValue()).isOne();
-        assertThat(server.logText()).contains("WRONGTYPE", "The next start loads everything again");
-
-        server.start("--partial");
-
-        assertThat(firstReply(redisPort, "GET counter")).isEqualTo("$1\r\n1\r\n");
+        Files.writeString(
+                dir.resolve("appendonly.aof"),
+                Stream.of(commands)
+                        .map(command -> RespWire.command(List.of(command.split(" ", -1))))
+                        .collect(Collectors.joining()));
     }
 
     @ParameterizedTest
     @Tag("full")
     @ValueSource(strings = {"strict", "relaxed"})
-    void everyServerSaysLoadingUntilAnInterruptedLoadIsComplete(String crossSlot) throws IOException {
-        writeLog("INCR counter");
+    void everyServerSaysLoadingUntilAFailedLoadIsRepeatedFromNothing(String crossSlot)
+            throws IOException {
+        writeLog("INCR counter", "LPUSH counter x");
         configure("requirepass one");
         List<Integer> ports = List.of(Tool.freePort(), Tool.freePort(), Tool.freePort());
         String peers = IntStream.range(0, 3)
-                .mapToObj(i -> "s" + i + "=127.0.0.1:" + ports.get(i) + "/" + Tool.freePort() + "/" + Tool.freePort())
+                .mapToObj(i -> "s" + i + "=127.0.0.1:" + ports.get(i) + "/" + Tool.freePort() + "/"
+                        + Tool.freePort())
                 .collect(Collectors.joining(",", "--peers=", ""));
         for (int i = 0; i < 3; i++) {
             String files = dir.resolve(i == 0 ? "" : "empty").toString();
-            server("s" + i, ports.get(i), List.of("redis.conf", peers, "--redis-port=0", "--form-after=60s", "--cross-slot=" + crossSlot, "--dir", files)).start();
+            server(
+                            "s" + i,
+                            ports.get(i),
+                            List.of(
+                                    "redis.conf",
+                                    peers,
+                                    "--redis-port=0",
+                                    "--form-after=60s",
+                                    "--cross-slot=" + crossSlot,
+                                    "--dir",
+                                    files))
+                    .start();
         }
         RealServer first = servers.get(0);
-        ProcessHandle loader = Await.result("a loader runs", Tool.TIMEOUT, () -> first.process().children()
-                .filter(child -> child.info().commandLine().orElse("").contains(".Kv "))
-                .findAny().orElseThrow());
-        first.pause();
+        first.awaitExit(Tool.TIMEOUT);
 
+        assertThat(first.process().exitValue()).isOne();
+        assertThat(first.logText()).contains("WRONGTYPE", "The next start loads everything again");
         assertThat(firstReply(ports.get(1), "AUTH one", "INFO persistence")).contains("loading:1");
         assertThat(call(ports.get(1), "AUTH one", "SET counter 7")).startsWith("-LOADING");
         try (Wire wire = servers.get(1).wire()) {
@@ -195,10 +224,9 @@ class ReplacingRedisTest {
             assertThat(wire.call("GET counter").isError(ErrorCode.STARTING)).isTrue();
         }
 
-        restart(first);
+        first.start("--partial");
 
         assertThat(firstReply(ports.get(2), "AUTH one", "GET counter")).isEqualTo("$1\r\n1\r\n");
-        Await.until("the first loader has exited", Tool.TIMEOUT, () -> !loader.isAlive());
     }
 
     @Test
@@ -212,19 +240,26 @@ class ReplacingRedisTest {
         own.writeKey(dir.resolve("own.key"));
         stranger.writeCertificate(dir.resolve("stranger.pem"));
         stranger.writeKey(dir.resolve("stranger.key"));
-        configure("port 0", "tls-port " + redisPort, "tls-cert-file own.pem", "tls-key-file own.key", "tls-ca-cert-file ca.pem");
+        configure(
+                "port 0",
+                "tls-port " + redisPort,
+                "tls-cert-file own.pem",
+                "tls-key-file own.key",
+                "tls-ca-cert-file ca.pem");
         RealServer server = standalone();
         server.start();
 
         assertThat(firstReply(server.port(), "CONFIG GET port")).endsWith("$1\r\n0\r\n");
         assertThat(call(redisPort, "PING")).contains("TLS is required");
         assertThat(pingOverTls("--cert", "own.pem", "--key", "own.key")).contains("PONG");
-        assertThat(pingOverTls("--cert", "stranger.pem", "--key", "stranger.key")).doesNotContain("PONG");
+        assertThat(pingOverTls("--cert", "stranger.pem", "--key", "stranger.key"))
+                .doesNotContain("PONG");
         assertThat(pingOverTls()).doesNotContain("PONG");
     }
 
     private String pingOverTls(String... options) {
-        List<String> command = new ArrayList<>(List.of("redis-cli", "-p", "" + redisPort, "--tls", "--cacert", "ca.pem"));
+        List<String> command = new ArrayList<>(
+                List.of("redis-cli", "-p", "" + redisPort, "--tls", "--cacert", "ca.pem"));
         command.addAll(List.of(options));
         return Tool.run(dir, "PING\n", Tool.TIMEOUT, command).out();
     }
@@ -245,8 +280,10 @@ class ReplacingRedisTest {
                 kill $! && wait $!
                 """;
 
-        Tool.Result result = Tool.run(dir, "", "unshare", "--net", "sh", "-c", script, Tool.KV).assertSucceeded();
+        Tool.Result result = Tool.run(dir, "", "unshare", "--net", "sh", "-c", script, Tool.KV)
+                .assertSucceeded();
 
-        assertThat(result.out()).containsSubsequence("DENIED", "OK", "NOAUTH", "1\n", "Connection refused");
+        assertThat(result.out())
+                .containsSubsequence("DENIED", "OK", "NOAUTH", "1\n", "Connection refused");
     }
 }

@@ -1,11 +1,10 @@
 package io.ringkv.integration.packaging;
 
-import io.ringkv.integration.harness.RespWire;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealServer;
+import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.Tool;
 import io.ringkv.integration.harness.Wire;
 
@@ -67,15 +66,26 @@ class ImageTest {
         assertThat(Files.readString(dir.resolve("config.json"))).contains("RINGKV_REDIS_DIR=/data");
         int port = Tool.freePort();
         Files.writeString(dir.resolve("data/redis.conf"), "bind 127.0.0.1\nport " + port + "\n");
-        server = new RealServer("image", port, dir, List.of(
-                "setpriv", "--reuid=10001", "--regid=10001", "--clear-groups", "env",
-                "HOME=" + dir.resolve("var/lib/ringkv"),
-                "RINGKV_REDIS_DIR=" + dir.resolve("data"),
-                dir.resolve("opt/ringkv/bin/kv").toString(),
-                "redis-server", "redis.conf", "--requirepass", "x",
-                "--port=" + Tool.freePort(),
-                "--coordinator-port=" + Tool.freePort(),
-                "--log-port=" + Tool.freePort()));
+        server = new RealServer(
+                "image",
+                port,
+                dir,
+                List.of(
+                        "setpriv",
+                        "--reuid=10001",
+                        "--regid=10001",
+                        "--clear-groups",
+                        "env",
+                        "HOME=" + dir.resolve("var/lib/ringkv"),
+                        "RINGKV_REDIS_DIR=" + dir.resolve("data"),
+                        dir.resolve("opt/ringkv/bin/kv").toString(),
+                        "redis-server",
+                        "redis.conf",
+                        "--requirepass",
+                        "x",
+                        "--port=" + Tool.freePort(),
+                        "--coordinator-port=" + Tool.freePort(),
+                        "--log-port=" + Tool.freePort()));
         server.start();
 
         Await.until("the server asks for its password", Tool.TIMEOUT, () -> {

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -89,6 +90,11 @@ final class BackupSnapshot implements AutoCloseable {
 
     /** Takes the snapshot, which pauses writes for a few milliseconds. */
     BackupSnapshot(int format, Nodes nodes) {
+        this(format, nodes, any -> true);
+    }
+
+    /** @param isRead chooses the primaries whose keys are read, by their ids */
+    BackupSnapshot(int format, Nodes nodes, Predicate<String> isRead) {
         this.nodes = nodes;
         mayHaveCollections = format >= Formats.COLLECTIONS;
         try {
@@ -99,7 +105,9 @@ final class BackupSnapshot implements AutoCloseable {
             throw e;
         }
         for (Item item : beginReply.items()) {
-            requestPage(item.word(1), HostAndPort.parse(item.word(2)), 0);
+            if (isRead.test(item.word(1))) {
+                requestPage(item.word(1), HostAndPort.parse(item.word(2)), 0);
+            }
         }
     }
 

@@ -1,43 +1,28 @@
 package io.ringkv.client.command.backup;
 
 import io.ringkv.client.KvException;
-import io.ringkv.client.command.cluster.LargeValues;
 import io.ringkv.client.command.output.TerminalEscaper;
 import io.ringkv.client.command.storage.Storage;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.BackupDestination;
-import io.ringkv.runtime.MemberClient;
 import io.ringkv.runtime.process.BackupJob;
 import io.ringkv.runtime.tls.ServerTls;
-
-import org.jspecify.annotations.Nullable;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 
-/** The process that a node starts for a {@link BackupJob}. It connects as a server, and so needs no user. */
+/** The process that a node starts for a {@link BackupJob}. */
 public final class ScheduledBackup {
-    private static final Duration TIMEOUT =
-            LargeValues.timeout(Duration.ofSeconds(10), Limits.VALUE_BYTES_CEILING);
-
     private static final Duration PROGRESS_PERIOD = Duration.ofSeconds(10);
 
     private final BackupJob job;
@@ -53,9 +38,7 @@ public final class ScheduledBackup {
         PrintStream out = new PrintStream(
                 new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
         ScheduledBackup backup = new ScheduledBackup(BackupJob.readFrom(System.in), out);
-        Thread watchdog = new Thread(ScheduledBackup::exitWithNode, "watchdog");
-        watchdog.setDaemon(true);
-        watchdog.start();
+        NodeConnections.exitWithNode();
         try {
             backup.run();
         } catch (CommandException | KvException | IOException e) {
@@ -68,19 +51,10 @@ public final class ScheduledBackup {
         System.exit(ExitCode.OK);
     }
 
-    private static void exitWithNode() {
-        try {
-            System.in.transferTo(OutputStream.nullOutputStream());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } finally {
-            System.exit(ExitCode.INTERRUPTED);
-        }
-    }
-
     private void run() throws IOException {
         try (Storage storage = Storage.at(job.destination(), System.getenv());
-                ServerTls tls = ServerTls.forDialing(job.requiresTls(), job.secret())) {
+                ServerTls tls = ServerTls.forDialing(
+                        job.access().requiresTls(), job.access().secret())) {
             refuseLinks();
             deleteLeftovers(storage);
             // A chain can be deleted only when it has ended.
@@ -128,15 +102,17 @@ public final class ScheduledBackup {
     /** Makes a backup, and deletes old ones. Returns false if they must stay, because the new one cannot be restored. */
     private boolean backUp(Storage storage, ServerTls tls, Duration chainAgeMax)
             throws IOException {
-        BackupCreator.Created created = new BackupCreator(storage, job.cluster(), this::log)
+        BackupCreator.Created created = new BackupCreator(
+                        storage, job.access().cluster(), this::log)
                 .create(
                         chainAgeMax,
-                        () -> new BackupSnapshot(Formats.NEWEST, nodes(tls)),
+                        () -> new BackupSnapshot(
+                                Formats.NEWEST, new NodeConnections(job.access(), tls)),
                         this::showProgress);
         String folder = created.name().toString();
         log(BackupJob.SAVED + created.manifest().atMs() + " " + storage.addressOf(folder));
         try {
-            return new Retention(storage, job.cluster(), this::log)
+            return new Retention(storage, job.access().cluster(), this::log)
                     .apply(created.name(), job.retention(), () -> isIntact(storage, folder));
         } catch (CommandException | IOException e) {
             throw new IOException(
@@ -162,32 +138,6 @@ public final class ScheduledBackup {
             progressShownAt = now;
             log(BackupJob.PROGRESS);
         }
-    }
-
-    private BackupSnapshot.Nodes nodes(ServerTls tls) {
-        MemberClient client = new MemberClient(
-                job.secret(), tls, Limits.DEFAULT.withValueBytesMax(Limits.BLOCK_BYTES_CEILING));
-        return new BackupSnapshot.Nodes() {
-            @Override
-            public CompletableFuture<Reply> send(Request request, @Nullable HostAndPort node) {
-                HostAndPort to = Objects.requireNonNullElseGet(
-                        node,
-                        () -> new HostAndPort(job.node().host(), job.node().port()));
-                // The first TLS handshake of this process takes seconds on a busy machine.
-                MemberClient.Target target = new MemberClient.Target(
-                        job.cluster(), to.host(), to.port(), TIMEOUT, TIMEOUT);
-                return client.send(target, request)
-                        .thenApply(reply -> node == null && reply.isError()
-                                ? reply.withText("the node at " + to + " did not start the backup: "
-                                        + reply.text())
-                                : reply);
-            }
-
-            @Override
-            public void close() {
-                client.close();
-            }
-        };
     }
 
     private void log(String line) {

@@ -1,8 +1,7 @@
 package io.ringkv.client.command.invocation;
 
-import io.ringkv.runtime.process.ToolProcess;
-
 import io.ringkv.client.command.output.ProgressLine;
+import io.ringkv.runtime.process.ToolProcess;
 
 import java.util.Locale;
 

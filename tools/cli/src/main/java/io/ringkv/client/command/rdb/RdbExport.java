@@ -57,12 +57,26 @@ public final class RdbExport implements KeyWriter {
     /** @param isPartial whether to go on after a key that the target could not load */
     public RdbExport(
             OutputStream out, RdbTarget target, boolean isPartial, Consumer<String> warnings) {
+        this(new RdbWriter(new BufferedOutputStream(out), target), target, isPartial, warnings);
+    }
+
+    private RdbExport(
+            RdbWriter file, RdbTarget target, boolean isPartial, Consumer<String> warnings) {
+        this.file = file;
         this.target = target;
         this.isPartial = isPartial;
         this.warnings = warnings;
-        file = new RdbWriter(new BufferedOutputStream(out), target);
         value = new ValueWriter(spool, target, false);
         withDeadlines = new ValueWriter(spoolWithDeadlines, target, true);
+    }
+
+    /** Returns another export into the same file, for a collection whose parts arrive between those of other keys. */
+    public RdbExport fork() {
+        return new RdbExport(file, target, isPartial, warnings);
+    }
+
+    public void library(byte[] source) {
+        file.library(source);
     }
 
     /** Writes the server's function libraries. */
@@ -130,7 +144,7 @@ public final class RdbExport implements KeyWriter {
         if (!isPartial) {
             throw new CommandException(
                     ExitCode.REJECTED,
-                    message + "; the file is incomplete. Add --partial to leave out such keys");
+                    message + "; the file is incomplete. kv export --partial leaves out such keys");
         }
         warnings.accept(message);
         isLeftOut = true;

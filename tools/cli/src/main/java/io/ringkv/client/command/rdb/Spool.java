@@ -16,7 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 
 /** A buffer that overflows into a temporary file. */
-final class Spool extends OutputStream implements RdbWriter.Buffer {
+public final class Spool extends OutputStream implements RdbWriter.Buffer {
     private static final int MEMORY_BYTES = 4 << 20;
 
     private final ByteArrayOutputStream newest = new ByteArrayOutputStream();
@@ -42,6 +42,10 @@ final class Spool extends OutputStream implements RdbWriter.Buffer {
         }
         newest.writeTo(Channels.newOutputStream(file));
         newest.reset();
+    }
+
+    public long size() throws IOException {
+        return newest.size() + (file == null ? 0 : file.size());
     }
 
     /** Returns all that was written. Closing this buffer, and not the result, frees it. */

@@ -1,0 +1,140 @@
+package io.ringkv.client.command.backup;
+
+import io.ringkv.client.KvException;
+import io.ringkv.client.command.output.TerminalEscaper;
+import io.ringkv.client.command.rdb.RdbExport;
+import io.ringkv.client.command.rdb.Spool;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.protocol.request.SyncOption;
+import io.ringkv.redis.rdb.RdbTarget;
+import io.ringkv.runtime.auth.PasswordHash;
+import io.ringkv.runtime.process.NodeAccess;
+import io.ringkv.runtime.tls.ServerTls;
+
+import java.io.DataInputStream;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The process that a node starts for {@code SYNC}. It writes the reply, an RDB file of a consistent snapshot, to its standard
+ * output, which the node passes on to the client. Its arguments are the {@link SyncOption}s, the target and the node's id.
+ */
+public final class SnapshotStream {
+    private static final int END_MARK_CHARS = 40;
+
+    private final String options;
+    private final RdbTarget target;
+    private final String node;
+    private final OutputStream out;
+    private boolean hasReplied;
+
+    private SnapshotStream(String options, RdbTarget target, String node, OutputStream out) {
+        this.options = options;
+        this.target = target;
+        this.node = node;
+        this.out = out;
+    }
+
+    public static void main(String[] args) throws IOException {
+        OutputStream out = new FileOutputStream(FileDescriptor.out);
+        // A line of a library's log would damage the file.
+        System.setOut(System.err);
+        NodeAccess access = NodeAccess.readFrom(new DataInputStream(System.in));
+        NodeConnections.exitWithNode();
+        SnapshotStream stream = new SnapshotStream(
+                args[0], Objects.requireNonNull(RdbTarget.parse(args[1])), args[2], out);
+        try {
+            stream.send(access);
+        } catch (CommandException | KvException | IOException | UncheckedIOException e) {
+            stream.fail(String.valueOf(e.getMessage()));
+            System.exit(ExitCode.REJECTED);
+        } catch (RuntimeException e) {
+            e.printStackTrace(System.err);
+            System.exit(1);
+        }
+        System.exit(ExitCode.OK);
+    }
+
+    private void send(NodeAccess access) throws IOException {
+        try (ServerTls tls = ServerTls.forDialing(access.requiresTls(), access.secret());
+                BackupSnapshot snapshot = new BackupSnapshot(
+                        Formats.NEWEST, new NodeConnections(access, tls), this::isRead);
+                Spool file = new Spool()) {
+            if (SyncOption.END_MARK.isIn(options)) {
+                String mark = PasswordHash.randomHex(END_MARK_CHARS / 2);
+                reply("$EOF:" + mark + "\r\n");
+                write(snapshot, out);
+                reply(mark);
+            } else {
+                write(snapshot, file);
+                reply("$" + file.size() + "\r\n");
+                file.writeTo(out);
+            }
+        }
+    }
+
+    private boolean isRead(String primary) {
+        return !SyncOption.ONLY_FUNCTIONS.isIn(options)
+                && (!SyncOption.ONLY_OWN_SLOTS.isIn(options) || primary.equals(node));
+    }
+
+    private void write(BackupSnapshot snapshot, OutputStream to) {
+        RdbExport file = new RdbExport(to, target, false, SnapshotStream::log);
+        byte[] users = snapshot.beginReply().block();
+        if (users != null) {
+            Users.decode(users)
+                    .libraries()
+                    .all()
+                    .forEach(library -> file.library(library.source()));
+        }
+        // The shards take turns, so each may be in the middle of a collection.
+        Map<Map.Entry<Integer, ByteBuffer>, RdbExport> open = new HashMap<>();
+        for (BackupSnapshot.Page page = snapshot.next(); page != null; page = snapshot.next()) {
+            file.select(page.database());
+            file.write(page.strings());
+            for (BackupSnapshot.Part each : page.parts()) {
+                CollectionPart part = each.content();
+                Map.Entry<Integer, ByteBuffer> key =
+                        Map.entry(page.database(), ByteBuffer.wrap(part.key()));
+                RdbExport ofKey = !part.isFirst()
+                        ? Objects.requireNonNull(open.remove(key))
+                        : part.more() ? file.fork() : file;
+                ofKey.select(page.database());
+                ofKey.write(part);
+                if (part.more()) {
+                    open.put(key, ofKey);
+                }
+            }
+        }
+        file.finish();
+    }
+
+    private void reply(String text) throws IOException {
+        hasReplied = true;
+        out.write(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Once the file has begun, the client can only see that it is incomplete. */
+    private void fail(String problem) throws IOException {
+        log(problem);
+        if (!hasReplied) {
+            reply("-ERR " + TerminalEscaper.escape(problem).replaceAll("\\R", " ") + "\r\n");
+        }
+    }
+
+    private static void log(String line) {
+        System.err.println(TerminalEscaper.escape(line));
+    }
+}
