@@ -62,11 +62,13 @@ final class Queries {
             case GET_NODES_FOR_KEY -> ViewReplies.nodesFor(view, request.slot());
             case LIST_NODES -> ViewReplies.nodes(view);
             case STATUS ->
-                accessWarnings.addedTo(formatUpgrade.addedTo(
-                        waitingCoordinators.addedTo(colocator.addedTo(metadata.users()
+                accessWarnings.addedTo(formatUpgrade.addedTo(waitingCoordinators.addedTo(
+                        colocator.addedTo(metadata.users()
                                 .settings()
                                 .backups()
-                                .addedTo(status.status(), clock.millis())))));
+                                .addedTo(
+                                        metadata.users().settings().addedTo(status.status()),
+                                        clock.millis())))));
             case EXPLAIN -> status.explain(request);
             case SAFE_TO_STOP -> safeToStop.check(request.argument(0));
             case INFO -> handshakes.info();

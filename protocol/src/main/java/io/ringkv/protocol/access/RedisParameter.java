@@ -53,7 +53,7 @@ public record RedisParameter(boolean isAlwaysHarmless, Pattern harmless, String 
             lazyfree-lazy-user-flush lfu-decay-time lfu-log-factor loading-process-events-interval-bytes locale-collate
             log-format log-timestamp-format lookahead lua-replicate-commands masteruser max-new-connections-per-cycle
             max-new-tls-connections-per-cycle maxmemory-clients maxmemory-eviction-tenacity maxmemory-samples
-            min-replicas-max-lag min-replicas-to-write min-slaves-max-lag min-slaves-to-write mptcp
+            min-replicas-max-lag min-slaves-max-lag mptcp
             no-appendfsync-on-rewrite oom-score-adj pidfile prefetch-batch-max-size primaryuser
             propagation-error-behavior rdb-del-sync-files rdb-key-save-delay rdb-save-incremental-fsync
             rdb-version-check rdbchecksum rdbcompression rdma-completion-vector rdma-rx-size repl-backlog-size
@@ -150,6 +150,10 @@ public record RedisParameter(boolean isAlwaysHarmless, Pattern harmless, String 
                 "loadmodule",
                 ".*(rejson|redisbloom|libjson|valkey_bloom)[^/]*\\.so( .*)?",
                 "JSON and Bloom filters are built in, and other modules cannot be loaded");
+        restrict(
+                "min-replicas-to-write min-slaves-to-write",
+                "0",
+                "every write needs a majority of its replicas; choose their number with --replicas");
         restrict("rdma-port", "0", "use a TCP port");
         restrict("client-default-resp", "2", "let the clients send HELLO 3");
     }

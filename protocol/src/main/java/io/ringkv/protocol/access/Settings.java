@@ -1,6 +1,8 @@
 package io.ringkv.protocol.access;
 
 import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.message.KeyEvents;
 
@@ -48,6 +50,17 @@ public record Settings(Map<Setting, String> values) {
 
     public boolean isLoading() {
         return values.containsKey(Setting.INITIAL_LOAD);
+    }
+
+    /** Adds a note to a status while clients are refused. */
+    public Reply addedTo(Reply status) {
+        return isLoading()
+                ? status.withItem(
+                        Item.of("NOTE")
+                                .withText(
+                                        "clients get LOADING until " + loadingServer()
+                                                + " has loaded the files of Redis; it must run with Redis' configuration, and its log shows the progress"))
+                : status;
     }
 
     public BackupSchedule backups() {

@@ -151,6 +151,27 @@ class RedisDirectivesTest {
     }
 
     @Test
+    void whatWouldProtectNoPortIsRefused() {
+        assertThat(problems(
+                        "--host=10.0.0.1",
+                        "--port=6379",
+                        "--protected-mode",
+                        "yes",
+                        "--bind",
+                        "127.0.0.1"))
+                .hasSize(2)
+                .allMatch(problem -> problem.contains("--redis-port"));
+    }
+
+    @Test
+    void redisPort0IsNamedForPort0() {
+        assertThat(problems("--port=0", "--appendonly", "yes"))
+                .first()
+                .asString()
+                .contains("--redis-port=0");
+    }
+
+    @Test
     void aRedisConfAsConfigNamesTheRightWay() throws IOException {
         assertThat(problems("--config", file("requirepass s3cret")))
                 .singleElement()

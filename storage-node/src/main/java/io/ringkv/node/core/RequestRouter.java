@@ -215,18 +215,13 @@ final class RequestRouter {
             case LIST_USERS -> UserReplies.list(parts.users.users(), request);
             case STATS, INFO -> parts.backupSchedule.addStats(parts.info.stats());
             case EXPLAIN -> parts.info.explain(request);
-            case STATUS ->
-                parts.backupSchedule.addedTo(
-                        now,
-                        parts.status
-                                .status()
-                                .with(
-                                        "cross-slot",
-                                        parts.users
-                                                .users()
-                                                .settings()
-                                                .crossSlot()
-                                                .toString()));
+            case STATUS -> {
+                Settings settings = parts.users.users().settings();
+                Reply status = parts.status
+                        .status()
+                        .with("cross-slot", settings.crossSlot().toString());
+                yield parts.backupSchedule.addedTo(now, settings.addedTo(status));
+            }
             case LIST_NODES -> ViewReplies.nodes(parts.views.view());
             case GET_NODES_FOR_KEY -> ViewReplies.nodesFor(parts.views.view(), request.slot());
             default -> ViewReplies.coordinatorOnlyError(parts.views.view(), request.verb());

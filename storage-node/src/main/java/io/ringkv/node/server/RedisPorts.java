@@ -145,7 +145,7 @@ record RedisPorts(int standalone, int secure, int cluster, int replica) {
                         ? settings.listen().host()
                         : String.join(" ", wanted.hosts()),
                 "protected-mode",
-                wanted.isProtected() ? "yes" : "no",
+                wanted.isProtected() && standalone + secure > 0 ? "yes" : "no",
                 "unixsocket",
                 socket == null ? "" : socket.file().toString(),
                 "unixsocketperm",

@@ -58,9 +58,16 @@ public final class AclCommands {
                     session("LIST", 2, AclCommands::list)
                             .flags(ADMIN)
                             .summary("Lists the users with their rules."),
+                    session("LOAD", 2, AclCommands::load)
+                            .flags(ADMIN)
+                            .summary(
+                                    "Is refused, because a server reads its aclfile only when it starts."),
                     session("LOG [count|RESET]", -2, AclCommands::log)
                             .flags(ADMIN)
                             .summary("Lists the commands and logins that this node has denied."),
+                    session("SAVE", 2, Call::ok)
+                            .flags(ADMIN)
+                            .summary("Has no effect, because ACL SETUSER is durable."),
                     session("SETUSER username [rule...]", -3, AclCommands::setUser)
                             .flags(ADMIN, SECRET)
                             .summary("Creates or changes a user."),
@@ -96,6 +103,11 @@ public final class AclCommands {
 
     private static void list(Call call) {
         replyList(call, users(call).map(user -> "user " + user).toList());
+    }
+
+    private static void load(Call call) throws RespException {
+        throw new RespException(
+                "ERR a server reads its aclfile only when it starts; restart it, or use ACL SETUSER, which is durable");
     }
 
     private static void log(Call call) throws RespException {

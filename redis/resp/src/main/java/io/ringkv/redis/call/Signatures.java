@@ -34,7 +34,9 @@ public final class Signatures {
             acl|getuser 3
             acl|help 2
             acl|list 2
+            acl|load 2
             acl|log -2
+            acl|save 2
             acl|setuser -3
             acl|users 2
             acl|whoami 2

@@ -25,6 +25,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Stream;
 
 /**
  * Applies the users and settings that have changed in the configuration since this server last applied it. The others keep what
@@ -36,8 +37,12 @@ final class AppliedDirectives {
     private static final String USER = "user ";
     private static final String SETTING = "setting ";
 
+    /** Present while the default user has the permissions of a line of its own. */
+    private static final String DEFAULT_RESTRICTED = "default-restricted";
+
     private final Path file;
     private final MetadataClient cluster;
+    private final boolean isFirstStart;
 
     /** The salt, the digest of each user's hashed rules, and the value of each setting. */
     private final Properties applied = new Properties();
@@ -45,7 +50,8 @@ final class AppliedDirectives {
     AppliedDirectives(Path dataDir, MetadataClient cluster) throws IOException {
         this.file = dataDir.resolve("redis-conf.properties");
         this.cluster = cluster;
-        if (Files.exists(file)) {
+        isFirstStart = !Files.exists(file);
+        if (!isFirstStart) {
             try (InputStream in = Files.newInputStream(file)) {
                 applied.load(in);
             }
@@ -53,12 +59,40 @@ final class AppliedDirectives {
         applied.putIfAbsent(SALT, PasswordHash.newSalt());
     }
 
-    void apply(RedisConfig config) throws BadRuleException, InterruptedException, IOException {
+    /** Whether no earlier start has got as far as running its node. */
+    boolean isFirstStart() {
+        return isFirstStart;
+    }
+
+    void applyUsers(RedisConfig config) throws BadRuleException, InterruptedException, IOException {
+        Map<String, List<String>> declared = config.users();
+        List<String> ofDefault = declared.get(User.DEFAULT);
+        if (ofDefault != null && ofDefault.get(0).equals("reset")) {
+            applied.put(DEFAULT_RESTRICTED, "true");
+        } else if (ofDefault != null && applied.remove(DEFAULT_RESTRICTED) != null) {
+            // Only requirepass is left, which stands for a user that may do everything.
+            List<String> rules = List.of("reset", "on", "~*", "&*", "+@all");
+            cluster.change(
+                    MetadataClient.setUser(
+                            User.DEFAULT,
+                            hashed(
+                                    User.DEFAULT,
+                                    Stream.concat(rules.stream(), ofDefault.stream())
+                                            .toList())),
+                    "apply requirepass");
+        }
         // The users may have been lost or removed, and the server must not be open while its file
         // asks for a password.
-        boolean isOpenByMistake = cluster.users().admitsAnonymous() && !config.admitsAnonymous();
-        applyUsers(config.users(), isOpenByMistake);
-        applySettings(config.settings());
+        applyUsers(declared, cluster.users().admitsAnonymous() && !config.admitsAnonymous());
+        save();
+    }
+
+    private List<String> hashed(String name, List<String> rules) throws BadRuleException {
+        String salt = digest(applied.getProperty(SALT) + name).substring(0, 32);
+        return UserDirectives.hashed(rules, salt, PasswordHash::of);
+    }
+
+    private void save() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         applied.store(bytes, "What this server has applied of the configuration of Redis");
         AtomicFile.writeForOwner(file, bytes.toByteArray());
@@ -69,8 +103,7 @@ final class AppliedDirectives {
         List<Request.Builder> others = new ArrayList<>();
         for (Map.Entry<String, List<String>> user : declared.entrySet()) {
             String name = user.getKey();
-            String salt = digest(applied.getProperty(SALT) + name).substring(0, 32);
-            List<String> rules = UserDirectives.hashed(user.getValue(), salt, PasswordHash::of);
+            List<String> rules = hashed(name, user.getValue());
             String digest = digest(String.join(" ", rules));
             if (digest.equals(applied.put(USER + name, digest)) && !appliesAll) {
                 continue;
@@ -89,15 +122,25 @@ final class AppliedDirectives {
                 LOG.warn(
                         "the user default keeps its rules and its password, although the configuration no longer has them");
             } else {
-                LOG.info("deleting the user {}, which the configuration no longer has", name);
-                cluster.change(
-                        Request.builder(Verb.DELETE_USER).argument(name),
-                        "delete the user " + name);
+                delete(name);
             }
         }
     }
 
-    private void applySettings(Map<Setting, String> declared) throws InterruptedException {
+    private void delete(String name) throws InterruptedException {
+        String refusal = cluster.tryChange(Request.builder(Verb.DELETE_USER).argument(name));
+        if (refusal == null) {
+            LOG.info("deleted the user {}, which the configuration no longer has", name);
+        } else {
+            LOG.warn(
+                    "the user {} stays, although the configuration no longer has it: {}",
+                    name,
+                    refusal);
+            applied.put(USER + name, "");
+        }
+    }
+
+    void applySettings(Map<Setting, String> declared) throws InterruptedException, IOException {
         Settings current = cluster.users().settings();
         for (Map.Entry<Setting, String> entry : declared.entrySet()) {
             Setting setting = entry.getKey();
@@ -121,6 +164,7 @@ final class AppliedDirectives {
             LOG.info("resetting {}, which the configuration no longer has", name);
             cluster.change(Request.builder(Verb.SET_CONFIG).argument(name), "reset " + name);
         }
+        save();
     }
 
     /** Forgets and returns the names of this kind that are no longer declared. */

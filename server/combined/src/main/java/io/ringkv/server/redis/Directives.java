@@ -62,6 +62,10 @@ final class Directives {
         return value;
     }
 
+    boolean has(String name) {
+        return remaining.stream().anyMatch(directive -> directive.name().equals(name));
+    }
+
     /** Whether the last one of this name has this value. It is not taken. */
     boolean has(String name, String value) {
         return remaining.stream()

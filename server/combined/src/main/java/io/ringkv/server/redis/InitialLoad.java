@@ -45,6 +45,7 @@ final class InitialLoad implements AutoCloseable {
     private final String password = PasswordHash.randomHex(24);
     private volatile @Nullable Process process;
     private boolean isFirstAttempt;
+    private boolean isLoaded;
 
     InitialLoad(String id, RedisConfig config, NodeSettings settings, MetadataClient cluster) {
         this.id = id;
@@ -53,7 +54,7 @@ final class InitialLoad implements AutoCloseable {
         this.cluster = cluster;
     }
 
-    /** Call it before the node first starts, and so before it can form a cluster. */
+    /** Call it before the node starts, and so before it can form a cluster. */
     void announce() throws InterruptedException {
         Path file = dataFile();
         if (file == null) {
@@ -94,12 +95,41 @@ final class InitialLoad implements AutoCloseable {
         return null;
     }
 
-    /** Loads the data if it is up to this server. */
-    void run(NodeProcess node) throws IOException, InterruptedException {
+    /** Loads the data if it is up to this server, and otherwise waits for the server that does. */
+    void runOrAwait(NodeProcess node) throws IOException, InterruptedException {
         if (cluster.users().settings().loadingServer().equals(id)) {
             load(node);
+            isLoaded = true;
+            warnIfAboveLimit(node);
+            return;
+        }
+        LOG.info(
+                "clients wait until {} has loaded its files of Redis",
+                cluster.users().settings().loadingServer());
+        while (cluster.users().settings().isLoading()) {
+            Thread.sleep(MetadataClient.POLL.toMillis());
+        }
+    }
+
+    /** Admits the clients, if this server has loaded its files. */
+    void finish() throws InterruptedException {
+        if (isLoaded) {
             cluster.change(MetadataClient.set(Setting.INITIAL_LOAD, ""), "finish the load");
             LOG.info("the data of Redis is loaded, and clients are served");
+        }
+    }
+
+    private void warnIfAboveLimit(NodeProcess node) {
+        long limit = Long.parseLong(config.settings().getOrDefault(Setting.MAXMEMORY, "0"));
+        long used = node.submit(Request.of(Verb.STATS)).join().items().stream()
+                .filter(item -> item.word(0).equals("store-bytes"))
+                .mapToLong(item -> Long.parseLong(item.word(1)))
+                .sum();
+        if (limit > 0 && used > limit) {
+            LOG.warn(
+                    "the data takes {} bytes here, but maxmemory is {}; keys will be evicted or writes refused until you raise it",
+                    used,
+                    limit);
         }
     }
 
@@ -130,7 +160,8 @@ final class InitialLoad implements AutoCloseable {
                 "load",
                 file.toString(),
                 "--format=" + (isSnapshot ? "rdb" : "aof"),
-                "--partial=" + config.partial());
+                "--partial=" + config.partial(),
+                "--allow-truncated=" + config.allowsTruncation());
         deleteUser();
     }
 

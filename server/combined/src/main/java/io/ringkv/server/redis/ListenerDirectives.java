@@ -22,6 +22,7 @@ final class ListenerDirectives {
     }
 
     void apply() {
+        refuseIfOnlyMainPortIsOpen();
         port(directives.take("port"));
         bind(directives.takeLast("bind"));
         options.set("--hide-cluster", true, null);
@@ -37,10 +38,35 @@ final class ListenerDirectives {
         tls(directives.take("tls-port"));
     }
 
+    /** With {@code --port} and no Redis port, a directive that keeps other machines out would protect nothing. */
+    private void refuseIfOnlyMainPortIsOpen() {
+        String host = options.given("--host");
+        if (options.given("--port") == null
+                || options.given("--redis-port") != null
+                || directives.has("port")
+                || directives.has("tls-port")
+                || host == null
+                || host.matches("localhost|127\\..*|::1")) {
+            return;
+        }
+        directives
+                .takeAll(directive ->
+                        directive.name().equals("bind") && !directive.value().equals(host)
+                                || directive.name().equals("protected-mode")
+                                        && !directive.value().equalsIgnoreCase("no"))
+                .forEach(
+                        directive -> directives.refuse(
+                                directive,
+                                "applies only to the Redis port, and --port is the main port; write --redis-port instead"));
+    }
+
     private void port(@Nullable Directive port) {
         String mainPort = options.given("--port");
         String redisPort = options.given("--redis-port");
-        if (port == null && mainPort == null) {
+        if ("0".equals(mainPort) && options.given("--coordinator-port") == null) {
+            options.refuse(
+                    "--port=0 gives the main port a free number; for no plaintext Redis port, write --redis-port=0 instead");
+        } else if (port == null && mainPort == null) {
             options.set("--redis-port", DEFAULT_PORT, null);
         } else if (port == null && redisPort == null) {
             notes.accept(

@@ -46,6 +46,10 @@ final class OptionDefaults {
         }
     }
 
+    void refuse(String problem) {
+        problems.add(problem);
+    }
+
     /** Sets the option to the directive's value, if it has one. */
     void set(String name, @Nullable Directive from) {
         if (from != null && !from.value().isEmpty()) {

@@ -6,6 +6,7 @@ import io.ringkv.runtime.process.Problems;
 
 import picocli.CommandLine.Model.CommandSpec;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -22,6 +23,7 @@ import java.util.TreeSet;
  * @param snapshot the one of the data files that is an RDB file
  * @param dataFiles where Redis may have left its data, in the order of preference
  * @param partial whether data that cannot be loaded is left out
+ * @param allowsTruncation whether an append-only file may end in the middle of a command
  * @param notes lines for the log, about directives that have no effect
  */
 public record RedisConfig(
@@ -31,6 +33,7 @@ public record RedisConfig(
         Path snapshot,
         List<Path> dataFiles,
         boolean partial,
+        boolean allowsTruncation,
         List<String> notes) {
     /** Applies each directive, notes that it has no effect, or adds a problem. */
     static RedisConfig of(
@@ -45,15 +48,28 @@ public record RedisConfig(
         UserDirectives users = new UserDirectives(directives, problems, notes::add);
         Map<String, List<String>> rules = users.read();
         Path dir = Path.of(directives.takeValue("dir", "")).normalize();
+        if (!Files.isDirectory(dir.toAbsolutePath())) {
+            notes.add("the directory " + dir
+                    + " does not exist, so there is no data of Redis to load");
+        }
         options.set("--data-dir", dir.resolve(dataDirName).toString(), null);
         Path snapshot = dir.resolve(directives.takeValue("dbfilename", "dump.rdb"));
         List<Path> dataFiles = dataFiles(directives, dir, snapshot);
+        boolean allowsTruncation =
+                directives.takeChoice("aof-load-truncated", "yes", "no").equals("yes");
         durability(directives, options, notes);
         List<String> unused = new ArrayList<>();
         Map<Setting, String> settings = settings(directives, unused);
         reportOthers(directives, unused, notes);
         return new RedisConfig(
-                rules, users.admitsAnonymous(), settings, snapshot, dataFiles, partial, notes);
+                rules,
+                users.admitsAnonymous(),
+                settings,
+                snapshot,
+                dataFiles,
+                partial,
+                allowsTruncation,
+                notes);
     }
 
     private static List<Path> dataFiles(Directives directives, Path dir, Path snapshot) {

@@ -5,12 +5,12 @@ import io.ringkv.node.server.NodeSettings;
 import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.UsersGate;
-import io.ringkv.runtime.process.ServerDirectory;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -20,7 +20,7 @@ public final class RedisStart implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RedisStart.class);
 
     private final RedisConfig config;
-    private final Path dataDir;
+    private final AppliedDirectives applied;
     private final UsersGate gate;
     private final MetadataClient cluster;
     private final InitialLoad load;
@@ -28,12 +28,12 @@ public final class RedisStart implements AutoCloseable {
 
     private RedisStart(
             RedisConfig config,
-            Path dataDir,
+            AppliedDirectives applied,
             UsersGate gate,
             MetadataClient cluster,
             InitialLoad load) {
         this.config = config;
-        this.dataDir = dataDir;
+        this.applied = applied;
         this.gate = gate;
         this.cluster = cluster;
         this.load = load;
@@ -46,15 +46,16 @@ public final class RedisStart implements AutoCloseable {
             NodeSettings node,
             ServerLoop coordinator,
             UsersGate gate)
-            throws InterruptedException {
+            throws InterruptedException, IOException {
         config.notes().stream().distinct().forEach(LOG::info);
         MetadataClient cluster = new MetadataClient(coordinator);
         InitialLoad load =
                 new InitialLoad(Objects.requireNonNull(node.id()), config, node, cluster);
-        if (!ServerDirectory.hasServerFiles(node.listen().dataDir())) {
+        AppliedDirectives applied = new AppliedDirectives(dataDir, cluster);
+        if (applied.isFirstStart()) {
             load.announce();
         }
-        return new RedisStart(config, dataDir, gate, cluster, load);
+        return new RedisStart(config, applied, gate, cluster, load);
     }
 
     /** Does the rest in the background, because it waits for the other servers. */
@@ -79,14 +80,28 @@ public final class RedisStart implements AutoCloseable {
 
     private void apply(NodeProcess node)
             throws BadRuleException, InterruptedException, IOException {
-        new AppliedDirectives(dataDir, cluster).apply(config);
-        gate.openAt(cluster.version());
+        applied.applyUsers(config);
         if (config.admitsAnonymous() && cluster.users().admitsAnonymous()) {
             LOG.warn(
                     "there is no password, and bind, TLS and socket permissions do not apply to RingKV's own ports, such as {}; set requirepass",
                     node.port());
         }
-        load.run(node);
+        if (cluster.users().settings().isLoading()) {
+            // The settings come afterwards, because maxmemory would evict keys or stop the load.
+            gate.openAt(cluster.version());
+            load.runOrAwait(node);
+        } else if (!applied.isFirstStart()) {
+            config.dataFiles().stream()
+                    .filter(Files::exists)
+                    .findFirst()
+                    .ifPresent(file ->
+                            LOG.info("{} is ignored, because only a new cluster loads it", file));
+        }
+        applied.applySettings(config.settings());
+        load.finish();
+        if (gate.isClosed()) {
+            gate.openAt(cluster.version());
+        }
     }
 
     @Override

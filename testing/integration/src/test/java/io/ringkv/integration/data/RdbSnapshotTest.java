@@ -30,6 +30,23 @@ class RdbSnapshotTest {
     private static final String FILL =
             "for i = 1, 3000 do redis.call('hset', KEYS[1], i, string.rep(i, 200)) end";
 
+    /** Of the pending entries, one is trimmed, one is deleted, and one looks like a placeholder. */
+    private static final String STREAMS = """
+            XADD s 1-1 a b
+            XADD s 2-1 \s
+            XADD s 3-1 a b
+            XADD s 4-1 a b
+            XGROUP CREATE s g 0
+            XREADGROUP GROUP g c STREAMS s >
+            XTRIM s MINID 2
+            XDEL s 3-1
+            XADD t 1-1 a b
+            XADD t 2-1 a b
+            XGROUP CREATE t g 0
+            XREADGROUP GROUP g c STREAMS t >
+            XTRIM t MINID 2
+            XGROUP CREATE empty g $ MKSTREAM""";
+
     private final Path dir = Files.createTempDirectory("ringkv-rdb");
     private final int port = Tool.freePort();
     private final RealServer server = new RealServer(
@@ -64,6 +81,10 @@ class RdbSnapshotTest {
                 assertThat(wire.call("EVAL", FILL, "1", "hash" + i)).isEqualTo("$-1\r\n");
             }
             wire.call("SELECT", "3");
+            for (String command : STREAMS.split("\n", -1)) {
+                assertThat(wire.call(command.split(" ", -1))).doesNotStartWith("-");
+            }
+            assertThat(wire.call("SETRANGE", "sparse", "300000", "end")).isEqualTo(":300003\r\n");
             assertThat(wire.call("SET", "string", "v", "PXAT", "4000000000000")).isEqualTo(OK);
         }
     }
@@ -104,6 +125,26 @@ class RdbSnapshotTest {
             assertThat(wire.call("FCALL", "one", "0")).isEqualTo(":1\r\n");
             wire.call("SELECT", "3");
             assertThat(wire.call("PEXPIRETIME", "string")).isEqualTo(":4000000000000\r\n");
+            assertSameReplies(
+                    wire,
+                    "GET sparse",
+                    "XRANGE s - +",
+                    "XRANGE t - +",
+                    "XPENDING s g",
+                    "XPENDING t g",
+                    "XPENDING empty g",
+                    "XLEN s");
+        }
+    }
+
+    private void assertSameReplies(RespWire redis, String... commands) throws IOException {
+        try (RespWire wire = new RespWire(port, Tool.TIMEOUT)) {
+            wire.call("SELECT", "3");
+            for (String command : commands) {
+                assertThat(redis.call(command.split(" ", -1)))
+                        .as(command)
+                        .isEqualTo(wire.call(command.split(" ", -1)));
+            }
         }
     }
 

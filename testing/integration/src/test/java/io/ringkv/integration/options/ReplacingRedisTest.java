@@ -19,8 +19,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -177,6 +180,45 @@ class ReplacingRedisTest {
         assertThat(dir.resolve("socket")).doesNotExist();
     }
 
+    @Test
+    @Tag("full")
+    void aStartThatFindsRedisStillRunningDoesNotPreventTheLoadAndMaxmemoryDoesNotCutIt()
+            throws IOException {
+        configure("maxmemory 100kb");
+        RealServer server = standalone();
+        try (ServerSocket taken =
+                new ServerSocket(redisPort, 1, InetAddress.getLoopbackAddress())) {
+            server.start();
+            server.awaitExit(Tool.TIMEOUT);
+            assertThat(server.logText())
+                    .contains(taken.getLocalPort() + ": another process listens there");
+        }
+        writeLog(IntStream.range(0, 2_000)
+                .mapToObj(i -> "SET " + i + " " + "v".repeat(1_000))
+                .toArray(String[]::new));
+        Files.writeString(
+                dir.resolve("appendonly.aof"), "*3\r\n$3\r\nSE", StandardOpenOption.APPEND);
+        server.start();
+
+        assertThat(firstReply(redisPort, "DBSIZE")).isEqualTo(":2000\r\n");
+        assertThat(server.logText()).contains("but maxmemory is 102400");
+    }
+
+    @Test
+    @Tag("full")
+    void requirepassCanTakeThePlaceOfUsers() throws IOException {
+        configure("user default off", "user admin on >one ~* &* +@all");
+        RealServer server = standalone();
+        server.start();
+        assertThat(firstReply(redisPort, "AUTH admin one")).isEqualTo(OK);
+
+        configure("requirepass two");
+        restart(server);
+
+        assertThat(firstReply(redisPort, "AUTH admin one")).startsWith("-WRONGPASS");
+        assertThat(call(redisPort, "AUTH two", "ACL USERS")).isEqualTo("*1\r\n$7\r\ndefault\r\n");
+    }
+
     private void writeLog(String... commands) throws IOException {
         Files.writeString(
                 dir.resolve("appendonly.aof"),
@@ -220,6 +262,7 @@ class ReplacingRedisTest {
         assertThat(firstReply(ports.get(1), "AUTH one", "INFO persistence")).contains("loading:1");
         assertThat(call(ports.get(1), "AUTH one", "SET counter 7")).startsWith("-LOADING");
         try (Wire wire = servers.get(1).wire()) {
+            assertThat(wire.call("STATUS").toString()).contains("LOADING until s0 has loaded");
             assertThat(wire.call("AUTH one").isOk()).isTrue();
             assertThat(wire.call("GET counter").isError(ErrorCode.STARTING)).isTrue();
         }

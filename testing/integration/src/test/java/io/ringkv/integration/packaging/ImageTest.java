@@ -65,7 +65,7 @@ class ImageTest {
     void theCommandOfARedisImageStartsAServerInItsVolume() throws IOException {
         assertThat(Files.readString(dir.resolve("config.json"))).contains("RINGKV_REDIS_DIR=/data");
         int port = Tool.freePort();
-        Files.writeString(dir.resolve("data/redis.conf"), "bind 127.0.0.1\nport " + port + "\n");
+        Files.writeString(dir.resolve("data/redis.conf"), "bind 127.0.0.1\n");
         server = new RealServer(
                 "image",
                 port,
@@ -77,13 +77,15 @@ class ImageTest {
                         "--clear-groups",
                         "env",
                         "HOME=" + dir.resolve("var/lib/ringkv"),
+                        "KV_PORT=" + Tool.freePort(),
                         "RINGKV_REDIS_DIR=" + dir.resolve("data"),
                         dir.resolve("opt/ringkv/bin/kv").toString(),
                         "redis-server",
                         "redis.conf",
                         "--requirepass",
                         "x",
-                        "--port=" + Tool.freePort(),
+                        "--port",
+                        "" + port,
                         "--coordinator-port=" + Tool.freePort(),
                         "--log-port=" + Tool.freePort()));
         server.start();

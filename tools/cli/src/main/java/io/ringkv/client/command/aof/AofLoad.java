@@ -116,7 +116,7 @@ public final class AofLoad {
 
     private void acceptTruncation(AofReader file, boolean isLast) {
         String problem = file.file() + " ends in the middle of a command or a transaction";
-        if (!isLast || !redisOptions.partial()) {
+        if (!isLast || !redisOptions.allowsTruncation()) {
             throw new CommandException(
                     ExitCode.REJECTED,
                     problem + "; copy it again"

@@ -12,10 +12,6 @@ import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
 import io.ringkv.protocol.value.HalfSurrogates;
-import io.ringkv.redis.collection.ConsumerGroup;
-import io.ringkv.redis.collection.StreamEntry;
-import io.ringkv.redis.collection.StreamId;
-import io.ringkv.redis.collection.StreamValue;
 import io.ringkv.redis.collection.bloom.ClassicHeader;
 import io.ringkv.redis.collection.bloom.FilterChunk;
 import io.ringkv.redis.rdb.RdbTarget;
@@ -28,7 +24,6 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -47,6 +42,7 @@ public final class RdbExport implements KeyWriter {
 
     private ValueWriter withDeadlines;
     private boolean hasDeadlines;
+    private StreamExport stream = new StreamExport();
     private int database;
 
     /** Whether the remaining parts of the current key are skipped. */
@@ -114,6 +110,10 @@ public final class RdbExport implements KeyWriter {
         if (!isLeftOut) {
             encode(part);
         }
+        if (!part.more() && part.type() == ValueType.STREAM) {
+            stream.finish(value);
+            stream = new StreamExport();
+        }
         if (!part.more()) {
             endKey(part.key(), part.expiryMs());
         }
@@ -164,7 +164,7 @@ public final class RdbExport implements KeyWriter {
         }
         for (List<byte[]> command : commands) {
             switch (part.type()) {
-                case STREAM -> streamCommand(command);
+                case STREAM -> stream.add(command, value);
                 case STRING -> value.extent(Extent.ofCommand(command));
                 case HASH -> fields(command);
                 case JSON -> value.element(loadable(part.key(), command.get(2)));
@@ -215,44 +215,6 @@ public final class RdbExport implements KeyWriter {
                 value.element(command.get(i));
             }
         }
-    }
-
-    /** Takes the commands of a {@code CollectionReader}, whose options have a fixed order. */
-    private void streamCommand(List<byte[]> words) {
-        switch (CollectionPart.name(words)) {
-            case "XADD" -> {
-                if (!text(words, 1).equals("MAXLEN")) {
-                    value.entry(new StreamEntry(id(words, 1), words.subList(2, words.size())));
-                }
-            }
-            case "XSETID" -> value.counters(id(words, 1), id(words, 5), number(words, 3));
-            case "XGROUP" -> {
-                if (text(words, 1).equals("CREATE")) {
-                    value.group(
-                            words.get(2),
-                            id(words, 3),
-                            words.size() > 5 ? number(words, 5) : StreamValue.UNKNOWN);
-                } else {
-                    value.consumer(words.get(3), System.currentTimeMillis(), -1);
-                }
-            }
-            default ->
-                value.pending(new ConsumerGroup.Pending(
-                        id(words, 4), words.get(2), number(words, 10), number(words, 6)));
-        }
-    }
-
-    private static String text(List<byte[]> words, int i) {
-        return new String(words.get(i), StandardCharsets.US_ASCII);
-    }
-
-    private static long number(List<byte[]> words, int i) {
-        return Long.parseLong(text(words, i));
-    }
-
-    private static StreamId id(List<byte[]> words, int i) {
-        String[] parts = text(words, i).split("-", 2);
-        return new StreamId(Long.parseUnsignedLong(parts[0]), Long.parseUnsignedLong(parts[1]));
     }
 
     private void endKey(byte[] key, long expiryMs) {

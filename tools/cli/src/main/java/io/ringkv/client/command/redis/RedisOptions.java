@@ -50,6 +50,12 @@ public final class RedisOptions {
     private boolean partial;
 
     @Option(
+            names = "--allow-truncated",
+            description =
+                    "Loads an append-only file that ends in the middle of a command, as after a crash.")
+    private boolean allowsTruncation;
+
+    @Option(
             names = "--passes",
             paramLabel = "N",
             description = "The maximum number of passes (default: " + PASSES + ").")
@@ -178,6 +184,10 @@ public final class RedisOptions {
 
     public boolean partial() {
         return partial;
+    }
+
+    public boolean allowsTruncation() {
+        return allowsTruncation || partial;
     }
 
     int passes() {
