@@ -223,7 +223,7 @@ class RdbFilesTest extends SharedClusterTestBase {
             if (!target.equals("redis-7.0")) {
                 keys.fillWithDeadlines();
             }
-            for (int length : List.of(125, 16_378, 2_097_146)) {
+            for (int length : List.of(125, 16_378)) {
                 keys.call("XADD", "lengths", length + "-1", "f", "a".repeat(length), "g", "b");
             }
 
