@@ -97,7 +97,13 @@ final class InitialLoad implements AutoCloseable {
 
     /** Loads the data if it is up to this server, and otherwise waits for the server that does. */
     void runOrAwait(NodeProcess node) throws IOException, InterruptedException {
-        if (cluster.users().settings().loadingServer().equals(id)) {
+        // This disconnects the loader of an earlier start, which may have survived its server. And
+        // the leader's reply rules
+        // out an outdated setting, for which a finished load would be flushed.
+        if (isOwn()) {
+            deleteUser();
+        }
+        if (isOwn()) {
             load(node);
             isLoaded = true;
             warnIfAboveLimit(node);
@@ -109,6 +115,10 @@ final class InitialLoad implements AutoCloseable {
         while (cluster.users().settings().isLoading()) {
             Thread.sleep(MetadataClient.POLL.toMillis());
         }
+    }
+
+    private boolean isOwn() throws InterruptedException {
+        return cluster.users().settings().loadingServer().equals(id);
     }
 
     /** Admits the clients, if this server has loaded its files. */
@@ -139,8 +149,6 @@ final class InitialLoad implements AutoCloseable {
             throw failure("the files of Redis are gone, and their load is incomplete");
         }
         LOG.info("loading {}", file);
-        // This also disconnects the loader of an earlier start, which may have survived its server.
-        deleteUser();
         String hash = PasswordHash.ofGenerated(password).text();
         cluster.change(
                 MetadataClient.setUser(

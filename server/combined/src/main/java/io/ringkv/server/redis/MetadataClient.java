@@ -35,9 +35,10 @@ final class MetadataClient {
         this.coordinator = coordinator;
     }
 
+    /** Returns users that have all changes of this client, which its coordinator may learn after the leader. */
     Users users() throws InterruptedException {
-        while (!coordinator.receivedUsers().areKnown()) {
-            pause("no coordinator leads");
+        while (coordinator.receivedUsers().version() < version) {
+            pause("this coordinator has not heard from a leader");
         }
         Users users = coordinator.receivedUsers();
         version = Math.max(version, users.version());
