@@ -43,7 +43,7 @@ class VocabularyTest {
         assertThat(complete("no")).containsExactly("nodes");
         assertThat(complete("REPL"))
                 .as("internal verbs are not offered")
-                .containsExactly("REPLICAOF");
+                .containsExactly("REPLICAOF", "REPLCONF");
         assertThat(complete("MDEL")).as("unsupported verbs are not offered").isEmpty();
     }
 
