@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -219,8 +220,12 @@ public final class RedisPortOptions {
                     "--unixsocket needs POSIX permissions, which this system lacks; use a TCP port");
             return null;
         }
-        return new UnixSocket(
-                Path.of(unixSocket).toAbsolutePath(), Integer.parseInt(unixSocketMode, 8));
+        Path file = Path.of(unixSocket).toAbsolutePath();
+        if (!Files.isDirectory(file.resolveSibling("."))) {
+            problems.add(
+                    "--unixsocket=" + unixSocket + " is not in a directory that exists; create it");
+        }
+        return new UnixSocket(file, Integer.parseInt(unixSocketMode, 8));
     }
 
     SentinelPort.Requested sentinel(Problems problems, Listen listen) {

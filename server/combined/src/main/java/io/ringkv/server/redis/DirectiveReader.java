@@ -76,8 +76,8 @@ final class DirectiveReader {
         add(directive, 0);
     }
 
-    void addFile(String file) {
-        lines(file, "", problems).forEach(this::add);
+    void addFile(String file, String namedBy) {
+        lines(file, namedBy, problems).forEach(this::add);
     }
 
     private void add(Directive directive, int depth) {

@@ -54,7 +54,7 @@ public final class RedisOptions {
         DirectiveReader reader = new DirectiveReader(problems);
         try {
             if (file != null) {
-                reader.addFile(file);
+                reader.addFile(file, argument == null ? "--redis-conf=" : "");
             }
             onCommandLine.forEach(reader::add);
             return RedisConfig.of(

@@ -87,6 +87,10 @@ class ServerBadInputTest {
         if (name.equals(NODE) && !without.equals("--coordinator")) {
             words.add("--coordinator=127.0.0.1:1");
         }
+        // A word is one too many only after the optional redis.conf.
+        if (name.equals(SERVER) && without.isEmpty()) {
+            words.add("DIR/empty");
+        }
         return words;
     }
 
@@ -127,7 +131,8 @@ class ServerBadInputTest {
         return table().stream()
                 .filter(line ->
                         line.kind() == BadLine.Kind.MALFORMED || line.kind() == BadLine.Kind.RANGE)
-                .filter(line -> !line.argument().equals("--config"));
+                .filter(line ->
+                        line.argument().startsWith("--") && !line.argument().equals("--config"));
     }
 
     /** An empty variable counts as unset. */
