@@ -65,6 +65,15 @@ public final class ServerPrograms {
         "--redis-port=PORT",
         "--hide-cluster",
         "--redis-port-if-free",
+        "--redis-host=HOST",
+        "--redis-protected-mode",
+        "--redis-tls-port=PORT",
+        "--redis-tls-cert=FILE",
+        "--redis-tls-key=FILE",
+        "--redis-tls-client-ca=FILE",
+        "--redis-tls-clients=required|login|required-login",
+        "--unixsocket=FILE",
+        "--unixsocketperm=MODE",
         "--cluster-port=PORT",
         "--sentinel-port=PORT",
         "--replica-port=PORT",
@@ -93,7 +102,10 @@ public final class ServerPrograms {
                     Stream.of(
                                     COMMON_OPTIONS.stream(),
                                     Stream.of(COORDINATOR_OPTIONS),
-                                    Stream.of("--coordinator-port=PORT"),
+                                    Stream.of(
+                                            "--coordinator-port=PORT",
+                                            "--redis-conf=FILE",
+                                            "--partial"),
                                     Stream.of(NODE_OPTIONS))
                             .flatMap(options -> options)
                             .toList()),
