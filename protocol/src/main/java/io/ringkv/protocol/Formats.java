@@ -151,6 +151,9 @@ public final class Formats {
     /** The first format whose nodes answer a request for a backup that has no destination. */
     public static final int LOCAL_BACKUPS = 5;
 
+    /** The first format whose primaries send their changes to a Redis that follows the cluster. */
+    public static final int LIVE_COPIES = 5;
+
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 
     private Formats() {}

@@ -48,7 +48,8 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "blocking",
                             "clients",
                             "backup",
-                            "follow"))
+                            "follow",
+                            "copy"))
             .flatMap(layer -> layer)
             .toList();
 

@@ -1,5 +1,7 @@
 package io.ringkv.runtime;
 
+import io.ringkv.protocol.LiveCopy;
+
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
@@ -119,6 +121,10 @@ final class LocalReplies {
         return switch (section) {
             case ProcessInfo.SECTION -> ProcessInfo.reply(clients, limit.items());
             case Settings.SECTION -> settings();
+            case LiveCopy.SECTION ->
+                Reply.ok()
+                        .withItems(activity.server().liveCopies().stream().map(LiveCopy::toItem).toList())
+                        .with("section", LiveCopy.SECTION);
             case PASSWORD ->
                 Reply.ok().withItem(Item.of(PASSWORD, PasswordHash.randomHex(PASSWORD_BYTES)));
             case CommandCounts.SECTION ->

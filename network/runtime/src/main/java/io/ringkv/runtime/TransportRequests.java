@@ -1,5 +1,7 @@
 package io.ringkv.runtime;
 
+import io.ringkv.protocol.request.SyncHandshake;
+
 import io.netty.channel.Channel;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Refusal;
@@ -58,10 +60,11 @@ final class TransportRequests {
             owner.inProcess().runAs(request, reply -> connection.sendReply(sequence, reply));
             return true;
         }
-        if (SyncOption.isSync(request) && owner.shards().snapshots() != null) {
+        SyncHandshake handshake = SyncHandshake.of(request);
+        if (handshake != null && owner.shards().snapshots() != null) {
             connection.sendReply(
                     sequence,
-                    startSnapshot(request, Objects.requireNonNull(owner.shards().snapshots())));
+                    startSnapshot(handshake, Objects.requireNonNull(owner.shards().snapshots())));
             return true;
         }
         NodeWideRequests nodeWide = owner.shards().handlerOf(request);
@@ -85,14 +88,14 @@ final class TransportRequests {
     }
 
     /** After an OK, which the client does not get, the connection carries only the snapshot. */
-    private Reply startSnapshot(Request request, SnapshotSender snapshots) {
+    private Reply startSnapshot(SyncHandshake handshake, SnapshotSender snapshots) {
         Channel channel = connection.channelForRawReply();
         if (channel == null) {
             return Reply.error(
                     ErrorCode.BAD_ARGUMENT,
                     "SYNC needs a Redis connection without pending replies; use redis-cli --rdb, or kv export --format=rdb");
         }
-        if (!snapshots.tryStart(request.argument(1), new RawReply(channel, clientAddress))) {
+        if (!snapshots.tryStart(handshake, new RawReply(channel, clientAddress))) {
             return Reply.error(
                     ErrorCode.OVERLOADED,
                     "this node is sending other snapshots; try again when one is complete");

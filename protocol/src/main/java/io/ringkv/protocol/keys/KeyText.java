@@ -17,6 +17,8 @@ public final class KeyText {
     /** Stands for the empty key, because an empty cursor means the start of a scan. */
     private static final String EMPTY = "%EMPTY";
 
+    private static final int NAME_BYTES_MAX = 200;
+
     private KeyText() {}
 
     public static String of(byte[] key) {
@@ -29,6 +31,14 @@ public final class KeyText {
             }
         }
         return key.length == 0 ? EMPTY : text.toString();
+    }
+
+    /** Names a key and its database. A long key is cut short. */
+    public static String forMessage(long database, byte[] key) {
+        String text = key.length > NAME_BYTES_MAX
+                ? of(Arrays.copyOf(key, NAME_BYTES_MAX)) + "..."
+                : of(key);
+        return database == 0 ? text : text + " in database " + database;
     }
 
     /** Decodes a key. A percent sign without two hex digits is taken literally, since users may type it. */

@@ -31,6 +31,11 @@ public final class PageKeys {
                 && Arrays.equals(key, 0, PREFIX.length, PREFIX, 0, PREFIX.length);
     }
 
+    /** Returns where the id begins in the key of a tree's page; -1 for another key. */
+    public static int idOffsetOfPage(byte[] key) {
+        return hasKind(key, PAGE) ? PREFIX.length + 3 : -1;
+    }
+
     public static boolean isGarbageList(byte[] key) {
         return hasKind(key, GARBAGE);
     }

@@ -13,28 +13,18 @@ public enum SyncOption {
     ONLY_FUNCTIONS,
     /** It collects one file from each node, as from a Redis Cluster. */
     ONLY_OWN_SLOTS,
-    /** It would expect the later writes too. */
-    REPLICA;
+    /** It is a replica, and gets the later writes too. */
+    REPLICA,
+    /** It has sent {@code PSYNC}, and expects a replication id before the file. */
+    PSYNC,
+    /** It has a capability that came with Redis 8. */
+    REDIS_8;
 
-    private static final String SUBCOMMAND = "SYNC";
-
-    /** Returns the request that makes the node send the snapshot on the same connection. */
-    public static Request request(Collection<SyncOption> options) {
-        return Request.builder(Verb.BACKUP)
-                .argument(SUBCOMMAND)
-                .argument(options.stream()
-                        .map(SyncOption::name)
-                        .collect(Collectors.joining(",", "[", "]")))
-                .build();
+    public static String text(Collection<SyncOption> options) {
+        return options.stream().map(SyncOption::name).sorted().collect(Collectors.joining(",", "[", "]"));
     }
 
-    public static boolean isSync(Request request) {
-        return request.verb() == Verb.BACKUP
-                && request.argumentCount() == 2
-                && request.argument(0).equals(SUBCOMMAND);
-    }
-
-    /** @param options the second argument of a {@link #request} */
+    /** @param options a {@link #text} */
     public boolean isIn(String options) {
         return options.contains(name());
     }

@@ -1,5 +1,7 @@
 package io.ringkv.redis;
 
+import io.ringkv.protocol.LiveCopy;
+
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -259,7 +261,12 @@ public final class VerbPermissions {
             case PERSIST -> request.has(Option.GET) ? "getex" : "persist";
             case APPEND -> request.has(Option.AT) ? "setrange" : "append";
             case INFO ->
-                subcommand(request, "", Settings.SECTION).isEmpty() ? "info" : "config|get";
+                switch (subcommand(request, "", Settings.SECTION, LiveCopy.SECTION)) {
+                    case Settings.SECTION -> "config|get";
+                    // The reason why a copy has stopped may name any key.
+                    case LiveCopy.SECTION -> "backup";
+                    default -> "info";
+                };
             case STATS, HISTORY -> "info";
             case PING, EXISTS, TOUCH, COPY, RENAME, WATCH, SCAN ->
                 request.verb().name().toLowerCase(Locale.ROOT);

@@ -137,6 +137,7 @@ public final class NodeCore implements Actor, DiskEvents {
             parts.scans.disconnected(connection);
             parts.backups.disconnected(connection);
             parts.subscriptions.disconnected(connection);
+            parts.liveCopies.disconnected(now, connection);
         }
     }
 
@@ -194,6 +195,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.capacity.diskFull(full);
         if (full) {
             parts.backups.diskFull();
+            parts.liveCopies.diskFull();
         }
     }
 
@@ -299,6 +301,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.backups.tick(now);
         parts.backupSchedule.tick(now);
         parts.subscriptions.tick(now);
+        parts.liveCopies.tick(now);
         parts.handoff.termSwitch().tick(now);
         parts.promotion.termSwitch().tick(now);
         parts.movedSlotCleanup.tick(now);
@@ -315,6 +318,7 @@ public final class NodeCore implements Actor, DiskEvents {
                 || parts.scans.hasPendingWork()
                 || parts.backups.hasPendingWork()
                 || parts.subscriptions.hasPendingWork()
+                || parts.liveCopies.hasPendingWork()
                 || parts.maintenance.hasPendingWork()
                 || parts.requests.hasPendingWork()
                 || parts.chunkRequests.hasPendingWork()
@@ -345,6 +349,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.scans.beginTurnEnd(now);
         parts.backups.beginTurnEnd(now);
         parts.subscriptions.beginTurnEnd(now);
+        parts.liveCopies.beginTurnEnd(now);
     }
 
     /** A slot that starts serving restores its deferred rows and its locks before its waiting requests run. */
@@ -387,6 +392,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.scans.endTurn(now);
         parts.backups.endTurn(now);
         parts.subscriptions.endTurn(now);
+        parts.liveCopies.endTurn(now);
     }
 
     /** A handoff or a shutdown waits for requests in flight, which may just have completed. */

@@ -1,5 +1,8 @@
 package io.ringkv.node.core;
 
+import io.ringkv.node.core.service.copy.CopySources;
+import io.ringkv.node.core.service.copy.LiveCopies;
+
 import io.ringkv.node.core.cluster.coordinator.CoordinatorLink;
 import io.ringkv.node.core.cluster.coordinator.HeartbeatContent;
 import io.ringkv.node.core.cluster.coordinator.UserSync;
@@ -137,6 +140,7 @@ final class NodeParts {
     final Backups backups;
     final ScheduleRequests backupSchedule;
     final Subscriptions subscriptions;
+    final LiveCopies liveCopies;
 
     NodeParts(NodeConfig nodeConfig, NodePorts ports, SlotTable table) {
         slots = table;
@@ -380,6 +384,8 @@ final class NodeParts {
         heartbeat.reportClientCapacity(network.clientCapacity());
         users = new UserSync(network, ports.disk(), coordinator, this::usersChanged);
         requests.scripts.functions().use(users);
+        CopySources copySources = new CopySources(config, memory, views, primaryRoles, roleTable, rows, requests, clock);
+        maintenance.keepTombstonesAbove(copySources::oldestSequenceIn);
         backups = new Backups(
                 config,
                 network,
@@ -391,7 +397,9 @@ final class NodeParts {
                 requests,
                 clock,
                 ports.random(),
-                users::users);
+                users::users,
+                copySources);
+        liveCopies = new LiveCopies(config, ports, views, peers, backups, copySources, users::users);
         backupSchedule =
                 new ScheduleRequests(views, users, clock, ports.shared().backupDestinations());
         subscriptions = new Subscriptions(

@@ -1,5 +1,8 @@
 package io.ringkv.node.core;
 
+import java.util.function.Consumer;
+import io.ringkv.node.core.service.copy.LiveCopies;
+
 import io.ringkv.node.core.execution.write.BusyScripts;
 import io.ringkv.node.core.execution.write.ScriptKill;
 import io.ringkv.node.core.request.codec.InvalidRequestException;
@@ -80,16 +83,7 @@ final class RequestRouter {
             case SCAN, COUNT, DELETE_ALL, WAIT_SYNC ->
                 scan(now, connection, sequence, ScanRequest.of(request));
             case TRANSACTION -> parts.transactions.request(now, connection, sequence, request);
-            case BACKUP -> {
-                if (ScheduleRequests.serves(request)) {
-                    parts.backupSchedule.request(
-                            now,
-                            request,
-                            reply -> parts.network.sendReply(connection, sequence, reply));
-                } else {
-                    parts.backups.request(now, connection, sequence, request);
-                }
-            }
+            case BACKUP -> backup(now, connection, sequence, request);
             case FOLLOW -> parts.subscriptions.request(now, connection, sequence, request);
             case HELLO -> {
                 parts.handshakes.hello(now, connection, sequence, Hello.of(request));
@@ -127,6 +121,17 @@ final class RequestRouter {
                                 .with("node", parts.config.node())
                                 .with("cluster-port", parts.config.clusterPort()));
             default -> parts.network.sendReply(connection, sequence, simpleReply(now, request));
+        }
+    }
+
+    private void backup(long now, long connection, long sequence, Request request) {
+        Consumer<Reply> respond = reply -> parts.network.sendReply(connection, sequence, reply);
+        if (ScheduleRequests.serves(request)) {
+            parts.backupSchedule.request(now, request, respond);
+        } else if (LiveCopies.serves(request)) {
+            parts.liveCopies.request(now, connection, parts.handshakes.inboundPeer(connection) != null, request, respond);
+        } else {
+            parts.backups.request(now, connection, sequence, request);
         }
     }
 

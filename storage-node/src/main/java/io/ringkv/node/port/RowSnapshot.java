@@ -10,9 +10,12 @@ public interface RowSnapshot extends RowCursor {
     /**
      * Returns the row that a key had at the time of the snapshot, or null. The cursor does not move.
      *
-     * @param slot the slot of the current row; earlier slots are no longer kept
+     * @param slot that of the current row, or a later one; earlier slots are no longer kept
      */
     byte @Nullable [] find(int slot, byte[] key);
+
+    /** Makes {@link #next} leave out the slots before this one, which must be after that of the current row. */
+    void skipTo(int slot);
 
     /**
      * Whether so many rows have changed since the snapshot that the store has discarded it. Then no row can be read any

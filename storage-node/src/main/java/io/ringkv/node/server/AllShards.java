@@ -1,5 +1,8 @@
 package io.ringkv.node.server;
 
+import io.ringkv.protocol.LiveCopy;
+import java.util.stream.Stream;
+
 import io.ringkv.node.core.replication.scrub.Repair;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -37,7 +40,7 @@ final class AllShards implements NodeWideRequests {
             case STATS, SLOWLOG, REPAIR, EXPLAIN -> true;
             case INFO ->
                 request.argumentCount() == 0
-                        || !request.argument(0).equalsIgnoreCase(Settings.SECTION);
+                        || Stream.of(Settings.SECTION, LiveCopy.SECTION).noneMatch(request.argument(0)::equalsIgnoreCase);
             case BACKUP ->
                 !request.has(Option.FORWARDED)
                         && request.argumentCount() == 2

@@ -1,5 +1,7 @@
 package io.ringkv.node.server;
 
+import io.ringkv.protocol.LiveCopy;
+
 import io.ringkv.http.metrics.MetricSource;
 import io.ringkv.http.metrics.Metrics;
 import io.ringkv.node.store.DiskSpace;
@@ -221,6 +223,7 @@ final class NodeMetrics implements MetricSource {
                     "The time of the last good backup.",
                     savedAtMs / 1000);
         }
+        addLiveCopies(metrics, loop.activity().server().liveCopies());
         DiskSpace.DiskUsage disk = store.directory().disk().usage();
         return metrics.gauge(
                         "disk_free_bytes",
@@ -230,6 +233,17 @@ final class NodeMetrics implements MetricSource {
                         "disk_size_bytes",
                         "Size of the disk of the data directory.",
                         disk.used() + disk.usable());
+    }
+
+    private static void addLiveCopies(Metrics metrics, List<LiveCopy> copies) {
+        metrics.gauge(
+                "live_copies",
+                "Redis servers that follow the cluster through this node, and have loaded their snapshot.",
+                copies.stream().filter(copy -> copy.state() == LiveCopy.State.ONLINE).count());
+        metrics.gauge(
+                "live_copy_lag_seconds",
+                "How far the slowest live copy of this node is behind; 0 without one.",
+                copies.stream().mapToLong(LiveCopy::lagMs).max().orElse(0) / 1e3);
     }
 
     private static void addLatency(

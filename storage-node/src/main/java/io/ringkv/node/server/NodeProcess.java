@@ -1,5 +1,7 @@
 package io.ringkv.node.server;
 
+import io.ringkv.node.server.sync.SyncClients;
+
 import io.ringkv.http.HttpPort;
 import io.ringkv.http.console.HistorySampler;
 import io.ringkv.node.directory.ShardDirectories;
@@ -107,8 +109,10 @@ public final class NodeProcess implements ServerCommand.Running {
                 loop, () -> openStore.directory().disk().usage().usable());
         backups = new BackupRunner(
                 settings, openStore.directory().nodeId(), loop, shards::currentView);
-        group.sendSnapshotsWith(new RdbSnapshots(
-                settings, openStore.directory().nodeId(), loop, shards::currentView));
+        SyncClients syncClients = new SyncClients(new SyncClients.Node(
+                openStore.directory().nodeId(), listen, settings.backupMemoryMib(), loop, shards::currentView));
+        group.sendSnapshotsWith(syncClients);
+        loop.activity().server().useLiveCopies(syncClients::liveCopies);
         warmUp = new WarmUp(
                 new ScratchSettings(
                         listen.dataDir().resolve(".warm-up"),

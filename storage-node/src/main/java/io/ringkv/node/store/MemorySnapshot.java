@@ -82,12 +82,25 @@ final class MemorySnapshot implements RowSnapshot {
             if (key != null) {
                 row = find(slot, key);
             } else {
-                heapBytes -= old == null ? 0 : old.heapBytes;
-                oldRows.remove(slot);
-                slot = slots.nextSetBit(slot + 1);
+                leaveSlot();
             }
         }
         return row != null;
+    }
+
+    @Override
+    public void skipTo(int first) {
+        while (slot >= 0 && slot < first) {
+            leaveSlot();
+        }
+    }
+
+    private void leaveSlot() {
+        OldRows old = oldRows.remove(slot);
+        heapBytes -= old == null ? 0 : old.heapBytes;
+        slot = slots.nextSetBit(slot + 1);
+        key = null;
+        row = null;
     }
 
     private byte @Nullable [] nextKey(@Nullable NavigableMap<byte[], ?> rows) {

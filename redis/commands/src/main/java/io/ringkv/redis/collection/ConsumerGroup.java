@@ -1,5 +1,9 @@
 package io.ringkv.redis.collection;
 
+import io.ringkv.protocol.record.Bytes;
+import java.util.Iterator;
+import io.ringkv.redis.tree.KeyDiff;
+
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.Tree;
 
@@ -42,6 +46,53 @@ public final class ConsumerGroup {
 
     /** Consecutive pending entries. The group must not change while they are read. */
     public record PendingRange(long size, Iterable<Pending> entries) {}
+
+    /** The differences between two versions of a stream's groups. Those within a destroyed group are left out. */
+    interface Changes {
+        /** The group was created, destroyed or moved. */
+        void group(byte[] name);
+
+        void consumer(ConsumerGroup group, byte[] name, boolean exists);
+
+        /** The entry was delivered or acknowledged. */
+        void pending(ConsumerGroup group, StreamId id);
+    }
+
+    /** Translates the changed entries of the groups' tree. */
+    static final class ChangeDecoder implements KeyDiff.Listener {
+        private final StreamValue stream;
+        private final Changes changes;
+        private long number = -1;
+        private @Nullable ConsumerGroup group;
+
+        /** @param stream the newer version */
+        ChangeDecoder(StreamValue stream, Changes changes) {
+            this.stream = stream;
+            this.changes = changes;
+        }
+
+        @Override
+        public void changed(byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
+            ConsumerGroup owner = key[0] == CONSUMER || key[0] == PENDING ? find(Bytes.getLong(key, 1)) : null;
+            if (key[0] == GROUP) {
+                changes.group(rest(key, 1));
+            } else if (owner != null && key[0] == PENDING) {
+                changes.pending(owner, idOf(new Entry(key, Entry.empty())));
+            } else if (owner != null && (before == null || after == null)) {
+                changes.consumer(owner, rest(key, PREFIX_BYTES), after != null);
+            }
+        }
+
+        private @Nullable ConsumerGroup find(long wanted) {
+            if (number != wanted) {
+                number = wanted;
+                Iterator<ConsumerGroup> found =
+                        Iterables.filter(stream.groups(), each -> each.number == wanted).iterator();
+                group = found.hasNext() ? found.next() : null;
+            }
+            return group;
+        }
+    }
 
     private final StreamValue stream;
     private final Tree tree;
@@ -92,6 +143,11 @@ public final class ConsumerGroup {
 
     public byte[] name() {
         return name;
+    }
+
+    /** Tells the group from an earlier one of the same name. */
+    long number() {
+        return number;
     }
 
     public StreamId lastDelivered() {

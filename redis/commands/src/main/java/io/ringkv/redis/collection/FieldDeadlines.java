@@ -1,5 +1,10 @@
 package io.ringkv.redis.collection;
 
+import java.util.function.Consumer;
+import io.ringkv.redis.tree.PageId;
+import java.util.function.Predicate;
+import io.ringkv.redis.tree.Steps;
+
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.FieldExpiry;
 import io.ringkv.protocol.record.Row;
@@ -101,6 +106,11 @@ final class FieldDeadlines {
         return Iterables.map(
                 byTime().range(0, Math.min(countMax, expiredCount()), false),
                 entry -> Arrays.copyOfRange(entry.key(), Long.BYTES, entry.key().length));
+    }
+
+    /** Passes on each field whose deadline differs from an older version. */
+    Steps changesSince(FieldDeadlines older, Predicate<PageId> isUnchanged, Consumer<byte[]> listener) {
+        return byField().changesSince(older.byField(), isUnchanged, (field, before, after) -> listener.accept(field));
     }
 
     /** @param storedFields how many fields the hash has, the expired ones included */

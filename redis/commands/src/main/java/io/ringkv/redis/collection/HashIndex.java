@@ -1,5 +1,9 @@
 package io.ringkv.redis.collection;
 
+import io.ringkv.redis.tree.KeyDiff;
+import io.ringkv.redis.tree.PageId;
+import io.ringkv.redis.tree.Steps;
+
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.EntryReader;
@@ -119,6 +123,16 @@ record HashIndex(Tree tree) {
             visitor.accept(entry);
         }
         return 0;
+    }
+
+    /** Like a {@link KeyDiff}, with keys that have no hash. */
+    Steps changesSince(HashIndex older, Predicate<PageId> isUnchanged, KeyDiff.Listener listener) {
+        return new KeyDiff(
+                older.tree,
+                tree,
+                isUnchanged,
+                (key, before, after) ->
+                        listener.changed(Arrays.copyOfRange(key, Integer.BYTES, key.length), before, after));
     }
 
     /** An {@link EntryReader}. */

@@ -1,5 +1,9 @@
 package io.ringkv.redis.collection;
 
+import io.ringkv.redis.tree.KeyDiff;
+import io.ringkv.redis.tree.PageId;
+import io.ringkv.redis.tree.Steps;
+
 import io.ringkv.protocol.record.FieldExpiry;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.tree.Entry;
@@ -280,6 +284,17 @@ public final class HashValue {
         return deadlines.expiredCount() == 0
                 ? stored
                 : Iterables.filter(stored, field -> !deadlines.hasExpired(field));
+    }
+
+    /** Passes on the fields whose values or deadlines differ from an older version. Neither version may be small. */
+    Steps changesSince(HashValue older, Predicate<PageId> isUnchanged, KeyDiff.Listener listener) {
+        return index.changesSince(older.index, isUnchanged, listener)
+                .then(() -> deadlines.changesSince(older.deadlines, isUnchanged, field -> {
+                    byte[] value = index.get(field);
+                    if (value != null && Arrays.equals(value, older.index.get(field))) {
+                        listener.changed(field, value, value);
+                    }
+                }));
     }
 
     /** Passes on about {@code count} entries, or all of a small hash. Returns the next cursor; 0 at the end. */

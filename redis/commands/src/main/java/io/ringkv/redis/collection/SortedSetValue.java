@@ -1,5 +1,10 @@
 package io.ringkv.redis.collection;
 
+import java.util.function.BiConsumer;
+import io.ringkv.redis.tree.PageId;
+import java.util.function.Predicate;
+import io.ringkv.redis.tree.Steps;
+
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.redis.tree.Entry;
@@ -173,6 +178,13 @@ public final class SortedSetValue {
         }
         range(0, size(), false).forEach(visitor);
         return 0;
+    }
+
+    /** Passes on each member that differs from an older version, with its score or null. Both versions must have pages. */
+    Steps changesSince(
+            SortedSetValue older, Predicate<PageId> isUnchanged, BiConsumer<byte[], @Nullable Double> listener) {
+        return byMember.changesSince(
+                older.byMember, isUnchanged, (member, old, score) -> listener.accept(member, decodeIfPresent(score)));
     }
 
     /** Encodes the score so that the order of the bytes is that of the numbers. Adding 0.0 turns -0.0 into 0.0. */

@@ -1,5 +1,7 @@
 package io.ringkv.redis.collection;
 
+import static io.ringkv.redis.collection.CommandSink.words;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
@@ -18,6 +20,7 @@ import java.util.Objects;
 final class StreamDump implements Iterator<List<byte[]>> {
     private final byte[] key;
     private final StreamValue stream;
+    private final StreamRestore commands;
 
     /** The parts that remain. An empty command in a part is skipped. */
     private final Deque<Iterator<List<byte[]>>> parts = new ArrayDeque<>();
@@ -25,59 +28,30 @@ final class StreamDump implements Iterator<List<byte[]>> {
     StreamDump(byte[] key, StreamValue stream) {
         this.key = key;
         this.stream = stream;
+        this.commands = new StreamRestore(key, stream);
         if (stream.size() == 0 && stream.groupCount() == 0) {
             add(List.of(words("XADD", key, "MAXLEN", 0, "0-1", "", "")));
         }
-        parts.add(new EntriesAndPlaceholders());
+        parts.add(commands.additions(StreamId.MIN));
         for (ConsumerGroup group : stream.groups()) {
             addGroup(group);
         }
         for (ConsumerGroup group : stream.groups()) {
             add(Iterables.map(allPending(group), pending -> deletePlaceholder(pending.id())));
         }
-        add(List.of(words(
-                "XSETID",
-                key,
-                stream.lastId(),
-                "ENTRIESADDED",
-                stream.entriesAdded(),
-                "MAXDELETEDID",
-                stream.maxDeletedId())));
+        add(List.of(commands.setCounters()));
     }
 
-    private void add(Iterable<List<byte[]>> commands) {
-        parts.add(commands.iterator());
+    private void add(Iterable<List<byte[]>> part) {
+        parts.add(part.iterator());
     }
 
     private void addGroup(ConsumerGroup group) {
-        byte[] name = group.name();
-        add(List.of(words(
-                "XGROUP",
-                "CREATE",
-                key,
-                name,
-                group.lastDelivered(),
-                "MKSTREAM",
-                "ENTRIESREAD",
-                group.entriesRead())));
+        add(List.of(commands.create(group)));
         add(Iterables.map(
                 group.consumers(),
-                member -> words("XGROUP", "CREATECONSUMER", key, name, member.name())));
-        add(Iterables.map(
-                allPending(group),
-                pending -> words(
-                        "XCLAIM",
-                        key,
-                        name,
-                        pending.consumer(),
-                        0,
-                        pending.id(),
-                        "TIME",
-                        pending.deliveredMs(),
-                        "RETRYCOUNT",
-                        pending.deliveries(),
-                        "FORCE",
-                        "JUSTID")));
+                member -> words("XGROUP", "CREATECONSUMER", key, group.name(), member.name())));
+        add(Iterables.map(allPending(group), pending -> commands.claim(group, pending)));
     }
 
     private static Iterable<ConsumerGroup.Pending> allPending(ConsumerGroup group) {
@@ -94,46 +68,6 @@ final class StreamDump implements Iterator<List<byte[]>> {
                         && !id.equals(StreamId.MAX)
                 ? words("XTRIM", key, "MINID", id.next())
                 : words("XDEL", key, id);
-    }
-
-    /** Merges the stream's entries with the pending ids of all groups. */
-    private final class EntriesAndPlaceholders implements Iterator<List<byte[]>> {
-        private final Iterator<StreamEntry> entries =
-                stream.range(0, stream.size(), false).iterator();
-        private @Nullable StreamEntry entry = entries.hasNext() ? entries.next() : null;
-        private @Nullable StreamId pending = firstPendingFrom(StreamId.MIN);
-
-        @Override
-        public boolean hasNext() {
-            return entry != null || pending != null;
-        }
-
-        @Override
-        public List<byte[]> next() {
-            StreamEntry added = entry;
-            if (added != null && (pending == null || !added.id().isAfter(pending))) {
-                entry = entries.hasNext() ? entries.next() : null;
-            } else {
-                added = new StreamEntry(Objects.requireNonNull(pending), words("", ""));
-            }
-            if (added.id().equals(pending)) {
-                pending = added.id().equals(StreamId.MAX)
-                        ? null
-                        : firstPendingFrom(added.id().next());
-            }
-            List<byte[]> command = words("XADD", key, added.id());
-            command.addAll(added.fields());
-            return command;
-        }
-
-        private @Nullable StreamId firstPendingFrom(StreamId from) {
-            StreamId first = null;
-            for (ConsumerGroup group : stream.groups()) {
-                StreamId id = group.firstPendingFrom(from);
-                first = first == null || id != null && first.isAfter(id) ? id : first;
-            }
-            return first;
-        }
     }
 
     @Override
@@ -153,16 +87,5 @@ final class StreamDump implements Iterator<List<byte[]>> {
             }
         }
         return command;
-    }
-
-    private static List<byte[]> words(Object... words) {
-        List<byte[]> encoded = new ArrayList<>(words.length);
-        for (Object word : words) {
-            encoded.add(
-                    word instanceof byte[] bytes
-                            ? bytes
-                            : word.toString().getBytes(StandardCharsets.US_ASCII));
-        }
-        return encoded;
     }
 }

@@ -1,5 +1,11 @@
 package io.ringkv.redis.collection;
 
+import java.util.function.BiConsumer;
+import io.ringkv.redis.tree.KeyDiff;
+import io.ringkv.redis.tree.PageId;
+import java.util.function.Predicate;
+import io.ringkv.redis.tree.Steps;
+
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.Tree;
@@ -56,6 +62,10 @@ public final class StreamValue {
         ByteBuffer stored = ByteBuffer.allocate(2 * StreamId.BYTES + 2 * Long.BYTES);
         maxDeleted.writeTo(last.writeTo(stored)).putLong(added).putLong(lastNumber);
         counters.put(Entry.empty(), stored.array());
+    }
+
+    long lastNumber() {
+        return lastNumber;
     }
 
     long nextNumber() {
@@ -166,6 +176,32 @@ public final class StreamValue {
     /** Returns the groups in the order of their names. */
     public Iterable<ConsumerGroup> groups() {
         return ConsumerGroup.all(this, groups);
+    }
+
+    /** Returns the lowest id from this one on that is pending in any group, or null. */
+    @Nullable
+    StreamId firstPendingFrom(StreamId from) {
+        StreamId first = null;
+        for (ConsumerGroup group : groups()) {
+            StreamId id = group.firstPendingFrom(from);
+            first = first == null || id != null && first.isAfter(id) ? id : first;
+        }
+        return first;
+    }
+
+    /** Passes on the id of each entry that differs from an older version, and whether it exists now. */
+    Steps entryChangesSince(
+            StreamValue older, Predicate<PageId> isUnchanged, BiConsumer<StreamId, Boolean> listener) {
+        return new KeyDiff(
+                older.entries,
+                entries,
+                isUnchanged,
+                (key, old, value) -> listener.accept(StreamId.read(ByteBuffer.wrap(key)), value != null));
+    }
+
+    Steps groupChangesSince(
+            StreamValue older, Predicate<PageId> isUnchanged, ConsumerGroup.Changes listener) {
+        return new KeyDiff(older.groups, groups, isUnchanged, new ConsumerGroup.ChangeDecoder(this, listener));
     }
 
     /** Whether {@code XDEL} may have left a gap at or after this id. */

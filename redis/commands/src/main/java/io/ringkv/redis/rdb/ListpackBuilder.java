@@ -44,6 +44,13 @@ final class ListpackBuilder {
         return endElement(start);
     }
 
+    /** Whether the encoding of this string depends on {@link RdbTarget#padsLengths}. */
+    static boolean dependsOnPadding(byte[] string) {
+        int length = 1 + Integer.BYTES + string.length;
+        return string.length >= 0x1000
+                && PackedList.backLengthBytes(length) != PackedList.backLengthBytes(length + 1);
+    }
+
     /** Appends the element's length in groups of seven bits. */
     private ListpackBuilder endElement(int start) {
         int length = bytes() - start;

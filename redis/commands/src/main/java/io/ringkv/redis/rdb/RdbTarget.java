@@ -1,5 +1,11 @@
 package io.ringkv.redis.rdb;
 
+import io.ringkv.redis.collection.bloom.ClassicHeader;
+import io.ringkv.protocol.keys.ExpiringField;
+import io.ringkv.redis.collection.bloom.FilterChunk;
+import java.util.List;
+import java.util.regex.Pattern;
+
 import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.record.ValueType;
 
@@ -10,6 +16,11 @@ import java.util.regex.Matcher;
 /** The server that is to load an RDB file. It would refuse the whole file for one value that it does not know. */
 public final class RdbTarget {
     public static final RdbTarget DEFAULT = new RdbTarget("redis", "", 8, 8);
+
+    /** A replica of Redis reveals only its major version. */
+    private static final int UNKNOWN = -1;
+
+    private static final Pattern WITHOUT_MINOR = Pattern.compile("redis-([78])");
 
     private final String product;
     private final String edition;
@@ -37,9 +48,67 @@ public final class RdbTarget {
                 Integer.parseInt(parts.group("minor")));
     }
 
+    /** Takes the text of any target, also of one whose minor version is unknown. */
+    public static @Nullable RdbTarget parseAny(String name) {
+        Matcher major = WITHOUT_MINOR.matcher(name);
+        return major.matches()
+                ? new RdbTarget("redis", "", Integer.parseInt(major.group(1)), UNKNOWN)
+                : parse(name);
+    }
+
+    /**
+     * Returns the target for a replica. A replica only logs a command that it does not know, so it is assumed to have no
+     * modules unless the setting says so.
+     *
+     * @param setting the value of {@code rdb-target}; null if it has not been set
+     * @param valkeyVersion the version in the handshake, which only Valkey sends; otherwise empty
+     * @param isRedis8 whether the handshake has a capability that Redis 7 lacks
+     */
+    public static RdbTarget ofReplica(@Nullable String setting, String valkeyVersion, boolean isRedis8) {
+        RdbTarget chosen = setting == null ? null : parse(setting);
+        RdbTarget valkey = parse("valkey-" + valkeyVersion);
+        if (valkey != null) {
+            String edition = chosen != null && chosen.isValkey() ? chosen.edition : "";
+            return new RdbTarget(valkey.product, edition, valkey.major, valkey.minor);
+        }
+        return chosen != null && !chosen.isValkey()
+                ? chosen
+                : new RdbTarget("redis", "", isRedis8 ? 8 : 7, UNKNOWN);
+    }
+
+    /**
+     * Returns what a key is, if this target could not load it; otherwise an empty text.
+     *
+     * @param command one of those that rebuild the key, as in a {@link CollectionPart}
+     */
+    public String problem(ValueType type, List<byte[]> command) {
+        if (!has(type)) {
+            return type == ValueType.JSON ? "a JSON document" : "a Bloom filter";
+        }
+        if (type == ValueType.BLOOM) {
+            FilterChunk chunk = FilterChunk.ofCommand(command);
+            return chunk.isHeader() && ClassicHeader.decode(chunk.bytes()) == null
+                    ? "a Bloom filter in the layout of RingKV 0.4"
+                    : "";
+        }
+        if (type == ValueType.STREAM && major == 8 && minor == UNKNOWN) {
+            return command.stream().anyMatch(ListpackBuilder::dependsOnPadding)
+                    ? "a stream whose encoding depends on the minor version"
+                    : "";
+        }
+        return type == ValueType.HASH && !hasFieldDeadlines() && ExpiringField.ofCommand(command) != null
+                ? "a hash with expiring fields"
+                : "";
+    }
+
+    /** Returns the sentence for a key with a {@link #problem}. */
+    public String refusal(String key, String problem) {
+        return "the key " + key + " is " + problem + ", which " + this + " could not load";
+    }
+
     /** Valkey's Bloom filters have another layout. */
     public boolean has(ValueType type) {
-        boolean hasModules = !edition.isEmpty() || !isValkey() && isAtLeast(8, 0);
+        boolean hasModules = !edition.isEmpty() || !isValkey() && major >= 8 && minor != UNKNOWN;
         return switch (type) {
             case JSON -> hasModules;
             case BLOOM -> hasModules && !isValkey();
@@ -71,6 +140,6 @@ public final class RdbTarget {
 
     @Override
     public String toString() {
-        return product + edition + "-" + major + "." + minor;
+        return product + edition + "-" + major + (minor == UNKNOWN ? "" : "." + minor);
     }
 }

@@ -1,5 +1,8 @@
 package io.ringkv.redis.server;
 
+import io.ringkv.protocol.LiveCopy;
+import io.ringkv.redis.state.ServerState;
+
 import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Declaration.local;
 import static io.ringkv.redis.command.Flag.ADMIN;
@@ -106,10 +109,19 @@ public final class ServerCommands {
             out.integer(0);
             return;
         }
+        List<LiveCopy> online = client.server().liveCopies().stream()
+                .filter(copy -> copy.state() == LiveCopy.State.ONLINE)
+                .toList();
         out.array(3);
         out.bulk("master");
-        out.integer(0);
-        out.array(0);
+        out.integer(ServerState.replicationOffset(online));
+        out.array(online.size());
+        for (LiveCopy copy : online) {
+            out.array(3);
+            out.bulk(copy.host());
+            out.bulk(Integer.toString(copy.port()));
+            out.bulk(Long.toString(copy.offset()));
+        }
     }
 
     private static void time(Args args, long nowMs, RespWriter out) {

@@ -1,5 +1,7 @@
 package io.ringkv.redis.session;
 
+import io.ringkv.protocol.request.SyncHandshake;
+
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Denial;
@@ -99,7 +101,7 @@ public final class ClientState {
     private boolean blocked;
     private boolean noEvict;
     private boolean noTouch;
-    private @Nullable Set<SyncOption> syncOptions;
+    private SyncHandshake handshake = SyncHandshake.NONE;
     private Subscriptions subscriptions = Subscriptions.NONE;
     private @Nullable Tracking tracking;
 
@@ -238,12 +240,13 @@ public final class ClientState {
         return server.isStrict() && !clusterMode && !readOnly;
     }
 
-    /** Returns the modifiable set of what {@code REPLCONF} has declared. */
-    public Set<SyncOption> syncOptions() {
-        if (syncOptions == null) {
-            syncOptions = EnumSet.noneOf(SyncOption.class);
-        }
-        return syncOptions;
+    /** Returns what {@code REPLCONF} has declared. */
+    public SyncHandshake handshake() {
+        return handshake;
+    }
+
+    public void handshake(SyncHandshake declared) {
+        handshake = declared;
     }
 
     public boolean clusterMode() {

@@ -1,5 +1,8 @@
 package io.ringkv.redis.session;
 
+import io.ringkv.protocol.LiveCopy;
+import io.ringkv.redis.state.ServerState;
+
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -281,7 +284,7 @@ public final class InfoCommand {
         field("acl_access_denied_channel", denied.count("channel"));
     }
 
-    /** The replicas of a slot are not replicas in Redis' sense, to which a client could connect. */
+    /** The replicas in Redis' sense are the live copies, and not the replicas of a slot. */
     private void replication() {
         field("role", client.hasReplicaRole() ? "slave" : "master");
         if (client.hasReplicaRole()) {
@@ -293,7 +296,27 @@ public final class InfoCommand {
             field("master_link_status", master == null ? "down" : "up");
             absent("master_sync_in_progress", "slave_repl_offset", "slave_read_only");
         }
-        absent("connected_slaves", "master_repl_offset", "repl_backlog_active");
+        liveCopies(client.server().liveCopies());
+        absent("repl_backlog_active");
+    }
+
+    private void liveCopies(List<LiveCopy> copies) {
+        field("connected_slaves", copies.stream().filter(copy -> copy.state() != LiveCopy.State.STOPPED).count());
+        int connected = 0;
+        int stopped = 0;
+        for (LiveCopy copy : copies) {
+            String address = "ip=" + copy.host() + ",port=" + copy.port();
+            if (copy.state() == LiveCopy.State.STOPPED) {
+                // Every user may read INFO, so the reason, which may name a key, is left out.
+                field("stopped_copy" + stopped++, address);
+            } else {
+                field(
+                        "slave" + connected++,
+                        address + ",state=" + (copy.state() == LiveCopy.State.ONLINE ? "online" : "send_bulk")
+                                + ",offset=" + copy.offset() + ",lag=" + copy.lagMs() / 1000 + ",lag_ms=" + copy.lagMs());
+            }
+        }
+        field("master_repl_offset", ServerState.replicationOffset(copies));
     }
 
     private void commandStats(String command) {

@@ -1,5 +1,7 @@
 package io.ringkv.redis.state;
 
+import io.ringkv.protocol.LiveCopy;
+
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.access.BackupSchedule;
 import io.ringkv.protocol.access.Setting;
@@ -32,6 +34,7 @@ public final class ServerState {
     private volatile Map<String, String> startParameters = Collections.emptySortedMap();
     private volatile int format = Formats.NEWEST;
     private volatile Supplier<View> views = View::none;
+    private volatile Supplier<List<LiveCopy>> copies = List::of;
     private long slowLogIds;
 
     public ServerState(long startedAtMs) {
@@ -84,6 +87,19 @@ public final class ServerState {
     /** Returns null while the node may have an outdated view. */
     public @Nullable Member sentinelMaster() {
         return views.get().sentinelMaster();
+    }
+
+    public void useLiveCopies(Supplier<List<LiveCopy>> current) {
+        copies = current;
+    }
+
+    public List<LiveCopy> liveCopies() {
+        return copies.get();
+    }
+
+    /** Each copy has a stream of its own. Returns the length of the longest. */
+    public static long replicationOffset(List<LiveCopy> copies) {
+        return copies.stream().mapToLong(LiveCopy::sentOffset).max().orElse(0);
     }
 
     public void useFormat(int enabled) {

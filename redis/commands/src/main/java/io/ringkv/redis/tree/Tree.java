@@ -55,6 +55,10 @@ public final class Tree {
         return root;
     }
 
+    PageBuffer pages() {
+        return pages;
+    }
+
     boolean isChanged() {
         return isChanged;
     }

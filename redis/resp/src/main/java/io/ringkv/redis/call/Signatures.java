@@ -292,6 +292,7 @@ public final class Signatures {
             readwrite 1 stateful
             rename 3 writes key=1 key=2
             renamenx 3 writes key=1 key=2
+            psync -3 stateful
             replconf -1 stateful
             replicaof 3
             reset 1 stateful

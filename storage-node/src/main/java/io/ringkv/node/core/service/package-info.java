@@ -8,6 +8,7 @@
  *   <li>{@code clients}: the pub/sub and {@code CLIENT} commands, and tracked keys
  *   <li>{@code backup}: consistent snapshots
  *   <li>{@code follow}: the change feed
+ *   <li>{@code copy}: live copies on Redis servers
  * </ol>
  */
 @NullMarked

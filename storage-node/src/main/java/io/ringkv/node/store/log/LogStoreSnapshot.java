@@ -209,12 +209,17 @@ final class LogStoreSnapshot implements RowSnapshot, SlotOrders.Watcher {
         return current;
     }
 
-    private void end() {
-        while (slot < SlotSet.SLOTS) {
+    @Override
+    public void skipTo(int first) {
+        while (slot < first) {
             leaveSlot();
         }
         found.clear();
         current = null;
+    }
+
+    private void end() {
+        skipTo(SlotSet.SLOTS);
     }
 
     @Override

@@ -17,6 +17,9 @@ final class SlotFilterCursor implements RowSnapshot {
     private final BitSet slots = new BitSet(SlotSet.SLOTS);
     private boolean isOnRow;
 
+    /** The slot at which the next row is sought; -1 for the one after the current row. */
+    private int skippedTo = -1;
+
     /** @param lookups a second cursor over the same rows, opened with no write in between */
     SlotFilterCursor(RocksDbCursor all, RocksDbCursor lookups, SlotSet slots) {
         this.all = all;
@@ -26,12 +29,22 @@ final class SlotFilterCursor implements RowSnapshot {
 
     @Override
     public boolean next() {
-        isOnRow = all.next();
+        isOnRow = skippedTo < 0 ? all.next() : seek(skippedTo);
+        skippedTo = -1;
         while (isOnRow && !slots.get(all.slot())) {
-            int next = slots.nextSetBit(all.slot());
-            isOnRow = next >= 0 && all.nextFrom(RowKeys.begin(RowSpace.DATA, next, null));
+            isOnRow = seek(all.slot());
         }
         return isOnRow;
+    }
+
+    private boolean seek(int first) {
+        int next = slots.nextSetBit(first);
+        return next >= 0 && all.nextFrom(RowKeys.begin(RowSpace.DATA, next, null));
+    }
+
+    @Override
+    public void skipTo(int slot) {
+        skippedTo = slot;
     }
 
     @Override

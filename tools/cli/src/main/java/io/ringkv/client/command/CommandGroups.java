@@ -1,5 +1,7 @@
 package io.ringkv.client.command;
 
+import io.ringkv.client.command.inspect.LiveCopyCommand;
+
 import io.ringkv.client.bench.BenchCommand;
 import io.ringkv.client.command.admin.AcceptLossCommand;
 import io.ringkv.client.command.admin.AcknowledgeLossCommand;
@@ -86,7 +88,7 @@ final class CommandGroups {
                     List.of(PublishCommand.class, SubscribeCommand.class, FollowCommand.class)),
             new Group(
                     "Copy and back up data",
-                    List.of(ExportCommand.class, LoadCommand.class, BackupCommand.class)),
+                    List.of(ExportCommand.class, LoadCommand.class, BackupCommand.class, LiveCopyCommand.class)),
             new Group(
                     "Inspect the cluster",
                     List.of(

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.execution.maintenance;
 
+import java.util.function.ToLongFunction;
+
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.protocol.Reply;
@@ -40,6 +42,11 @@ public final class Maintenance implements StatsSource {
 
     public Expiries expiries() {
         return expiries;
+    }
+
+    /** Keeps the tombstones above a sequence of each role's term, as for a replica that is behind; all of them if it is negative. */
+    public void keepTombstonesAbove(ToLongFunction<PrimaryRole> sequence) {
+        purges.holdAbove(sequence);
     }
 
     public void tick(long now) {

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.execution.maintenance;
 
+import java.util.function.ToLongFunction;
+
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -39,6 +41,7 @@ final class Purges extends SlotJob<Purges.Task> {
     private final TombstoneLimit limit;
     private final Rows rows;
     private final WritePath writes;
+    private ToLongFunction<PrimaryRole> held = role -> Long.MAX_VALUE;
     private long recountAt;
     private long count;
 
@@ -51,6 +54,10 @@ final class Purges extends SlotJob<Purges.Task> {
         this.rows = context.rows();
         this.writes = context.writes();
         writes.log.onTombstones(this::tombstonesChanged);
+    }
+
+    void holdAbove(ToLongFunction<PrimaryRole> sequence) {
+        held = sequence;
     }
 
     long count() {
@@ -115,7 +122,8 @@ final class Purges extends SlotJob<Purges.Task> {
             return purged == 0 ? 0 : ROWS_PER_RECORD + purged;
         }
         long replicated = obeysRule ? role.replicatedToAll() : role.committed();
-        int purged = task.isPeriodic ? purge(role, replicated, TOMBSTONES_PER_PURGE) : 0;
+        long through = Math.min(replicated, held.applyAsLong(role));
+        int purged = task.isPeriodic ? purge(role, through, TOMBSTONES_PER_PURGE) : 0;
         if (purged < TOMBSTONES_PER_PURGE) {
             finish(role);
         }

@@ -59,7 +59,7 @@ public final class SlotLog {
     private final List<LogEntry> unsent = new ArrayList<>();
     private boolean isAtomic;
     private List<LocalWrite> writtenThisTurn = new ArrayList<>();
-    private @Nullable AppendListener listener;
+    private final List<AppendListener> listeners = new ArrayList<>(0);
 
     private BiConsumer<PrimaryRole, byte[]> onNewGarbageList = (role, key) -> {};
     private Consumer<PrimaryRole> onDeferredRows = role -> {};
@@ -87,9 +87,13 @@ public final class SlotLog {
         this.sender = new EntrySender(backlogBytesMax);
     }
 
-    /** Sets the listener that is notified of each appended record; null removes it. */
-    public void setListener(@Nullable AppendListener newListener) {
-        listener = newListener;
+    /** The listener is notified of each appended record, also of those of internal rows. */
+    public void addListener(AppendListener listener) {
+        listeners.add(listener);
+    }
+
+    public void removeListener(AppendListener listener) {
+        listeners.remove(listener);
     }
 
     /** This node's own replica counts toward the quorum once the turn's writes are durable (rule W2). */
@@ -247,6 +251,9 @@ public final class SlotLog {
             PrimaryRole role, Key key, ReplicatedRecord record, boolean keepsExpiry, long writer) {
         AppliedRecord.apply(rows, role.slot(), key, record, true);
         writtenRows.add(record);
+        for (int i = 0; i < listeners.size(); i++) {
+            listeners.get(i).appended(role, key, record.row());
+        }
         if (PageKeys.isReserved(key.bytes())) {
             if (record.previous().isNone() && PageKeys.isGarbageList(key.bytes())) {
                 onNewGarbageList.accept(role, key.bytes());
@@ -256,9 +263,6 @@ public final class SlotLog {
             return;
         }
         keyLists.written(role.slotNumber(), key, record.row());
-        if (listener != null) {
-            listener.appended(role, key, record.row());
-        }
         if (record.row().holdsKey()
                 || record.row().isTombstone() && !replacesFlushedKey(role, record)) {
             onKeyChanged.changed(role, key, record.row(), keepsExpiry, writer);

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.service.backup;
 
+import java.util.ArrayList;
+
 import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.service.scan.Primaries;
 import io.ringkv.protocol.ErrorCode;
@@ -50,7 +52,9 @@ final class BackupSnapshotProtocol {
     private final View view;
     private final String id;
     private final long atMs;
+    private final String target;
     private final long deadline;
+    private final List<byte[]> blocks = new ArrayList<>();
     private final List<String> nodes;
     private State state = State.READY;
     private int step;
@@ -58,8 +62,12 @@ final class BackupSnapshotProtocol {
     private long heldMicros;
     private @Nullable Reply result;
 
-    /** @param atMs the time against which expiry is checked */
-    BackupSnapshotProtocol(Primaries primaries, View view, String id, long atMs, long now) {
+    /**
+     * @param atMs the time against which expiry is checked
+     * @param target see {@link Backups#begin}
+     */
+    BackupSnapshotProtocol(Primaries primaries, View view, String id, long atMs, String target, long now) {
+        this.target = target;
         this.primaries = primaries;
         this.view = view;
         this.id = id;
@@ -72,6 +80,11 @@ final class BackupSnapshotProtocol {
     @Nullable
     Reply result() {
         return state == State.ENDED ? result : null;
+    }
+
+    /** Returns what the {@link SnapshotListener}s have replied. */
+    List<byte[]> blocks() {
+        return blocks;
     }
 
     boolean isReady() {
@@ -98,13 +111,13 @@ final class BackupSnapshotProtocol {
     }
 
     private void broadcast(long now, String stepName) {
-        Request request = Request.builder(Verb.BACKUP)
+        Request.Builder builder = Request.builder(Verb.BACKUP)
                 .option(Option.FORWARDED)
                 .option(Option.EPOCH, view.epoch())
                 .argument(stepName)
                 .argument(id)
-                .argument(Long.toString(atMs))
-                .build();
+                .argument(Long.toString(atMs));
+        Request request = (target.isEmpty() ? builder : builder.argument(target)).build();
         pendingReplies = nodes.size();
         int sentStep = step;
         for (String node : nodes) {
@@ -121,6 +134,9 @@ final class BackupSnapshotProtocol {
             return;
         }
         heldMicros = Math.max(heldMicros, reply.longField("held-us", 0));
+        if (reply.block() != null) {
+            blocks.add(reply.block());
+        }
         pendingReplies--;
         if (pendingReplies > 0) {
             return;

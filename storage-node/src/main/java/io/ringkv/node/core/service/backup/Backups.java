@@ -1,5 +1,7 @@
 package io.ringkv.node.core.service.backup;
 
+import java.util.function.BiConsumer;
+
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peers;
@@ -34,7 +36,7 @@ public final class Backups {
 
     private static final int PENDING_MAX = 16;
 
-    private record PendingBackup(long connection, long sequence, BackupSnapshotProtocol snapshot) {}
+    private record PendingBackup(BackupSnapshotProtocol snapshot, BiConsumer<Reply, List<byte[]>> onResult) {}
 
     private final Network network;
     private final DurableView views;
@@ -60,7 +62,8 @@ public final class Backups {
             RequestPath requests,
             ClusterClock clock,
             RandomGenerator random,
-            Supplier<Users> users) {
+            Supplier<Users> users,
+            SnapshotListener listener) {
         this.network = network;
         this.views = views;
         this.requests = requests;
@@ -70,7 +73,7 @@ public final class Backups {
         readBarrier =
                 new MultiSlotReadBarrier(config.id(), views, roles, roleTable, requests.reads);
         participant = new SnapshotParticipant(
-                config, views, roles, rows, requests, readBarrier, snapshots);
+                config, views, roles, rows, requests, readBarrier, snapshots, listener);
         primaries = new Primaries(config, views, peers, participant::request);
     }
 
@@ -82,28 +85,32 @@ public final class Backups {
             participant.request(
                     now, request, reply -> network.sendReply(connection, sequence, reply));
         } else if (request.argument(0).toUpperCase(Locale.ROOT).equals("BEGIN")) {
-            begin(now, connection, sequence);
+            begin(now, "", (reply, blocks) -> network.sendReply(connection, sequence, reply));
         } else {
             network.sendReply(connection, sequence, snapshots.handleRead(now, connection, request));
         }
     }
 
-    private void begin(long now, long connection, long sequence) {
+    /**
+     * Takes a snapshot on all primaries.
+     *
+     * @param target the kind of Redis that is to get the later writes too; empty for a plain backup
+     * @param onResult takes the reply for the client, and the blocks of the primaries' {@link SnapshotListener}s
+     */
+    public void begin(long now, String target, BiConsumer<Reply, List<byte[]>> onResult) {
         if (pending.size() >= PENDING_MAX) {
-            network.sendReply(
-                    connection,
-                    sequence,
+            onResult.accept(
                     Reply.error(
                                     ErrorCode.OVERLOADED,
                                     "too many backups are starting on this node; try again later")
-                            .with("retry-after", "50ms"));
+                            .with("retry-after", "50ms"),
+                    List.of());
             return;
         }
         String id = Long.toHexString(random.nextLong());
         pending.add(new PendingBackup(
-                connection,
-                sequence,
-                new BackupSnapshotProtocol(primaries, views.view(), id, clock.millis(now), now)));
+                new BackupSnapshotProtocol(primaries, views.view(), id, clock.millis(now), target, now),
+                onResult));
     }
 
     public void tick(long now) {
@@ -132,7 +139,7 @@ public final class Backups {
             Reply result = backup.snapshot.result();
             if (result != null) {
                 all.remove();
-                network.sendReply(backup.connection, backup.sequence, withUsers(result));
+                backup.onResult.accept(withUsers(result), backup.snapshot.blocks());
             }
         }
     }

@@ -36,6 +36,7 @@ final class SnapshotParticipant {
     private final RequestPath requests;
     private final MultiSlotReadBarrier readBarrier;
     private final NodeSnapshots snapshots;
+    private final SnapshotListener listener;
     /** The id of the backup for which writes are paused. */
     private String pausedForBackup = NONE;
 
@@ -48,7 +49,9 @@ final class SnapshotParticipant {
             Rows rows,
             RequestPath requests,
             MultiSlotReadBarrier readBarrier,
-            NodeSnapshots snapshots) {
+            NodeSnapshots snapshots,
+            SnapshotListener listener) {
+        this.listener = listener;
         this.config = config;
         this.views = views;
         this.roles = roles;
@@ -67,6 +70,7 @@ final class SnapshotParticipant {
                 resumeWrites(now);
             }
             snapshots.release(id);
+            listener.aborted(id);
             onReply.accept(Reply.ok());
             return;
         }
@@ -77,7 +81,7 @@ final class SnapshotParticipant {
         }
         long atMs = Long.parseLong(request.argument(2));
         if (step.equals(BackupSnapshotProtocol.FREEZE)) {
-            freeze(now, id, atMs, onReply);
+            freeze(now, id, atMs, request.argumentCount() > 3 ? request.argument(3) : NONE, onReply);
         } else if (!pausedForBackup.isEmpty()) {
             onReply.accept(
                     Reply.error(ErrorCode.UNAVAILABLE, "another backup is starting; try again"));
@@ -91,7 +95,7 @@ final class SnapshotParticipant {
             }
         } else {
             pauseWrites(now, id);
-            freeze(now, id, atMs, reply -> {
+            freeze(now, id, atMs, NONE, reply -> {
                 snapshots.release(id);
                 onReply.accept(reply);
             });
@@ -122,7 +126,7 @@ final class SnapshotParticipant {
      * Writes resume at once. The snapshot is valid only when its rows are committed and majorities have confirmed the
      * terms (rule B4).
      */
-    private void freeze(long now, String id, long atMs, Consumer<Reply> onReply) {
+    private void freeze(long now, String id, long atMs, String target, Consumer<Reply> onReply) {
         if (!pausedForBackup.equals(id)) {
             onReply.accept(Reply.error(
                     ErrorCode.UNAVAILABLE,
@@ -140,7 +144,8 @@ final class SnapshotParticipant {
                         atMs,
                         primaryShards(),
                         config.bounds().eventLoopValueBytes()));
-        Reply frozen = Reply.ok().with("held-us", (now - pausedAt) / 1_000);
+        Reply frozen = (target.isEmpty() ? Reply.ok() : listener.frozen(now, id, atMs, target))
+                .with("held-us", (now - pausedAt) / 1_000);
         readBarrier.add(now, now + CONFIRM_TIMEOUT_NANOS, frozen, onReply);
         resumeWrites(now);
     }

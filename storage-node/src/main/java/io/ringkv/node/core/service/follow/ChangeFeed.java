@@ -89,16 +89,8 @@ final class ChangeFeed {
             return;
         }
         epoch = view.epoch();
-        Map<String, BitSet> slotsByPrimary = new TreeMap<>();
-        for (View.AssignedSlots assigned : view.assignedSlots()) {
-            SlotSet slots = assigned.slots().intersection(scope.slots());
-            if (!slots.isEmpty()) {
-                slots.addTo(slotsByPrimary.computeIfAbsent(
-                        assigned.assignment().primary(), node -> new BitSet(SlotSet.SLOTS)));
-            }
-        }
-        slotsByPrimary.forEach(
-                (node, slots) -> upstreams.add(new Upstream(node, SlotSet.of(slots))));
+        Primaries.slotsByPrimary(view, scope.slots())
+                .forEach((node, slots) -> upstreams.add(new Upstream(node, slots)));
     }
 
     /** Polls the primaries that have no request in flight. */

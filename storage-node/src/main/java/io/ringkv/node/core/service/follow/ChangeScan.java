@@ -34,30 +34,9 @@ final class ChangeScan {
         this.strings = strings;
         this.role = role;
         this.scope = scope;
-        this.isGap = isGap(role, position);
+        this.isGap = Positions.isGap(role, position);
         this.from = isGap ? Version.NONE : position;
         this.through = role.newest();
-    }
-
-    /**
-     * Whether the subscriber may have missed deletes: it has no position in the slot, or tombstones above its position
-     * are purged. The same holds if its position is ahead of this node's log, because the slot has lost writes.
-     */
-    private static boolean isGap(PrimaryRole role, Version position) {
-        SlotReport recovered = role.recovered();
-        boolean isLost = position.term() > role.term()
-                || position.term() == role.term() && position.sequence() > role.lastSequence()
-                || recovered != null
-                        && position.term() < role.term()
-                        && position.compareTo(newestVersionOf(recovered)) > 0;
-        return position.isNone()
-                || isLost
-                || position.compareTo(role.slot().watermarks().purged()) < 0;
-    }
-
-    /** Returns the newest version that a replica had. */
-    static Version newestVersionOf(SlotReport report) {
-        return new Version(report.syncedTerm(), report.position());
     }
 
     PrimaryRole role() {

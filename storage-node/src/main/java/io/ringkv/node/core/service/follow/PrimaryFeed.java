@@ -282,12 +282,7 @@ final class PrimaryFeed {
                     ? null
                     : written.since(role, position.sequence());
         }
-        SlotReport recovered = role.recovered();
-        return recovered != null
-                        && !position.isNone()
-                        && position.equals(ChangeScan.newestVersionOf(recovered))
-                ? written.since(role, 0)
-                : null;
+        return Positions.isStartOfTerm(role, position) ? written.since(role, 0) : null;
     }
 
     /**

@@ -151,7 +151,7 @@ final class PrimaryFeeds implements AppendListener {
         if (recentKeys == null) {
             recentKeys = new WrittenKeys(roles.all(), memory);
             written = recentKeys;
-            requests.writes.log.setListener(this);
+            requests.writes.log.addListener(this);
         }
         PrimaryFeed feed = new PrimaryFeed(
                 config.rules(), table, strings, recentKeys, scopeOf(request), memory, now);
@@ -168,8 +168,10 @@ final class PrimaryFeeds implements AppendListener {
 
     @Override
     public void appended(PrimaryRole role, Key key, Row row) {
-        if (written != null
-                && (row.holdsKey() || row.isTombstone() && !PageKeys.isReserved(key.bytes()))) {
+        if (PageKeys.isReserved(key.bytes())) {
+            return;
+        }
+        if (written != null && (row.holdsKey() || row.isTombstone())) {
             written.add(role, key, row.sequence());
         }
         for (PrimaryFeed feed : open.values()) {
@@ -188,7 +190,7 @@ final class PrimaryFeeds implements AppendListener {
         if (written != null && open.isEmpty() && now - usedAt > IDLE_TIMEOUT_NANOS) {
             written.close();
             written = null;
-            requests.writes.log.setListener(null);
+            requests.writes.log.removeListener(this);
         }
     }
 

@@ -1,5 +1,8 @@
 package io.ringkv.node.core.service.scan;
 
+import java.util.Map;
+import java.util.TreeMap;
+
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
@@ -83,6 +86,18 @@ public final class Primaries {
                     .forEach(assigned -> ids.add(assigned.assignment().primary()));
         }
         return List.copyOf(ids);
+    }
+
+    /** Divides slots among their primaries, in the order of their ids. */
+    public static Map<String, SlotSet> slotsByPrimary(View view, SlotSet slots) {
+        Map<String, SlotSet> byPrimary = new TreeMap<>();
+        for (View.AssignedSlots assigned : view.assignedSlots()) {
+            SlotSet own = assigned.slots().intersection(slots);
+            if (!own.isEmpty()) {
+                byPrimary.merge(assigned.assignment().primary(), own, SlotSet::union);
+            }
+        }
+        return byPrimary;
     }
 
     List<String> of(int slot) {

@@ -56,6 +56,11 @@ class DeltaCursor implements RowCursor {
         }
 
         @Override
+        public void skipTo(int slot) {
+            snapshot.skipTo(slot);
+        }
+
+        @Override
         public boolean isInvalidated() {
             return snapshot.isInvalidated();
         }

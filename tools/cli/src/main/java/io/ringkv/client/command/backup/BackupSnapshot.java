@@ -90,24 +90,31 @@ final class BackupSnapshot implements AutoCloseable {
 
     /** Takes the snapshot, which pauses writes for a few milliseconds. */
     BackupSnapshot(int format, Nodes nodes) {
-        this(format, nodes, any -> true);
+        this(format, nodes, begin(nodes), any -> true);
     }
 
-    /** @param isRead chooses the primaries whose keys are read, by their ids */
-    BackupSnapshot(int format, Nodes nodes, Predicate<String> isRead) {
+    /**
+     * Reads a snapshot that has been taken.
+     *
+     * @param isRead chooses the primaries whose keys are read, by their ids
+     */
+    BackupSnapshot(int format, Nodes nodes, Reply beginReply, Predicate<String> isRead) {
+        this.beginReply = beginReply;
         this.nodes = nodes;
         mayHaveCollections = format >= Formats.COLLECTIONS;
-        try {
-            beginReply = await(
-                    nodes.send(Request.builder(Verb.BACKUP).argument("BEGIN").build(), null));
-        } catch (RuntimeException e) {
-            nodes.close();
-            throw e;
-        }
         for (Item item : beginReply.items()) {
             if (isRead.test(item.word(1))) {
                 requestPage(item.word(1), HostAndPort.parse(item.word(2)), 0);
             }
+        }
+    }
+
+    private static Reply begin(Nodes nodes) {
+        try {
+            return await(nodes.send(Request.builder(Verb.BACKUP).argument("BEGIN").build(), null));
+        } catch (RuntimeException e) {
+            nodes.close();
+            throw e;
         }
     }
 

@@ -1,5 +1,7 @@
 package io.ringkv.client.command.backup;
 
+import io.ringkv.protocol.keys.KeyText;
+
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.content.KeyCalls;
@@ -46,7 +48,7 @@ final class RestoreWriter implements BackupChain.Entries, RequestPipeline.ReplyH
 
         @Override
         public String toString() {
-            return LeftOut.name(database, bytes());
+            return KeyText.forMessage(database, bytes());
         }
     }
 

@@ -1,5 +1,11 @@
 package io.ringkv.client.command.backup;
 
+import io.netty.buffer.ByteBuf;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.codec.ReplyDecoder;
+import io.netty.buffer.Unpooled;
+
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.output.TerminalEscaper;
 import io.ringkv.client.command.rdb.RdbExport;
@@ -19,6 +25,7 @@ import java.io.DataInputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import io.ringkv.protocol.codec.ProtocolException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -30,6 +37,7 @@ import java.util.Objects;
 /**
  * The process that a node starts for {@code SYNC}. It writes the reply, an RDB file of a consistent snapshot, to its standard
  * output, which the node passes on to the client. Its arguments are the {@link SyncOption}s, the target and the node's id.
+ * Its standard input has the {@link NodeAccess}, and the reply to the request that took the snapshot.
  */
 public final class SnapshotStream {
     private static final int END_MARK_CHARS = 40;
@@ -51,12 +59,14 @@ public final class SnapshotStream {
         OutputStream out = new FileOutputStream(FileDescriptor.out);
         // A line of a library's log would damage the file.
         System.setOut(System.err);
-        NodeAccess access = NodeAccess.readFrom(new DataInputStream(System.in));
+        DataInputStream job = new DataInputStream(System.in);
+        NodeAccess access = NodeAccess.readFrom(job);
+        Reply begun = readReply(job);
         NodeConnections.exitWithNode();
         SnapshotStream stream = new SnapshotStream(
-                args[0], Objects.requireNonNull(RdbTarget.parse(args[1])), args[2], out);
+                args[0], Objects.requireNonNull(RdbTarget.parseAny(args[1])), args[2], out);
         try {
-            stream.send(access);
+            stream.send(access, begun);
         } catch (CommandException | KvException | IOException | UncheckedIOException e) {
             stream.fail(String.valueOf(e.getMessage()));
             System.exit(ExitCode.REJECTED);
@@ -67,10 +77,19 @@ public final class SnapshotStream {
         System.exit(ExitCode.OK);
     }
 
-    private void send(NodeAccess access) throws IOException {
+    private static Reply readReply(DataInputStream in) throws IOException {
+        ByteBuf encoded = Unpooled.wrappedBuffer(in.readNBytes(in.readInt()));
+        try {
+            return (Reply) Objects.requireNonNull(new ReplyDecoder(Limits.DEFAULT.betweenServers()).next(encoded));
+        } catch (ProtocolException e) {
+            throw new IOException("the node has sent a malformed reply", e);
+        }
+    }
+
+    private void send(NodeAccess access, Reply begun) throws IOException {
         try (ServerTls tls = ServerTls.forDialing(access.requiresTls(), access.secret());
                 BackupSnapshot snapshot = new BackupSnapshot(
-                        Formats.NEWEST, new NodeConnections(access, tls), this::isRead);
+                        Formats.NEWEST, new NodeConnections(access, tls), begun, this::isRead);
                 Spool file = new Spool()) {
             if (SyncOption.END_MARK.isIn(options)) {
                 String mark = PasswordHash.randomHex(END_MARK_CHARS / 2);

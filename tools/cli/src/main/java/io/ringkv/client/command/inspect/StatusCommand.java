@@ -1,5 +1,7 @@
 package io.ringkv.client.command.inspect;
 
+import java.time.Duration;
+
 import io.ringkv.client.Health;
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
@@ -21,6 +23,8 @@ import java.util.List;
         description =
                 "Says whether the cluster is healthy (exit 0), degraded (1) or unavailable (2), and why.")
 public final class StatusCommand extends InspectCommand {
+    private static final Duration NODE_TIMEOUT = Duration.ofMillis(500);
+
     @Override
     public int inspect(Cluster cluster) {
         CoordinatorStatus coordinator = CoordinatorStatus.fetch(cluster);
@@ -45,11 +49,21 @@ public final class StatusCommand extends InspectCommand {
             report.row(health.name(), "cluster", "nothing is wrong");
         }
         TransactionNotes.addTo(report, cluster, health == Health.HEALTHY);
+        addLiveCopies(report, cluster);
         write(report);
         if (!coordinator.fallbackWarning().isEmpty()) {
             warn(coordinator.fallbackWarning());
         }
         return health.exitCode();
+    }
+
+    /** The other rows name the nodes that do not answer. A user who may not list the copies sees none. */
+    private static void addLiveCopies(Report report, Cluster cluster) {
+        try {
+            LiveCopies.fetch(cluster, NODE_TIMEOUT).all().forEach(each -> report.row("NOTE", each.node(), each.text()));
+        } catch (KvException e) {
+            // The cluster has not formed yet, which the other rows say.
+        }
     }
 
     /** Describes the pending moves; empty if there are none, or no coordinator reports them. */

@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 
 /** Names everything of a Redis that RingKV does not take. Thread-safe. */
 public final class LeftOut {
-    private static final int NAME_BYTES_MAX = 200;
     private static final int ROUNDINGS_MAX = 10;
 
     private final Consumer<String> messages;
@@ -30,14 +29,6 @@ public final class LeftOut {
         this.isListed = isListed;
         this.messages = messages;
         this.isTolerated = isTolerated;
-    }
-
-    /** Returns a key as messages show it. */
-    public static String name(long database, byte[] key) {
-        String text = key.length > NAME_BYTES_MAX
-                ? KeyText.of(Arrays.copyOf(key, NAME_BYTES_MAX)) + "..."
-                : KeyText.of(key);
-        return database == 0 ? text : text + " in database " + database;
     }
 
     public void addKey(String name, String reason) {

@@ -1,5 +1,7 @@
 package io.ringkv.client.command.rdb;
 
+import io.ringkv.protocol.keys.KeyText;
+
 import io.ringkv.client.command.content.CommandServer;
 import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.content.KeyWriter;
@@ -121,26 +123,15 @@ public final class RdbExport implements KeyWriter {
 
     /** Returns what the target could not load; empty if there is nothing. */
     private String problem(CollectionPart part) {
-        if (!target.has(part.type())) {
-            return part.type() == ValueType.JSON ? "a JSON document" : "a Bloom filter";
-        }
-        if (part.type() == ValueType.BLOOM
-                && part.isFirst()
-                && ClassicHeader.decode(
-                                FilterChunk.ofCommand(part.commands().get(0)).bytes())
-                        == null) {
-            return "a Bloom filter in the layout of RingKV 0.4";
-        }
-        boolean lacksDeadlines = part.type() == ValueType.HASH
-                && !target.hasFieldDeadlines()
-                && part.commands().stream()
-                        .anyMatch(words -> ExpiringField.ofCommand(words) != null);
-        return lacksDeadlines ? "a hash with expiring fields" : "";
+        return part.commands().stream()
+                .map(command -> target.problem(part.type(), command))
+                .filter(problem -> !problem.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     private void leaveOut(byte[] key, String problem) {
-        String message = "the key " + LeftOut.name(database, key) + " is " + problem + ", which "
-                + target + " could not load";
+        String message = target.refusal(KeyText.forMessage(database, key), problem);
         if (!isPartial) {
             throw new CommandException(
                     ExitCode.REJECTED,
@@ -188,7 +179,7 @@ public final class RdbExport implements KeyWriter {
             return document;
         }
         warnings.accept(
-                "the JSON document " + LeftOut.name(database, key)
+                "the JSON document " + KeyText.forMessage(database, key)
                         + " has half of a surrogate pair, which Redis could not read; the file has U+FFFD in its place");
         return HalfSurrogates.replaced(document);
     }

@@ -1,5 +1,7 @@
 package io.ringkv.client.command.rdb;
 
+import io.ringkv.protocol.keys.KeyText;
+
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -19,6 +21,6 @@ record SnapshotKey(long database, byte[] bytes, long expiryMs) {
 
     @Override
     public String toString() {
-        return LeftOut.name(database, bytes);
+        return KeyText.forMessage(database, bytes);
     }
 }

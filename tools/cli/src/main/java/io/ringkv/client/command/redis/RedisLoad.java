@@ -1,5 +1,7 @@
 package io.ringkv.client.command.redis;
 
+import io.ringkv.protocol.keys.KeyText;
+
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
@@ -239,7 +241,7 @@ final class RedisLoad {
                 new KeyCopier(redis, target, collections, valueBytesMax),
                 copied,
                 transfer,
-                (key, reason) -> leftOut.addKey(LeftOut.name(database, key), reason));
+                (key, reason) -> leftOut.addKey(KeyText.forMessage(database, key), reason));
         try {
             pass.run(changedKeys == null ? redis : changedKeys);
         } finally {

@@ -70,7 +70,7 @@ public final class PreflightScan {
                 group.examples.add(KeyText.of(checked.key));
             }
         } else if (!checked.rounding.isEmpty()) {
-            warnings.warnOfRounding(LeftOut.name(0, checked.key), checked.rounding);
+            warnings.warnOfRounding(KeyText.forMessage(0, checked.key), checked.rounding);
         }
         progress.show(keys);
     }

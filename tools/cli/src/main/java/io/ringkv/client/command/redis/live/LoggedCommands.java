@@ -1,5 +1,7 @@
 package io.ringkv.client.command.redis.live;
 
+import io.ringkv.protocol.keys.KeyText;
+
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.content.LoadRequests;
@@ -146,7 +148,7 @@ public final class LoggedCommands {
             String rounding = new ForeignDocument(words.get(i)).rounding();
             if (!rounding.isEmpty()) {
                 byte[] key = words.get(step == 1 ? 1 : i - 2);
-                leftOut.warnOfRounding(LeftOut.name(database, key), rounding);
+                leftOut.warnOfRounding(KeyText.forMessage(database, key), rounding);
             }
         }
     }
@@ -221,7 +223,7 @@ public final class LoggedCommands {
     /** Returns a command's name and first key, for a message. */
     public static String describe(long database, List<byte[]> words) {
         int key = word(words, 0).equals("MSETEX") ? 2 : 1;
-        return LeftOut.name(0, words.get(0))
-                + (words.size() <= key ? "" : " " + LeftOut.name(database, words.get(key)));
+        return KeyText.forMessage(0, words.get(0))
+                + (words.size() <= key ? "" : " " + KeyText.forMessage(database, words.get(key)));
     }
 }

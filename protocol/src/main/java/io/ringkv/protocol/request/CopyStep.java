@@ -1,0 +1,34 @@
+package io.ringkv.protocol.request;
+
+import org.jspecify.annotations.Nullable;
+import io.ringkv.protocol.Request;
+import java.util.stream.Stream;
+import io.ringkv.protocol.Verb;
+
+/** The subcommands of {@code BACKUP} with which a node feeds a live copy: a Redis that follows the cluster as a replica. */
+public enum CopyStep {
+    /** Takes the name of the target. Replies like {@code BACKUP BEGIN}; the other steps take the id of that backup. */
+    FOLLOW,
+    /** Returns the next Redis commands as a block, and the field {@link #AS_OF}. */
+    CHANGES,
+    /** Keeps the copy open while its snapshot is being loaded. */
+    KEEP,
+    UNFOLLOW,
+    /** Makes a primary start its next round. Only nodes send it. */
+    ROUND;
+
+    /** The snapshot and the commands so far have every write that was acknowledged up to this many microseconds after FOLLOW. */
+    public static final String AS_OF = "as-of-us";
+
+    public Request.Builder request(String argument) {
+        return Request.builder(Verb.BACKUP).argument(name()).argument(argument);
+    }
+
+    /** Returns null for another subcommand. */
+    public static @Nullable CopyStep of(Request backup) {
+        return Stream.of(values())
+                .filter(step -> step.name().equalsIgnoreCase(backup.argument(0)))
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,117 @@
+package io.ringkv.redis.rdb;
+
+import io.ringkv.redis.collection.CollectionDiff;
+import io.ringkv.redis.collection.CollectionDump;
+import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.redis.collection.CommandSink;
+import io.ringkv.protocol.keys.ExpiringField;
+import io.ringkv.protocol.value.HalfSurrogates;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.ringkv.redis.tree.PageId;
+import java.util.function.Predicate;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.tree.Steps;
+import io.ringkv.redis.collection.CollectionDiff.Stored;
+import java.util.function.Supplier;
+import io.ringkv.protocol.record.ValueType;
+
+/** Turns changes of keys into the commands of Redis' replication stream, in a form that the target executes. */
+public final class ReplicaCommands {
+    private static final int COMMAND_BYTES = 16 << 10;
+
+    private final RdbTarget target;
+    private final CommandSink out;
+    private boolean isInTransaction;
+
+    public ReplicaCommands(RdbTarget target, CommandSink out) {
+        this.target = target;
+        this.out = out;
+    }
+
+    public boolean isInTransaction() {
+        return isInTransaction;
+    }
+
+    public void delete(byte[] key) {
+        out.add("DEL", key);
+    }
+
+    /** The row must hold a string without pages. */
+    public void set(byte[] key, Row row) {
+        if (row.expiryMs() == Row.NEVER) {
+            out.add("SET", key, row.value());
+        } else {
+            out.add("SET", key, row.value(), "PXAT", row.expiryMs());
+        }
+    }
+
+    /**
+     * Updates a collection or a paged string in a transaction, so that the replica never keeps a part of the change. A step throws
+     * an {@link UnloadableKeyException} if the target could not load the key.
+     *
+     * @param before what the replica has; null if that is not known
+     * @param isUnchanged as for a {@link CollectionDiff}
+     */
+    public Steps update(byte[] key, @Nullable Stored before, Stored after, Predicate<PageId> isUnchanged) {
+        ValueType type = Objects.requireNonNull(after.row().type());
+        CommandSink translated = command -> translate(key, type, command);
+        Supplier<Steps> rebuild = () -> rebuild(key, after, translated);
+        out.add("MULTI");
+        isInTransaction = true;
+        Steps content = before == null
+                ? rebuild.get()
+                : new CollectionDiff(key, isUnchanged, translated, rebuild).between(before, after);
+        return content.thenRun(() -> {
+            if (after.row().expiryMs() != Row.NEVER) {
+                out.add("PEXPIREAT", key, after.row().expiryMs());
+            } else if (before != null && before.row().expiryMs() != Row.NEVER) {
+                out.add("PERSIST", key);
+            }
+            out.add("EXEC");
+            isInTransaction = false;
+        });
+    }
+
+    private Steps rebuild(byte[] key, Stored value, CommandSink translated) {
+        delete(key);
+        CollectionDump dump = new CollectionDump(key, value.row(), value.pages());
+        return () -> {
+            if (!dump.hasNext()) {
+                return false;
+            }
+            if (dump.prepare()) {
+                translated.accept(dump.next(COMMAND_BYTES));
+            }
+            return true;
+        };
+    }
+
+    private void translate(byte[] key, ValueType type, List<byte[]> command) {
+        List<byte[]> words = CollectionPart.withoutKey(command);
+        String problem = target.problem(type, words);
+        if (!problem.isEmpty()) {
+            throw new UnloadableKeyException(problem);
+        }
+        ExpiringField field = type == ValueType.HASH ? ExpiringField.ofCommand(words) : null;
+        if (field != null) {
+            // Redis 7.4 has no HSETEX.
+            out.add("HSET", key, field.name(), field.value());
+            out.add("HPEXPIREAT", key, field.deadlineMs(), "FIELDS", 1, field.name());
+        } else if (type == ValueType.JSON && HalfSurrogates.areIn(words.get(2))) {
+            out.accept(CollectionPart.withKey(CollectionPart.document(HalfSurrogates.replaced(words.get(2))), key));
+        } else {
+            out.accept(command);
+        }
+    }
+
+    /** Its message is a {@link RdbTarget#problem}. */
+    public static final class UnloadableKeyException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        UnloadableKeyException(String problem) {
+            super(problem);
+        }
+    }
+}

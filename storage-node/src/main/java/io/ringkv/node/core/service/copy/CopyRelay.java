@@ -1,0 +1,310 @@
+package io.ringkv.node.core.service.copy;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.ringkv.redis.collection.CommandSink;
+import java.util.function.Consumer;
+import io.ringkv.protocol.request.CopyStep;
+import java.util.Deque;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.access.Libraries;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.ringkv.protocol.Option;
+import io.ringkv.node.core.service.follow.Positions;
+import io.ringkv.node.core.service.scan.Primaries;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.protocol.codec.RespArray;
+import io.ringkv.protocol.view.SlotSet;
+import java.util.function.Supplier;
+import io.netty.buffer.Unpooled;
+
+/**
+ * One live copy on the node to which its replica is connected. It has each primary run one round after the other, and merges
+ * their commands as fast as its client takes them. It keeps the copy's positions, from which a new primary continues.
+ */
+final class CopyRelay {
+    /** The replies that are in flight or buffered. */
+    private static final int REPLIES_MAX = 8;
+
+    private static final long REPLY_TIMEOUT_NANOS = 15_000_000_000L;
+    private static final long ROUND_INTERVAL_NANOS = 20_000_000L;
+    private static final long KEEP_INTERVAL_NANOS = 5_000_000_000L;
+    private static final long LONG_POLL_NANOS = 1_000_000_000L;
+
+    /** One primary and its slots. */
+    private static final class Upstream {
+        final String node;
+        final SlotSet slots;
+
+        /** The copy has every write to these slots that was acknowledged before this time. */
+        long asOf;
+
+        boolean knowsPositions;
+        boolean isInRound;
+        long roundAt;
+        long nextRoundAt;
+
+        /** The number of requests so far, and whether the last one is in flight. */
+        long requests;
+
+        boolean isWaiting;
+        long sentAt;
+
+        @Nullable
+        Reply reply;
+
+        Upstream(String node, SlotSet slots, long asOf, long now) {
+            this.node = node;
+            this.slots = slots;
+            this.asOf = asOf;
+            this.nextRoundAt = now;
+        }
+
+        boolean isBusy() {
+            return isWaiting || reply != null;
+        }
+    }
+
+    private final String id;
+    private final String target;
+    private final Primaries primaries;
+    private final DurableView views;
+    private final Supplier<Libraries> libraries;
+    private final Reservation memory;
+    private final Positions positions = new Positions();
+    private final long startedAt;
+
+    /** The one that has waited longest for its turn comes first. */
+    private final Deque<Upstream> upstreams = new ArrayDeque<>();
+
+    private long epoch = -1;
+    private long asOf;
+
+    /** The primary whose transaction is open in the copy. No other commands may come in between. */
+    private @Nullable Upstream inTransaction;
+
+    private @Nullable Libraries sentLibraries;
+    private @Nullable Reply failure;
+    private @Nullable Consumer<Reply> pendingPoll;
+    private boolean hasPolled;
+    private long usedAt;
+    private long keptAt;
+
+    /** @param startedAt a time before the copy's snapshot */
+    CopyRelay(
+            long startedAt,
+            String id,
+            String target,
+            Primaries primaries,
+            DurableView views,
+            Supplier<Libraries> libraries,
+            Reservation memory) {
+        this.id = id;
+        this.target = target;
+        this.primaries = primaries;
+        this.views = views;
+        this.libraries = libraries;
+        this.memory = memory;
+        this.startedAt = startedAt;
+        this.asOf = startedAt;
+        this.usedAt = startedAt;
+        this.keptAt = startedAt;
+    }
+
+    void advance(byte[] encodedPositions) {
+        SlotSet unused = positions.update(encodedPositions);
+    }
+
+    long usedAt() {
+        return usedAt;
+    }
+
+    void use(long now) {
+        usedAt = now;
+    }
+
+    /** @param onReply receives the next commands, or none once the copy is known to be more recent, or after a second */
+    void poll(long now, Consumer<Reply> onReply) {
+        if (pendingPoll != null) {
+            onReply.accept(Reply.error(ErrorCode.BAD_ARGUMENT, "another request is waiting for these changes"));
+            return;
+        }
+        pendingPoll = onReply;
+        hasPolled = true;
+        usedAt = now;
+    }
+
+    void tick(long now) {
+        if (now - keptAt >= KEEP_INTERVAL_NANOS) {
+            keptAt = now;
+            broadcast(now, CopyStep.KEEP);
+        }
+        for (Upstream upstream : upstreams) {
+            if (upstream.isWaiting && now - upstream.sentAt > REPLY_TIMEOUT_NANOS) {
+                received(upstream, CopySource.INTERRUPTED);
+            }
+        }
+    }
+
+    /** Such a request only saves the primaries a timeout, or is repeated soon, so its reply does not matter. */
+    private void broadcast(long now, CopyStep step) {
+        Request request = step.request(id).option(Option.FORWARDED).build();
+        primaries.all().forEach(node -> primaries.send(now, node, request, reply -> {}));
+    }
+
+    /** Sends the next requests. The rounds of an earlier view are completed first, because their rows are committed. */
+    void sendRequests(long now) {
+        if (!hasPolled || failure != null) {
+            return;
+        }
+        if (epoch != primaries.epoch() && upstreams.stream().noneMatch(each -> each.isInRound)) {
+            groupByPrimary(now);
+        }
+        for (Upstream upstream : List.copyOf(upstreams)) {
+            if (isDue(now, upstream) && hasRoomFor(upstream)) {
+                upstreams.remove(upstream);
+                upstreams.add(upstream);
+                send(now, upstream);
+            }
+        }
+    }
+
+    private boolean isDue(long now, Upstream upstream) {
+        return !upstream.isBusy() && (upstream.isInRound || epoch == primaries.epoch() && now >= upstream.nextRoundAt);
+    }
+
+    private boolean hasRoomFor(Upstream upstream) {
+        return upstream == inTransaction || upstreams.stream().filter(Upstream::isBusy).count() < REPLIES_MAX;
+    }
+
+    private void groupByPrimary(long now) {
+        if (!primaries.all().isEmpty()) {
+            epoch = primaries.epoch();
+            upstreams.clear();
+            Primaries.slotsByPrimary(views.view(), SlotSet.ALL)
+                    .forEach((node, slots) -> upstreams.add(new Upstream(node, slots, asOf, now)));
+        }
+    }
+
+    private void send(long now, Upstream upstream) {
+        Request.Builder builder = (upstream.isInRound ? CopyStep.CHANGES : CopyStep.ROUND)
+                .request(id)
+                .option(Option.FORWARDED)
+                .option(Option.EPOCH, epoch);
+        if (!upstream.knowsPositions) {
+            builder.argument(target).value(positions.encode(upstream.slots));
+        }
+        upstream.roundAt = upstream.isInRound ? upstream.roundAt : now;
+        upstream.isInRound = true;
+        upstream.isWaiting = true;
+        upstream.sentAt = now;
+        long number = ++upstream.requests;
+        primaries.send(now, upstream.node, builder.build(), reply -> {
+            if (upstream.isWaiting && upstream.requests == number) {
+                received(upstream, reply);
+            }
+        });
+    }
+
+    private void received(Upstream upstream, Reply reply) {
+        upstream.isWaiting = false;
+        upstream.reply = reply;
+        memory.add(reply.blockBytes());
+        if (reply.isError(ErrorCode.COMMAND_FAILED)) {
+            failure = reply;
+        }
+    }
+
+    /** Passes the replies of the primaries on to the client. */
+    void endTurn(long now) {
+        Consumer<Reply> onReply = pendingPoll;
+        if (onReply == null) {
+            return;
+        }
+        if (failure != null) {
+            pendingPoll = null;
+            onReply.accept(failure);
+            return;
+        }
+        ByteBuf commands = Unpooled.buffer(0);
+        long before = asOf;
+        for (Upstream next = nextReady(); next != null; next = nextReady()) {
+            take(now, next, commands);
+        }
+        if (inTransaction == null) {
+            addLibraries(commands);
+            asOf = upstreams.stream().mapToLong(each -> each.asOf).min().orElse(asOf);
+        }
+        if (commands.isReadable() || asOf != before || now - usedAt >= LONG_POLL_NANOS) {
+            pendingPoll = null;
+            onReply.accept(Reply.ok()
+                    .with(CopyStep.AS_OF, (asOf - startedAt) / 1_000)
+                    .withBlock(ByteBufUtil.getBytes(commands)));
+        }
+    }
+
+    private @Nullable Upstream nextReady() {
+        for (Upstream upstream : upstreams) {
+            if (upstream.reply != null && (inTransaction == null || inTransaction == upstream)) {
+                return upstream;
+            }
+        }
+        return null;
+    }
+
+    private void take(long now, Upstream upstream, ByteBuf commands) {
+        Reply reply = Objects.requireNonNull(upstream.reply);
+        upstream.reply = null;
+        memory.release(reply.blockBytes());
+        if (reply.isError() && inTransaction == upstream) {
+            RespArray.write(CommandSink.words("DISCARD"), commands);
+        } else if (reply.block() != null) {
+            commands.writeBytes(reply.block());
+        }
+        inTransaction = reply.field(CopySource.IN_TRANSACTION) == null ? null : upstream;
+        upstream.knowsPositions = !reply.isError();
+        upstream.isInRound = !reply.isError() && reply.items().isEmpty();
+        upstream.nextRoundAt = Math.max(
+                upstream.roundAt + ROUND_INTERVAL_NANOS, now + 1_000 * reply.longField(CopySource.PAUSE_MICROS, 0));
+        for (Item reached : reply.items()) {
+            advance(Objects.requireNonNull(reached.block()));
+            upstream.asOf = upstream.roundAt;
+        }
+    }
+
+    private void addLibraries(ByteBuf commands) {
+        Libraries current = libraries.get();
+        if (sentLibraries != current && (sentLibraries == null || !Arrays.equals(sentLibraries.encode(), current.encode()))) {
+            CommandSink out = command -> RespArray.write(command, commands);
+            out.add("MULTI");
+            out.add("FUNCTION", "FLUSH");
+            current.all().forEach(library -> out.add("FUNCTION", "LOAD", library.source()));
+            out.add("EXEC");
+        }
+        sentLibraries = current;
+    }
+
+    /** Whether a round can continue immediately. */
+    boolean hasPendingWork() {
+        return failure == null
+                && upstreams.stream().anyMatch(each -> each.isInRound && !each.isBusy() && hasRoomFor(each));
+    }
+
+    /** @param error the reply to a pending poll */
+    void close(long now, Reply error) {
+        broadcast(now, CopyStep.UNFOLLOW);
+        upstreams.forEach(upstream -> upstream.isWaiting = false);
+        memory.releaseAll();
+        if (pendingPoll != null) {
+            pendingPoll.accept(error);
+        }
+    }
+}

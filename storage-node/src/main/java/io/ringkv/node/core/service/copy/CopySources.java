@@ -1,0 +1,198 @@
+package io.ringkv.node.core.service.copy;
+
+import java.util.BitSet;
+import io.ringkv.node.core.cluster.peer.ClusterClock;
+import java.util.function.Consumer;
+import io.ringkv.protocol.request.CopyStep;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.protocol.ErrorCode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.node.core.service.scan.MultiSlotReadBarrier;
+import io.ringkv.node.core.config.NodeConfig;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.ringkv.protocol.Option;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.replication.recovery.PrimaryRoles;
+import io.ringkv.redis.rdb.RdbTarget;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.node.core.execution.serving.RequestPath;
+import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.node.core.service.backup.SnapshotListener;
+
+/** The primary's side of live copies: serves the nodes that poll for changes on behalf of their replicas. */
+public final class CopySources implements SnapshotListener {
+    /** Each one has a snapshot, which costs every write a lookup. */
+    private static final int OPEN_MAX = 8;
+
+    private static final long WAIT_NANOS_MAX = 2_000_000_000L;
+    private static final long IDLE_TIMEOUT_NANOS = 30_000_000_000L;
+
+    private static final Reply VIEW_CHANGED = Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again");
+    private static final Reply CANNOT_OPEN = Reply.error(
+            ErrorCode.OVERLOADED, "the cluster has " + OPEN_MAX + " live copies already; stop one with REPLICAOF NO ONE");
+
+    private final MemoryAccount memory;
+    private final DurableView views;
+    private final PrimaryRoles roles;
+    private final RoleTable table;
+    private final Rows rows;
+    private final RequestPath requests;
+    private final ClusterClock clock;
+    private final MultiSlotReadBarrier readBarrier;
+    private final Map<String, CopySource> open = new LinkedHashMap<>();
+    private SlotSet ownSlots = SlotSet.NONE;
+    private long epochOfOwnSlots = -1;
+
+    public CopySources(
+            NodeConfig config,
+            MemoryAccount memory,
+            DurableView views,
+            PrimaryRoles roles,
+            RoleTable table,
+            Rows rows,
+            RequestPath requests,
+            ClusterClock clock) {
+        this.memory = memory;
+        this.views = views;
+        this.roles = roles;
+        this.table = table;
+        this.rows = rows;
+        this.requests = requests;
+        this.clock = clock;
+        readBarrier = new MultiSlotReadBarrier(config.id(), views, roles, table, requests.reads);
+    }
+
+    @Override
+    public Reply frozen(long now, String id, long atMs, String target) {
+        CopySource source = open(now, id, target, roles.all());
+        return source == null ? CANNOT_OPEN : Reply.ok().withBlock(source.freezeBase(now, ownSlots(), atMs));
+    }
+
+    @Override
+    public void aborted(String id) {
+        CopySource source = open.remove(id);
+        if (source != null) {
+            requests.writes.log.removeListener(source.tracker());
+            source.close();
+        }
+    }
+
+    private @Nullable CopySource open(long now, String id, String targetName, List<PrimaryRole> known) {
+        aborted(id);
+        RdbTarget target = RdbTarget.parseAny(targetName);
+        if (target == null || open.size() >= OPEN_MAX) {
+            return null;
+        }
+        CopySource source = new CopySource(now, target, rows, known, memory);
+        requests.writes.log.addListener(source.tracker());
+        open.put(id, source);
+        return source;
+    }
+
+    private SlotSet ownSlots() {
+        if (epochOfOwnSlots != views.epoch()) {
+            BitSet slots = new BitSet(SlotSet.SLOTS);
+            roles.all().forEach(role -> slots.set(role.slotNumber()));
+            ownSlots = SlotSet.of(slots);
+            epochOfOwnSlots = views.epoch();
+        }
+        return ownSlots;
+    }
+
+    void request(long now, Request request, Consumer<Reply> onReply) {
+        String id = request.argument(1);
+        CopySource source = open.get(id);
+        if (source != null) {
+            source.use(now);
+        }
+        switch (Objects.requireNonNull(CopyStep.of(request))) {
+            case ROUND -> beginRound(now, request, onReply);
+            case CHANGES -> onReply.accept(source != null && source.isInRound() ? source.read() : CopySource.INTERRUPTED);
+            case UNFOLLOW -> {
+                aborted(id);
+                onReply.accept(Reply.ok());
+            }
+            case KEEP, FOLLOW -> onReply.accept(Reply.ok());
+        }
+    }
+
+    /** The first request in a view has the copy's positions as its block, and the name of its target. */
+    private void beginRound(long now, Request request, Consumer<Reply> onReply) {
+        long epoch = request.longOption(Option.EPOCH, -1);
+        Reply refusal = refusal(epoch);
+        byte[] positions = request.value();
+        CopySource source = open.get(request.argument(1));
+        if (refusal == null && source == null && positions != null && request.argumentCount() > 2) {
+            source = open(now, request.argument(1), request.argument(2), List.of());
+        }
+        if (refusal != null || source == null) {
+            onReply.accept(refusal == null ? CopySource.INTERRUPTED : refusal);
+            return;
+        }
+        source.abortRound();
+        if (positions != null) {
+            source.resume(roles.all(), positions);
+        }
+        CopySource waiting = source;
+        long aborts = source.aborts();
+        // An acknowledged transaction may still be in its intents.
+        requests.intents.whenNone(now, now + WAIT_NANOS_MAX, at -> freeze(at, epoch, waiting, aborts, onReply), onReply);
+    }
+
+    /** Both nodes must have the same view. Otherwise a slot might be read by no primary. */
+    private @Nullable Reply refusal(long epoch) {
+        return epoch == views.epoch() ? readBarrier.refusal() : VIEW_CHANGED;
+    }
+
+    /** The commands wait until the frozen rows are committed (rule F1), and majorities have confirmed the terms. */
+    private void freeze(long now, long epoch, CopySource source, long aborts, Consumer<Reply> onReply) {
+        Reply refusal = source.aborts() == aborts ? refusal(epoch) : CopySource.INTERRUPTED;
+        if (refusal != null) {
+            onReply.accept(refusal);
+            return;
+        }
+        source.beginRound(now, clock.millis(now), ownSlots(), table);
+        readBarrier.add(now, now + WAIT_NANOS_MAX, Reply.ok(), confirmed -> {
+            if (source.aborts() != aborts) {
+                onReply.accept(CopySource.INTERRUPTED);
+            } else if (confirmed.isError()) {
+                source.abortRound();
+                onReply.accept(confirmed);
+            } else {
+                onReply.accept(source.read());
+            }
+        });
+    }
+
+    /** Returns the sequence above which a new primary would need the role's tombstones to continue the copies. */
+    public long oldestSequenceIn(PrimaryRole role) {
+        long oldest = Long.MAX_VALUE;
+        for (CopySource source : open.values()) {
+            oldest = Math.min(oldest, source.sequenceIn(role));
+        }
+        return oldest;
+    }
+
+    void tick(long now) {
+        for (String id : List.copyOf(open.keySet())) {
+            if (now - Objects.requireNonNull(open.get(id)).usedAt() > IDLE_TIMEOUT_NANOS) {
+                aborted(id);
+            }
+        }
+    }
+
+    void endTurn(long now) {
+        readBarrier.endTurn(now);
+    }
+
+    void diskFull() {
+        open.values().forEach(CopySource::dropSnapshots);
+    }
+}

@@ -1,0 +1,156 @@
+package io.ringkv.node.core.service.copy;
+
+import io.ringkv.node.core.service.backup.Backups;
+import java.util.function.Consumer;
+import io.ringkv.protocol.request.CopyStep;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.protocol.actor.NodesOnly;
+import io.ringkv.protocol.Option;
+import io.ringkv.node.core.cluster.peer.Peers;
+import java.util.function.Predicate;
+import io.ringkv.node.core.service.scan.Primaries;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.redis.rdb.RdbTarget;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import java.util.function.Supplier;
+import io.ringkv.protocol.access.Users;
+
+/** Handles the {@link CopyStep}s of {@code BACKUP}: those of a node's own clients, and those that other nodes send to a primary. */
+public final class LiveCopies {
+    /** Longer than a replica may stop reading. */
+    private static final long IDLE_TIMEOUT_NANOS = 90_000_000_000L;
+
+    private static final Reply ENDED = Reply.error(
+            ErrorCode.BAD_ARGUMENT, "this node has no such live copy; start one with BACKUP FOLLOW");
+
+    private record Open(long connection, CopyRelay relay) {}
+
+    private final NodePorts ports;
+    private final DurableView views;
+    private final Backups backups;
+    private final CopySources sources;
+    private final Supplier<Users> users;
+    private final Primaries primaries;
+
+    /** The primaries limit their number. */
+    private final Map<String, Open> byId = new LinkedHashMap<>();
+
+    public LiveCopies(
+            NodeConfig config,
+            NodePorts ports,
+            DurableView views,
+            Peers peers,
+            Backups backups,
+            CopySources sources,
+            Supplier<Users> users) {
+        this.ports = ports;
+        this.views = views;
+        this.backups = backups;
+        this.sources = sources;
+        this.users = users;
+        primaries = new Primaries(config, views, peers, sources::request);
+    }
+
+    public static boolean serves(Request backup) {
+        return backup.argumentCount() > 1 && CopyStep.of(backup) != null;
+    }
+
+    /** @param isFromNode whether the connection belongs to another node */
+    public void request(long now, long connection, boolean isFromNode, Request request, Consumer<Reply> onReply) {
+        CopyStep step = CopyStep.of(request);
+        Open open = byId.get(request.argument(1));
+        if (request.has(Option.FORWARDED) && isFromNode) {
+            sources.request(now, request, onReply);
+        } else if (request.has(Option.FORWARDED) || step == CopyStep.ROUND) {
+            onReply.accept(NodesOnly.refusal(request.verb()));
+        } else if (step == CopyStep.FOLLOW) {
+            follow(now, connection, request.argument(1), onReply);
+        } else if (open == null) {
+            onReply.accept(ENDED);
+        } else if (step == CopyStep.CHANGES) {
+            open.relay.poll(now, onReply);
+        } else {
+            open.relay.use(now);
+            closeIf(now, each -> each == open && step == CopyStep.UNFOLLOW);
+            onReply.accept(Reply.ok());
+        }
+    }
+
+    private void follow(long now, long connection, String target, Consumer<Reply> onReply) {
+        if (views.view().format() < Formats.LIVE_COPIES) {
+            onReply.accept(Reply.error(ErrorCode.UNSUPPORTED, "a live copy needs every member to run this version; see: kv status"));
+            return;
+        }
+        if (RdbTarget.parseAny(target) == null) {
+            onReply.accept(Reply.error(ErrorCode.BAD_ARGUMENT, "FOLLOW takes a target such as redis-7.4 or valkey-9.0"));
+            return;
+        }
+        backups.begin(now, target, (reply, positions) -> {
+            String id = reply.field("backup");
+            if (id != null) {
+                CopyRelay relay = new CopyRelay(
+                        now,
+                        id,
+                        target,
+                        primaries,
+                        views,
+                        () -> users.get().libraries(),
+                        ports.memory().reservation(Purpose.CHANGE_FEEDS));
+                positions.forEach(relay::advance);
+                byId.put(id, new Open(connection, relay));
+            }
+            onReply.accept(reply);
+        });
+    }
+
+    private void closeIf(long now, Predicate<Open> condition) {
+        for (Iterator<Open> all = byId.values().iterator(); all.hasNext(); ) {
+            Open open = all.next();
+            if (condition.test(open)) {
+                all.remove();
+                open.relay.close(now, ENDED);
+            }
+        }
+    }
+
+    public void tick(long now) {
+        sources.tick(now);
+        closeIf(now, open -> now - open.relay.usedAt() > IDLE_TIMEOUT_NANOS);
+        byId.values().forEach(open -> open.relay.tick(now));
+    }
+
+    /** A round needs a read confirmation, so call this before the confirmations of this event loop turn are requested. */
+    public void beginTurnEnd(long now) {
+        if (!byId.isEmpty()) {
+            byId.values().forEach(open -> open.relay.sendRequests(now));
+        }
+    }
+
+    public void endTurn(long now) {
+        sources.endTurn(now);
+        if (!byId.isEmpty()) {
+            byId.values().forEach(open -> open.relay.endTurn(now));
+        }
+    }
+
+    public boolean hasPendingWork() {
+        return !byId.isEmpty() && byId.values().stream().anyMatch(open -> open.relay.hasPendingWork());
+    }
+
+    public void disconnected(long now, long connection) {
+        closeIf(now, open -> open.connection == connection);
+    }
+
+    /** Discards all snapshots, because the store needs their disk space. The copies continue without them if they can. */
+    public void diskFull() {
+        sources.diskFull();
+    }
+}

@@ -1,0 +1,87 @@
+package io.ringkv.client.command.inspect;
+
+import io.ringkv.client.command.cluster.Cluster;
+import picocli.CommandLine.Command;
+import io.ringkv.options.ExitCode;
+import io.ringkv.client.command.cluster.InspectCommand;
+import java.util.List;
+import io.ringkv.protocol.LiveCopy;
+import picocli.CommandLine.Parameters;
+import io.ringkv.client.command.cluster.ProgressWaiter;
+import io.ringkv.client.command.output.Report;
+
+/** {@code kv live-copy}: shows the Redis servers that follow the cluster, or waits until they have caught up. */
+@Command(
+        name = "live-copy",
+        description = {
+            "Shows the Redis servers that follow the cluster, or waits for them.",
+            "To start one, send it: REPLICAOF HOST PORT, with the Redis port of any node."
+        },
+        footer = {
+            "",
+            "  status  lists the copies, and how far each is behind",
+            "  wait    returns once each has all writes acknowledged before the command began",
+            "",
+            "Exits with 9 if a copy has stopped. wait exits with 1 if there is no copy.",
+            "",
+            "Example: kv live-copy wait && redis-cli -h fallback replicaof no one"
+        })
+public final class LiveCopyCommand extends InspectCommand {
+    private enum Action {
+        status,
+        wait
+    }
+
+    private record Catching(LiveCopies copies, List<LiveCopies.Attached> behind) implements ProgressWaiter.Progress {
+        @Override
+        public String text() {
+            return behind.get(0).text();
+        }
+
+        @Override
+        public long remaining() {
+            return behind.stream().mapToLong(each -> each.copy().offset()).sum();
+        }
+    }
+
+    @Parameters(arity = "0..1", paramLabel = "status|wait", description = "What to do (default: status).")
+    private Action action = Action.status;
+
+    @Override
+    public int inspect(Cluster cluster) {
+        long startedAt = System.nanoTime();
+        LiveCopies copies = action == Action.status
+                ? fetch(cluster)
+                : new ProgressWaiter(options(), "the copy may lack writes; see: kv live-copy")
+                        .until(() -> catching(cluster, startedAt), now -> now.behind.isEmpty() || hasFailed(now.copies))
+                        .copies();
+        Report report = new Report("copies", List.of("copy", "node", "state", "lag-ms", "problem"));
+        for (LiveCopies.Attached each : copies.all()) {
+            LiveCopy copy = each.copy();
+            report.row(copy.address(), each.node(), copy.state().label(), copy.lagMs(), copy.problem());
+        }
+        write(copies.all().isEmpty() ? report.footer("no Redis follows the cluster; start one with REPLICAOF") : report);
+        if (hasFailed(copies)) {
+            return ExitCode.FOUND_PROBLEMS;
+        }
+        return action == Action.wait && copies.all().isEmpty() ? ExitCode.NOT_FOUND : ExitCode.OK;
+    }
+
+    /** A copy on a node that does not answer must not pass for one that has caught up. */
+    private LiveCopies fetch(Cluster cluster) {
+        LiveCopies copies = LiveCopies.fetch(cluster, options().requestTimeout());
+        if (!copies.failures().isEmpty()) {
+            throw copies.failures().get(0);
+        }
+        return copies;
+    }
+
+    private Catching catching(Cluster cluster, long startedAt) {
+        LiveCopies copies = fetch(cluster);
+        return new Catching(copies, copies.all().stream().filter(each -> !each.isAsOf(startedAt)).toList());
+    }
+
+    private static boolean hasFailed(LiveCopies copies) {
+        return copies.all().stream().anyMatch(each -> each.copy().state() == LiveCopy.State.STOPPED);
+    }
+}
