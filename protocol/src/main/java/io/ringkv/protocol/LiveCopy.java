@@ -10,7 +10,14 @@ import java.util.Locale;
  * @param lagMs it has every write that the cluster had acknowledged this long ago
  * @param problem why it has stopped, or why its last attempt has failed; otherwise empty
  */
-public record LiveCopy(String host, int port, State state, long offset, long sentOffset, long lagMs, String problem) {
+public record LiveCopy(
+        String host,
+        int port,
+        State state,
+        long offset,
+        long sentOffset,
+        long lagMs,
+        String problem) {
     /** The section of {@code INFO} that lists them. */
     public static final String SECTION = "copies";
 

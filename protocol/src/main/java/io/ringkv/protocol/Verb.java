@@ -91,7 +91,13 @@ public enum Verb {
     DELETE_ALL(CLIENT, STORAGE, CHANGES, Shape.words(0, 1), OptionSet.DELETE_ALL, NOW),
     STATS(CLIENT, STORAGE, OTHER, Shape.words(0, 0), OptionSet.NONE, NOW),
     REPAIR(CLIENT, STORAGE, CHANGES, Shape.words(1, 1), OptionSet.NONE, NOW),
-    BACKUP(CLIENT, STORAGE, OTHER, new Shape(1, 4, false, false, true, false), OptionSet.BACKUP, NOW),
+    BACKUP(
+            CLIENT,
+            STORAGE,
+            OTHER,
+            new Shape(1, 4, false, false, true, false),
+            OptionSet.BACKUP,
+            NOW),
     FOLLOW(CLIENT, STORAGE, OTHER, Shape.message(3), OptionSet.FOLLOW, NOW),
 
     REPLICATE(NODE, STORAGE, OTHER, Shape.RECORDS, OptionSet.PEER, NOW),

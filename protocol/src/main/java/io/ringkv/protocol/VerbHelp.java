@@ -294,7 +294,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "BACKUP BEGIN | BACKUP --pos=n [--format=n] READ id | BACKUP SAVED [at-ms] | BACKUP START | BACKUP RUN | BACKUP STATUS | BACKUP FOLLOW target | BACKUP CHANGES|KEEP|UNFOLLOW id",
                         "Takes a consistent snapshot on all nodes, for kv backup. READ then fetches the parts of each node that BEGIN lists, starting at 0, until a reply has last=1."
                                 + " SAVED records a completed backup. START has the servers make one, RUN also waits for it, and STATUS shows their schedule."
- + " FOLLOW is like BEGIN, and each CHANGES then returns later writes as commands for a target such as redis-7.4.",
+                                + " FOLLOW is like BEGIN, and each CHANGES then returns later writes as commands for a target such as redis-7.4.",
                         "BACKUP BEGIN",
                         "* NODE n1 10.0.0.1:5001\nOK backup=5f1c epoch=17 at-ms=1760000000000 held-us=900");
             case FOLLOW ->

@@ -9,6 +9,7 @@ import io.ringkv.simulation.check.SafetyViolation;
 import io.ringkv.simulation.client.IncrOrAppend;
 import io.ringkv.simulation.client.SimClient;
 import io.ringkv.simulation.client.SimCollectionClient;
+import io.ringkv.simulation.client.SimLiveCopy;
 import io.ringkv.simulation.cluster.PageAudit;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.fault.FaultInjector;
@@ -221,6 +222,14 @@ public final class Simulation {
         if (transactions != null) {
             addViolations(transactions.finish(convergence.boundNanos()));
             auditPages();
+        }
+        SimLiveCopy copy = workload.liveCopy();
+        if (copy != null) {
+            copy.compare();
+            waitFor(
+                    "the live copy to equal the cluster",
+                    convergence.boundNanos(),
+                    copy::matchesCluster);
         }
     }
 

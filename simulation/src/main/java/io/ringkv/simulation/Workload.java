@@ -16,6 +16,7 @@ import io.ringkv.simulation.client.SimCollectionClient;
 import io.ringkv.simulation.client.SimCounterPair;
 import io.ringkv.simulation.client.SimExpirer;
 import io.ringkv.simulation.client.SimFlusher;
+import io.ringkv.simulation.client.SimLiveCopy;
 import io.ringkv.simulation.client.SimLocker;
 import io.ringkv.simulation.client.SimPipelineClient;
 import io.ringkv.simulation.client.SimScanner;
@@ -62,6 +63,7 @@ final class Workload {
     private final @Nullable SimFlusher flusher;
     private final SimBackup backup;
     private final SimSubscriber subscriber;
+    private final @Nullable SimLiveCopy liveCopy;
 
     /** @param evicts whether nodes evict keys, which rules out the clients that need their keys to stay */
     Workload(
@@ -158,6 +160,7 @@ final class Workload {
                 invariants,
                 world.stream("followed").nextInt(4) == 0 ? database : 0);
         subscriberHost.boot(subscriber);
+        liveCopy = settings.usesLiveCopy() ? liveCopy(network, cluster, operations) : null;
         for (int i = 0; i < TRANSFER_CLIENTS && !evicts; i++) {
             SimHost host = new SimHost(world, "mover" + i, 1, settings.cluster().driftPpm());
             SplittableRandom random = world.stream("moves" + i);
@@ -177,6 +180,20 @@ final class Workload {
                     operations));
             host.boot(sender);
         }
+    }
+
+    private SimLiveCopy liveCopy(
+            SimNetwork network, SimCluster cluster, Consumer<Operation> operations) {
+        SimHost host = new SimHost(world, "copy", 1, 0);
+        SimLiveCopy copy =
+                new SimLiveCopy(world, network.of(host), cluster.nodes(), keys, operations);
+        host.boot(copy);
+        return copy;
+    }
+
+    @Nullable
+    SimLiveCopy liveCopy() {
+        return liveCopy;
     }
 
     private SimCollectionClient collectionClient(SimNetwork network, SimCluster cluster) {
@@ -290,6 +307,9 @@ final class Workload {
         StringBuilder describeWaiting = new StringBuilder();
         if (!subscriber.matchesCluster()) {
             describeWaiting.append("\n    ").append(subscriber);
+        }
+        if (liveCopy != null && !liveCopy.matchesCluster()) {
+            describeWaiting.append("\n    ").append(liveCopy);
         }
         clients.stream()
                 .filter(client -> !client.idle())

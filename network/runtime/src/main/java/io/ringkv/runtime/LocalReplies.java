@@ -1,9 +1,8 @@
 package io.ringkv.runtime;
 
-import io.ringkv.protocol.LiveCopy;
-
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
+import io.ringkv.protocol.LiveCopy;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -123,7 +122,9 @@ final class LocalReplies {
             case Settings.SECTION -> settings();
             case LiveCopy.SECTION ->
                 Reply.ok()
-                        .withItems(activity.server().liveCopies().stream().map(LiveCopy::toItem).toList())
+                        .withItems(activity.server().liveCopies().stream()
+                                .map(LiveCopy::toItem)
+                                .toList())
                         .with("section", LiveCopy.SECTION);
             case PASSWORD ->
                 Reply.ok().withItem(Item.of(PASSWORD, PasswordHash.randomHex(PASSWORD_BYTES)));

@@ -1,29 +1,29 @@
 package io.ringkv.runtime;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelHandlerContext;
-import io.ringkv.redis.wire.CommandReader;
-import java.util.function.Consumer;
-import java.net.InetSocketAddress;
-import io.ringkv.protocol.Limits;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.ringkv.redis.wire.RespProtocolException;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
-
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.util.NetUtil;
-import java.util.concurrent.Future;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
+import io.ringkv.protocol.Limits;
+import io.ringkv.redis.wire.CommandReader;
+import io.ringkv.redis.wire.RespProtocolException;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** A client's connection that another thread writes to directly, as fast as the client reads. */
 public final class RawReply implements AutoCloseable {
@@ -60,7 +60,8 @@ public final class RawReply implements AutoCloseable {
      */
     public void send(byte[] bytes, int length) throws IOException, InterruptedException {
         for (int from = 0; from < length; from += CHUNK_BYTES) {
-            ChannelFuture written = channel.writeAndFlush(Unpooled.copiedBuffer(bytes, from, Math.min(CHUNK_BYTES, length - from)));
+            ChannelFuture written = channel.writeAndFlush(
+                    Unpooled.copiedBuffer(bytes, from, Math.min(CHUNK_BYTES, length - from)));
             if (!written.await(STALL_MAX.toMillis()) || !written.isSuccess()) {
                 throw new IOException("the client has disconnected, or has stopped reading");
             }
@@ -92,7 +93,8 @@ public final class RawReply implements AutoCloseable {
         channel.eventLoop().execute(() -> {
             ChannelHandlerContext connection = channel.pipeline().context(AcceptedConnection.class);
             if (connection != null) {
-                channel.pipeline().addBefore(connection.name(), null, new Input(onInput, onCommand));
+                channel.pipeline()
+                        .addBefore(connection.name(), null, new Input(onInput, onCommand));
                 channel.read();
             }
         });
@@ -100,12 +102,14 @@ public final class RawReply implements AutoCloseable {
 
     /** Runs the action on the event loop thread once a second, until the connection closes. */
     public void everySecond(Runnable action) {
-        Future<?> timer = channel.eventLoop().scheduleWithFixedDelay(action, 1, 1, TimeUnit.SECONDS);
+        Future<?> timer =
+                channel.eventLoop().scheduleWithFixedDelay(action, 1, 1, TimeUnit.SECONDS);
         channel.closeFuture().addListener(closed -> timer.cancel(false));
     }
 
     private final class Input extends ByteToMessageDecoder {
-        private final CommandReader reader = new CommandReader(INPUT_LIMITS, bytes -> bytes <= CHUNK_BYTES);
+        private final CommandReader reader =
+                new CommandReader(INPUT_LIMITS, bytes -> bytes <= CHUNK_BYTES);
         private final Runnable onInput;
         private final Consumer<List<byte[]>> onCommand;
 
@@ -119,7 +123,9 @@ public final class RawReply implements AutoCloseable {
         protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> none) {
             onInput.run();
             try {
-                for (List<byte[]> command = reader.next(in); command != null; command = reader.next(in)) {
+                for (List<byte[]> command = reader.next(in);
+                        command != null;
+                        command = reader.next(in)) {
                     onCommand.accept(command);
                 }
             } catch (RespProtocolException e) {

@@ -1,7 +1,5 @@
 package io.ringkv.runtime;
 
-import io.ringkv.protocol.request.SyncHandshake;
-
 import io.netty.channel.Channel;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Refusal;
@@ -10,7 +8,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.request.SyncOption;
+import io.ringkv.protocol.request.SyncHandshake;
 import io.ringkv.runtime.auth.PasswordRequests;
 
 import java.util.Objects;
@@ -64,7 +62,8 @@ final class TransportRequests {
         if (handshake != null && owner.shards().snapshots() != null) {
             connection.sendReply(
                     sequence,
-                    startSnapshot(handshake, Objects.requireNonNull(owner.shards().snapshots())));
+                    startSnapshot(
+                            handshake, Objects.requireNonNull(owner.shards().snapshots())));
             return true;
         }
         NodeWideRequests nodeWide = owner.shards().handlerOf(request);

@@ -1,9 +1,11 @@
 package io.ringkv.protocol.request;
 
-import org.jspecify.annotations.Nullable;
 import io.ringkv.protocol.Request;
-import java.util.stream.Stream;
 import io.ringkv.protocol.Verb;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.stream.Stream;
 
 /** The subcommands of {@code BACKUP} with which a node feeds a live copy: a Redis that follows the cluster as a replica. */
 public enum CopyStep {

@@ -1,14 +1,16 @@
 package io.ringkv.protocol.request;
 
-import java.util.stream.Collectors;
-import java.util.EnumSet;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
 import io.ringkv.protocol.Request;
-import java.util.Set;
-import java.util.stream.Stream;
 import io.ringkv.protocol.Verb;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a Redis client has declared before {@code SYNC} or {@code PSYNC}.
@@ -20,7 +22,8 @@ public record SyncHandshake(Set<SyncOption> options, String host, int port, Stri
     public static final SyncHandshake NONE = new SyncHandshake(Set.of(), "", 0, "");
 
     private static final String SUBCOMMAND = "SYNC";
-    private static final Pattern REPLICA = Pattern.compile("([\\w.:%-]{0,255})/([0-9]{1,5})/([\\w.-]{0,40})");
+    private static final Pattern REPLICA =
+            Pattern.compile("([\\w.:%-]{0,255})/([0-9]{1,5})/([\\w.-]{0,40})");
 
     public SyncHandshake {
         options = Set.copyOf(options);
@@ -55,18 +58,26 @@ public record SyncHandshake(Set<SyncOption> options, String host, int port, Stri
 
     /** Returns the request that makes the node send the snapshot on the same connection. */
     public Request toRequest() {
-        return Request.builder(Verb.BACKUP).argument(SUBCOMMAND).argument(SyncOption.text(options)).argument(replica()).build();
+        return Request.builder(Verb.BACKUP)
+                .argument(SUBCOMMAND)
+                .argument(SyncOption.text(options))
+                .argument(replica())
+                .build();
     }
 
     /** Returns null for any other request. */
     public static @Nullable SyncHandshake of(Request request) {
-        if (request.verb() != Verb.BACKUP || request.argumentCount() != 3 || !request.argument(0).equals(SUBCOMMAND)) {
+        if (request.verb() != Verb.BACKUP
+                || request.argumentCount() != 3
+                || !request.argument(0).equals(SUBCOMMAND)) {
             return null;
         }
         Matcher replica = REPLICA.matcher(request.argument(2));
         return replica.matches()
                 ? new SyncHandshake(
-                        Stream.of(SyncOption.values()).filter(option -> option.isIn(request.argument(1))).collect(Collectors.toSet()),
+                        Stream.of(SyncOption.values())
+                                .filter(option -> option.isIn(request.argument(1)))
+                                .collect(Collectors.toSet()),
                         replica.group(1),
                         Integer.parseInt(replica.group(2)),
                         replica.group(3))

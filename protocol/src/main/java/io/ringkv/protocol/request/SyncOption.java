@@ -1,8 +1,5 @@
 package io.ringkv.protocol.request;
 
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
-
 import java.util.Collection;
 import java.util.stream.Collectors;
 
@@ -21,7 +18,10 @@ public enum SyncOption {
     REDIS_8;
 
     public static String text(Collection<SyncOption> options) {
-        return options.stream().map(SyncOption::name).sorted().collect(Collectors.joining(",", "[", "]"));
+        return options.stream()
+                .map(SyncOption::name)
+                .sorted()
+                .collect(Collectors.joining(",", "[", "]"));
     }
 
     /** @param options a {@link #text} */

@@ -1,8 +1,7 @@
 package io.ringkv.redis;
 
-import io.ringkv.protocol.LiveCopy;
-
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.LiveCopy;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;

@@ -98,6 +98,11 @@ final class MapKeyStore implements KeyStore {
         nowMs += millis;
     }
 
+    /** Returns the pages as they are now. A page that is not written keeps its array. */
+    Map<PageId, byte[]> snapshot() {
+        return new HashMap<>(pages);
+    }
+
     void loseAllPages() {
         pages.clear();
     }

@@ -1,9 +1,5 @@
 package io.ringkv.simulation.client;
 
-import io.ringkv.node.core.service.backup.Backups;
-import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.Item;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -19,9 +15,6 @@ import io.ringkv.simulation.world.World;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Arrays;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -41,8 +34,6 @@ public final class SimBackup implements ClientActor {
     private static final long TIMEOUT_NANOS = 8_000_000_000L;
     private static final long NONE = -1;
 
-    private record NodeAddress(String host, int port, int shard) {}
-
     /** Receives the values of database 0 of each complete backup, and the times of its first request. */
     public interface Listener {
         void backedUp(long called, long returned, Map<String, String> values);
@@ -56,16 +47,15 @@ public final class SimBackup implements ClientActor {
     private final Consumer<Operation> history;
     private final SplittableRandom random;
 
-    private final Deque<NodeAddress> remainingNodes = new ArrayDeque<>();
+    private final SnapshotReader reader;
     /** The values of database 0. */
     private final Map<String, String> values = new TreeMap<>();
     /** The total balance of the {@link SimTransferClient} accounts, by database. */
     private final Map<Integer, Long> sums = new TreeMap<>();
 
-    private NodeAddress current = new NodeAddress("", 0, 0);
+    /** Only for the request that takes the snapshot. */
     private long connection = NONE;
-    private String id = "";
-    private long page;
+
     private long called;
     private long returned;
     private long deadline;
@@ -89,6 +79,7 @@ public final class SimBackup implements ClientActor {
         this.pair = pair;
         this.history = history;
         this.random = world.stream("backups");
+        this.reader = new SnapshotReader(world, network);
     }
 
     public void alsoPassTo(Listener another) {
@@ -100,106 +91,49 @@ public final class SimBackup implements ClientActor {
         if (world.now() >= end) {
             return;
         }
-        if (connection == NONE) {
+        if (connection == NONE && !reader.isReading()) {
             SimHost any = nodes.get(random.nextInt(nodes.size()));
-            id = "";
             values.clear();
             sums.clear();
             called = world.now();
-            connect(new NodeAddress(any.name(), any.port(), 0));
+            deadline = world.now() + TIMEOUT_NANOS;
+            connection = network.connectToShard(any.name(), any.port(), 0);
         }
         world.after(random.nextLong(PAUSE_NANOS_MAX), () -> backUpUntil(end));
     }
 
-    private void connect(NodeAddress address) {
-        deadline = world.now() + TIMEOUT_NANOS;
-        page = 0;
-        current = address;
-        connection = network.connectToShard(address.host, address.port, address.shard);
-    }
-
-    private void abort() {
-        if (connection != NONE) {
-            network.close(connection);
-        }
+    private void disconnect() {
+        network.close(connection);
         connection = NONE;
-        remainingNodes.clear();
     }
 
     @Override
     public void connected(long now, long opened) {
-        if (opened == connection && id.isEmpty()) {
+        reader.connected(opened);
+        if (opened == connection) {
             network.request(
                     opened, Request.builder(Verb.BACKUP).argument("BEGIN").build());
-        } else if (opened == connection) {
-            read();
         }
-    }
-
-    private void read() {
-        network.request(
-                connection,
-                Request.builder(Verb.BACKUP)
-                        .option(Option.POS, page)
-                        .option(Option.FORMAT, Formats.COLLECTIONS)
-                        .argument("READ")
-                        .argument(id)
-                        .build());
     }
 
     @Override
     public void reply(long now, long from, Reply reply) {
+        reader.reply(from, reply);
         if (from != connection) {
             return;
         }
-        if (reply.isError()) {
-            RequestSender.requireValidRequest(reply);
-            abort();
-        } else if (id.isEmpty()) {
-            backupStarted(reply);
-        } else {
-            readPage(reply);
-        }
-    }
-
-    private void backupStarted(Reply reply) {
-        id = String.valueOf(reply.field("backup"));
-        returned = world.now();
-        for (Item node : reply.items()) {
-            String address = node.word(2);
-            int colon = address.lastIndexOf(':');
-            remainingNodes.add(new NodeAddress(
-                    address.substring(0, colon),
-                    Integer.parseInt(address.substring(colon + 1)),
-                    0));
-        }
-        nextNode();
-    }
-
-    private void nextNode() {
-        network.close(connection);
-        connection = NONE;
-        if (remainingNodes.isEmpty()) {
-            check();
-        } else {
-            connect(remainingNodes.remove());
-        }
-    }
-
-    /** A real node reads its shards for the client, outside the core. Here the client does that. */
-    private void addOtherShards(Reply page) {
-        String shards = page.field(Backups.SHARDS);
-        if (shards != null && current.shard == 0) {
-            Arrays.stream(shards.split(",", -1))
-                    .map(Integer::parseInt)
-                    .filter(shard -> shard > 0)
-                    .forEach(shard ->
-                            remainingNodes.add(new NodeAddress(current.host, current.port, shard)));
+        disconnect();
+        if (!reply.isError()) {
+            returned = world.now();
+            reader.read(reply, this::readPage, isComplete -> {
+                if (isComplete) {
+                    check();
+                }
+            });
         }
     }
 
     private void readPage(Reply reply) {
-        addOtherShards(reply);
         byte[] block = reply.block();
         int database = (int) reply.longField("db", 0);
         for (ListedKey listedKey : ListedKeys.decode(block == null ? new byte[0] : block)) {
@@ -211,12 +145,6 @@ public final class SimBackup implements ClientActor {
             } else if (database == 0 && values.put(key, value) != null) {
                 throw new SafetyViolation("a backup has " + key + " twice");
             }
-        }
-        if (reply.field("last") != null) {
-            nextNode();
-        } else {
-            page++;
-            read();
         }
     }
 
@@ -251,16 +179,17 @@ public final class SimBackup implements ClientActor {
 
     @Override
     public void disconnected(long now, long closed) {
+        reader.disconnected(closed);
         if (closed == connection) {
             connection = NONE;
-            remainingNodes.clear();
         }
     }
 
     @Override
     public void tick(long now) {
+        reader.tick();
         if (connection != NONE && world.now() > deadline) {
-            abort();
+            disconnect();
         }
     }
 }

@@ -187,6 +187,10 @@ public record SimSettings(
                 : hunted == Rule.C1 || hunted == Rule.C2 || hunted == Rule.C3;
     }
 
+    public boolean usesLiveCopy() {
+        return hunted == null && seed % 5 >= 3;
+    }
+
     /** Whether clients wait, subscribe and cache: in another run of three. */
     public boolean usesMessages() {
         return hunted == null

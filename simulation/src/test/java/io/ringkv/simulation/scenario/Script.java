@@ -19,6 +19,7 @@ import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.check.SafetyViolation;
+import io.ringkv.simulation.client.SimLiveCopy;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.history.Linearizability;
 import io.ringkv.simulation.history.Operation;
@@ -338,6 +339,15 @@ public final class Script {
         Connection connection = new Connection(network.of(host), node);
         host.boot(connection);
         return connection;
+    }
+
+    /** Starts a Redis that follows the cluster through one node. */
+    public SimLiveCopy liveCopy(SimHost node) {
+        SimHost host = new SimHost(world, "script" + ++clients, 1, 0);
+        SimLiveCopy copy =
+                new SimLiveCopy(world, network.of(host), List.of(node), List.of(), history::add);
+        host.boot(copy);
+        return copy;
     }
 
     public long stat(SimHost node, String name) {

@@ -1,8 +1,5 @@
 package io.ringkv.node.core;
 
-import io.ringkv.node.core.service.copy.CopySources;
-import io.ringkv.node.core.service.copy.LiveCopies;
-
 import io.ringkv.node.core.cluster.coordinator.CoordinatorLink;
 import io.ringkv.node.core.cluster.coordinator.HeartbeatContent;
 import io.ringkv.node.core.cluster.coordinator.UserSync;
@@ -58,6 +55,8 @@ import io.ringkv.node.core.service.backup.Backups;
 import io.ringkv.node.core.service.backup.ScheduleRequests;
 import io.ringkv.node.core.service.clients.ClientServices;
 import io.ringkv.node.core.service.clients.Isolation;
+import io.ringkv.node.core.service.copy.CopySources;
+import io.ringkv.node.core.service.copy.LiveCopies;
 import io.ringkv.node.core.service.follow.Subscriptions;
 import io.ringkv.node.core.service.scan.Scans;
 import io.ringkv.node.core.service.transaction.Transactions;
@@ -384,7 +383,8 @@ final class NodeParts {
         heartbeat.reportClientCapacity(network.clientCapacity());
         users = new UserSync(network, ports.disk(), coordinator, this::usersChanged);
         requests.scripts.functions().use(users);
-        CopySources copySources = new CopySources(config, memory, views, primaryRoles, roleTable, rows, requests, clock);
+        CopySources copySources = new CopySources(
+                config, memory, views, primaryRoles, roleTable, rows, requests, clock);
         maintenance.keepTombstonesAbove(copySources::oldestSequenceIn);
         backups = new Backups(
                 config,
@@ -399,7 +399,8 @@ final class NodeParts {
                 ports.random(),
                 users::users,
                 copySources);
-        liveCopies = new LiveCopies(config, ports, views, peers, backups, copySources, users::users);
+        liveCopies =
+                new LiveCopies(config, ports, views, peers, backups, copySources, users::users);
         backupSchedule =
                 new ScheduleRequests(views, users, clock, ports.shared().backupDestinations());
         subscriptions = new Subscriptions(

@@ -1,8 +1,5 @@
 package io.ringkv.node.core;
 
-import java.util.function.Consumer;
-import io.ringkv.node.core.service.copy.LiveCopies;
-
 import io.ringkv.node.core.execution.write.BusyScripts;
 import io.ringkv.node.core.execution.write.ScriptKill;
 import io.ringkv.node.core.request.codec.InvalidRequestException;
@@ -11,6 +8,7 @@ import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.upgrade.NodeOptions;
 import io.ringkv.node.core.service.backup.ScheduleRequests;
 import io.ringkv.node.core.service.clients.ClientServices;
+import io.ringkv.node.core.service.copy.LiveCopies;
 import io.ringkv.node.core.service.scan.Flushes;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -24,6 +22,8 @@ import io.ringkv.protocol.request.Hello;
 import io.ringkv.protocol.request.ScanRequest;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewReplies;
+
+import java.util.function.Consumer;
 
 /** Dispatches each request to the component of the node that handles it. */
 final class RequestRouter {
@@ -129,7 +129,12 @@ final class RequestRouter {
         if (ScheduleRequests.serves(request)) {
             parts.backupSchedule.request(now, request, respond);
         } else if (LiveCopies.serves(request)) {
-            parts.liveCopies.request(now, connection, parts.handshakes.inboundPeer(connection) != null, request, respond);
+            parts.liveCopies.request(
+                    now,
+                    connection,
+                    parts.handshakes.inboundPeer(connection) != null,
+                    request,
+                    respond);
         } else {
             parts.backups.request(now, connection, sequence, request);
         }

@@ -1,10 +1,8 @@
 package io.ringkv.node.server;
 
-import io.ringkv.protocol.LiveCopy;
-import java.util.stream.Stream;
-
 import io.ringkv.node.core.replication.scrub.Repair;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.LiveCopy;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -16,6 +14,7 @@ import io.ringkv.runtime.ShardGroup;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Handles the requests for a whole node: it sends each to every shard, and merges their replies. */
 final class AllShards implements NodeWideRequests {
@@ -40,7 +39,8 @@ final class AllShards implements NodeWideRequests {
             case STATS, SLOWLOG, REPAIR, EXPLAIN -> true;
             case INFO ->
                 request.argumentCount() == 0
-                        || Stream.of(Settings.SECTION, LiveCopy.SECTION).noneMatch(request.argument(0)::equalsIgnoreCase);
+                        || Stream.of(Settings.SECTION, LiveCopy.SECTION)
+                                .noneMatch(request.argument(0)::equalsIgnoreCase);
             case BACKUP ->
                 !request.has(Option.FORWARDED)
                         && request.argumentCount() == 2

@@ -1,11 +1,10 @@
 package io.ringkv.node.server;
 
-import io.ringkv.protocol.LiveCopy;
-
 import io.ringkv.http.metrics.MetricSource;
 import io.ringkv.http.metrics.Metrics;
 import io.ringkv.node.store.DiskSpace;
 import io.ringkv.protocol.Item;
+import io.ringkv.protocol.LiveCopy;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -239,7 +238,9 @@ final class NodeMetrics implements MetricSource {
         metrics.gauge(
                 "live_copies",
                 "Redis servers that follow the cluster through this node, and have loaded their snapshot.",
-                copies.stream().filter(copy -> copy.state() == LiveCopy.State.ONLINE).count());
+                copies.stream()
+                        .filter(copy -> copy.state() == LiveCopy.State.ONLINE)
+                        .count());
         metrics.gauge(
                 "live_copy_lag_seconds",
                 "How far the slowest live copy of this node is behind; 0 without one.",

@@ -1,11 +1,10 @@
 package io.ringkv.node.server;
 
-import io.ringkv.node.server.sync.SyncClients;
-
 import io.ringkv.http.HttpPort;
 import io.ringkv.http.console.HistorySampler;
 import io.ringkv.node.directory.ShardDirectories;
 import io.ringkv.node.port.StoreException;
+import io.ringkv.node.server.sync.SyncClients;
 import io.ringkv.node.shared.SharedState;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.node.warmup.LoopLoad;
@@ -110,7 +109,11 @@ public final class NodeProcess implements ServerCommand.Running {
         backups = new BackupRunner(
                 settings, openStore.directory().nodeId(), loop, shards::currentView);
         SyncClients syncClients = new SyncClients(new SyncClients.Node(
-                openStore.directory().nodeId(), listen, settings.backupMemoryMib(), loop, shards::currentView));
+                openStore.directory().nodeId(),
+                listen,
+                settings.backupMemoryMib(),
+                loop,
+                shards::currentView));
         group.sendSnapshotsWith(syncClients);
         loop.activity().server().useLiveCopies(syncClients::liveCopies);
         warmUp = new WarmUp(

@@ -129,6 +129,29 @@ public abstract class RowSnapshotContract extends ScanContract {
     }
 
     @Test
+    void a_snapshot_skips_slots_and_finds_the_rows_of_later_ones() {
+        for (int slot : WRITTEN_SLOTS) {
+            put(store, slot, "a", "old");
+            put(store, slot, "b", "old");
+        }
+        int last = Slots.ofDatabase(1);
+        try (RowSnapshot rows = store.snapshot(SNAPSHOT_SLOTS)) {
+            Arrays.stream(WRITTEN_SLOTS).forEach(slot -> put(store, slot, "a", "new"));
+            assertThat(rows.find(last, bytes("a"))).isEqualTo(bytes("old"));
+            assertThat(rows.next()).isTrue();
+
+            rows.skipTo(8);
+
+            for (int i = 0; i < 2; i++) {
+                assertThat(rows.next()).isTrue();
+                assertThat(rows.slot()).isEqualTo(last);
+                assertThat(rows.row()).isEqualTo(bytes("old"));
+            }
+            assertThat(rows.next()).isFalse();
+        }
+    }
+
+    @Test
     void a_snapshot_of_no_slots_or_of_empty_slots_is_empty() {
         put(store, OTHER_SLOT, "a", "1");
         for (SlotSet slots : List.of(SNAPSHOT_SLOTS, SlotSet.NONE)) {

@@ -1,19 +1,20 @@
 package io.ringkv.redis.collection;
 
 import io.ringkv.protocol.keys.CollectionPart;
-import io.ringkv.redis.wire.Doubles;
 import io.ringkv.protocol.keys.ExpiringField;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.tree.Head;
-import java.util.Objects;
 import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.redis.tree.PageId;
 import io.ringkv.redis.tree.PageReader;
-import java.util.function.Predicate;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.tree.Steps;
+import io.ringkv.redis.wire.Doubles;
+
+import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import io.ringkv.protocol.record.ValueType;
 
 /**
  * Produces the Redis commands that turn an older version of a paged collection or string into a newer one. It reads all inner
@@ -49,7 +50,8 @@ public record CollectionDiff(
             case LIST -> new ListDiff(this, before.head(), after.head());
             case STREAM -> new StreamDiff(this, before.head(), after.head()).steps();
             case STRING -> string(before.string(), after.string());
-            // No command of Redis changes the counters of a filter, or a node of a document by its id.
+            // No command of Redis changes the counters of a filter, or a node of a document by its
+            // id.
             case JSON, BLOOM -> rebuild.get();
         };
     }

@@ -1,8 +1,8 @@
 package io.ringkv.redis.collection;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.nio.charset.StandardCharsets;
 
 /** Takes Redis commands. */
 @FunctionalInterface

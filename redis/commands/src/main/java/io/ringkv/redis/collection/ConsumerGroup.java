@@ -1,16 +1,15 @@
 package io.ringkv.redis.collection;
 
 import io.ringkv.protocol.record.Bytes;
-import java.util.Iterator;
-import io.ringkv.redis.tree.KeyDiff;
-
 import io.ringkv.redis.tree.Entry;
+import io.ringkv.redis.tree.KeyDiff;
 import io.ringkv.redis.tree.Tree;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.Objects;
 import java.util.stream.LongStream;
 
@@ -73,7 +72,8 @@ public final class ConsumerGroup {
 
         @Override
         public void changed(byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
-            ConsumerGroup owner = key[0] == CONSUMER || key[0] == PENDING ? find(Bytes.getLong(key, 1)) : null;
+            ConsumerGroup owner =
+                    key[0] == CONSUMER || key[0] == PENDING ? find(Bytes.getLong(key, 1)) : null;
             if (key[0] == GROUP) {
                 changes.group(rest(key, 1));
             } else if (owner != null && key[0] == PENDING) {
@@ -86,8 +86,9 @@ public final class ConsumerGroup {
         private @Nullable ConsumerGroup find(long wanted) {
             if (number != wanted) {
                 number = wanted;
-                Iterator<ConsumerGroup> found =
-                        Iterables.filter(stream.groups(), each -> each.number == wanted).iterator();
+                Iterator<ConsumerGroup> found = Iterables.filter(
+                                stream.groups(), each -> each.number == wanted)
+                        .iterator();
                 group = found.hasNext() ? found.next() : null;
             }
             return group;

@@ -1,21 +1,20 @@
 package io.ringkv.redis.collection;
 
-import java.util.function.Consumer;
-import io.ringkv.redis.tree.PageId;
-import java.util.function.Predicate;
-import io.ringkv.redis.tree.Steps;
-
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.FieldExpiry;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.Head;
+import io.ringkv.redis.tree.PageId;
+import io.ringkv.redis.tree.Steps;
 import io.ringkv.redis.tree.Tree;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The deadlines of a hash's fields, in two more trees of its head. Counting the expired fields takes one search, and
@@ -109,8 +108,13 @@ final class FieldDeadlines {
     }
 
     /** Passes on each field whose deadline differs from an older version. */
-    Steps changesSince(FieldDeadlines older, Predicate<PageId> isUnchanged, Consumer<byte[]> listener) {
-        return byField().changesSince(older.byField(), isUnchanged, (field, before, after) -> listener.accept(field));
+    Steps changesSince(
+            FieldDeadlines older, Predicate<PageId> isUnchanged, Consumer<byte[]> listener) {
+        return byField()
+                .changesSince(
+                        older.byField(),
+                        isUnchanged,
+                        (field, before, after) -> listener.accept(field));
     }
 
     /** @param storedFields how many fields the hash has, the expired ones included */

@@ -1,12 +1,11 @@
 package io.ringkv.redis.collection;
 
-import io.ringkv.redis.tree.KeyDiff;
-import io.ringkv.redis.tree.PageId;
-import io.ringkv.redis.tree.Steps;
-
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.EntryReader;
+import io.ringkv.redis.tree.KeyDiff;
+import io.ringkv.redis.tree.PageId;
+import io.ringkv.redis.tree.Steps;
 import io.ringkv.redis.tree.Tree;
 
 import org.jspecify.annotations.Nullable;
@@ -131,8 +130,8 @@ record HashIndex(Tree tree) {
                 older.tree,
                 tree,
                 isUnchanged,
-                (key, before, after) ->
-                        listener.changed(Arrays.copyOfRange(key, Integer.BYTES, key.length), before, after));
+                (key, before, after) -> listener.changed(
+                        Arrays.copyOfRange(key, Integer.BYTES, key.length), before, after));
     }
 
     /** An {@link EntryReader}. */

@@ -1,14 +1,13 @@
 package io.ringkv.redis.collection;
 
-import io.ringkv.redis.tree.KeyDiff;
-import io.ringkv.redis.tree.PageId;
-import io.ringkv.redis.tree.Steps;
-
 import io.ringkv.protocol.record.FieldExpiry;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.EntryReader;
 import io.ringkv.redis.tree.Head;
+import io.ringkv.redis.tree.KeyDiff;
+import io.ringkv.redis.tree.PageId;
+import io.ringkv.redis.tree.Steps;
 import io.ringkv.redis.tree.Tree;
 
 import org.jspecify.annotations.Nullable;

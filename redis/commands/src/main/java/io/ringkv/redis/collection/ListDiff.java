@@ -1,14 +1,15 @@
 package io.ringkv.redis.collection;
 
-import java.util.Arrays;
-import java.util.function.Consumer;
 import io.ringkv.redis.tree.Head;
+import io.ringkv.redis.tree.RankDiff;
+import io.ringkv.redis.tree.RankDiff.Range;
+import io.ringkv.redis.tree.Steps;
+
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
-import io.ringkv.redis.tree.RankDiff.Range;
-import io.ringkv.redis.tree.RankDiff;
-import io.ringkv.redis.tree.Steps;
 
 /** The {@link CollectionDiff} of a list. It replaces the changed ranges from left to right, so their positions are those of the newer version. */
 final class ListDiff implements Steps {
@@ -145,14 +146,17 @@ final class ListDiff implements Steps {
                         out.add("LSET", key, index, element);
                     }
                 })
-                .then(() ->
-                        growth > 0 ? insert(end, range.to()) : growth < 0 ? remove(end, -growth) : NONE);
+                .then(() -> growth > 0
+                        ? insert(end, range.to())
+                        : growth < 0 ? remove(end, -growth) : NONE);
     }
 
     private Steps insert(long from, long to) {
         out.add("LSET", key, from, MARKER);
         return forEachIndex(
-                        from, to, index -> out.add("LINSERT", key, "BEFORE", MARKER, after.get(index)))
+                        from,
+                        to,
+                        index -> out.add("LINSERT", key, "BEFORE", MARKER, after.get(index)))
                 .thenRun(() -> out.add("LSET", key, to, after.get(to)));
     }
 

@@ -1,14 +1,11 @@
 package io.ringkv.redis.collection;
 
-import java.util.function.BiConsumer;
-import io.ringkv.redis.tree.PageId;
-import java.util.function.Predicate;
-import io.ringkv.redis.tree.Steps;
-
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.Head;
+import io.ringkv.redis.tree.PageId;
+import io.ringkv.redis.tree.Steps;
 import io.ringkv.redis.tree.Tree;
 
 import org.jspecify.annotations.Nullable;
@@ -17,7 +14,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A sorted set: a tree whose keys are {@code score 8 | member}, and a {@link HashIndex} from members to scores. The
@@ -182,9 +181,13 @@ public final class SortedSetValue {
 
     /** Passes on each member that differs from an older version, with its score or null. Both versions must have pages. */
     Steps changesSince(
-            SortedSetValue older, Predicate<PageId> isUnchanged, BiConsumer<byte[], @Nullable Double> listener) {
+            SortedSetValue older,
+            Predicate<PageId> isUnchanged,
+            BiConsumer<byte[], @Nullable Double> listener) {
         return byMember.changesSince(
-                older.byMember, isUnchanged, (member, old, score) -> listener.accept(member, decodeIfPresent(score)));
+                older.byMember,
+                isUnchanged,
+                (member, old, score) -> listener.accept(member, decodeIfPresent(score)));
     }
 
     /** Encodes the score so that the order of the bytes is that of the numbers. Adding 0.0 turns -0.0 into 0.0. */

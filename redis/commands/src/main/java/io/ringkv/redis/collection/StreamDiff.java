@@ -1,9 +1,10 @@
 package io.ringkv.redis.collection;
 
 import io.ringkv.redis.tree.Head;
+import io.ringkv.redis.tree.Steps;
+
 import java.util.Iterator;
 import java.util.Objects;
-import io.ringkv.redis.tree.Steps;
 import java.util.stream.Stream;
 
 /**

@@ -2,15 +2,10 @@ package io.ringkv.redis.collection;
 
 import static io.ringkv.redis.collection.CommandSink.words;
 
-import org.jspecify.annotations.Nullable;
-
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The commands that rebuild a stream. A pending entry can only be claimed while its entry exists, so one whose entry was

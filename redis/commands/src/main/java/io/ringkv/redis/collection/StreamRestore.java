@@ -1,11 +1,12 @@
 package io.ringkv.redis.collection;
 
+import static io.ringkv.redis.collection.CommandSink.words;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Iterator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-
-import static io.ringkv.redis.collection.CommandSink.words;
 
 /** The commands that give parts of another stream the state of this one. */
 final class StreamRestore {
@@ -23,19 +24,53 @@ final class StreamRestore {
     }
 
     List<byte[]> setCounters() {
-        return words("XSETID", key, stream.lastId(), "ENTRIESADDED", stream.entriesAdded(), "MAXDELETEDID", stream.maxDeletedId());
+        return words(
+                "XSETID",
+                key,
+                stream.lastId(),
+                "ENTRIESADDED",
+                stream.entriesAdded(),
+                "MAXDELETEDID",
+                stream.maxDeletedId());
     }
 
     List<byte[]> create(ConsumerGroup group) {
-        return words("XGROUP", "CREATE", key, group.name(), group.lastDelivered(), "MKSTREAM", "ENTRIESREAD", group.entriesRead());
+        return words(
+                "XGROUP",
+                "CREATE",
+                key,
+                group.name(),
+                group.lastDelivered(),
+                "MKSTREAM",
+                "ENTRIESREAD",
+                group.entriesRead());
     }
 
     List<byte[]> setPosition(ConsumerGroup group) {
-        return words("XGROUP", "SETID", key, group.name(), group.lastDelivered(), "ENTRIESREAD", group.entriesRead());
+        return words(
+                "XGROUP",
+                "SETID",
+                key,
+                group.name(),
+                group.lastDelivered(),
+                "ENTRIESREAD",
+                group.entriesRead());
     }
 
     List<byte[]> claim(ConsumerGroup group, ConsumerGroup.Pending pending) {
-        return words("XCLAIM", key, group.name(), pending.consumer(), 0, pending.id(), "TIME", pending.deliveredMs(), "RETRYCOUNT", pending.deliveries(), "FORCE", "JUSTID");
+        return words(
+                "XCLAIM",
+                key,
+                group.name(),
+                pending.consumer(),
+                0,
+                pending.id(),
+                "TIME",
+                pending.deliveredMs(),
+                "RETRYCOUNT",
+                pending.deliveries(),
+                "FORCE",
+                "JUSTID");
     }
 
     /** Merges the stream's entries with the pending ids of all groups. */
@@ -45,7 +80,8 @@ final class StreamRestore {
         private @Nullable StreamId pending;
 
         EntriesAndPlaceholders(StreamId from) {
-            entries = stream.range(stream.countBefore(from), stream.size(), false).iterator();
+            entries =
+                    stream.range(stream.countBefore(from), stream.size(), false).iterator();
             entry = entries.hasNext() ? entries.next() : null;
             pending = stream.firstPendingFrom(from);
         }

@@ -1,13 +1,10 @@
 package io.ringkv.redis.collection;
 
-import java.util.function.BiConsumer;
-import io.ringkv.redis.tree.KeyDiff;
-import io.ringkv.redis.tree.PageId;
-import java.util.function.Predicate;
-import io.ringkv.redis.tree.Steps;
-
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.Head;
+import io.ringkv.redis.tree.KeyDiff;
+import io.ringkv.redis.tree.PageId;
+import io.ringkv.redis.tree.Steps;
 import io.ringkv.redis.tree.Tree;
 import io.ringkv.redis.tree.Varints;
 
@@ -17,6 +14,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * A stream: a tree of entries by id, one with the stream's counters, and one with its {@link ConsumerGroup}s. Ranges of
@@ -191,17 +190,21 @@ public final class StreamValue {
 
     /** Passes on the id of each entry that differs from an older version, and whether it exists now. */
     Steps entryChangesSince(
-            StreamValue older, Predicate<PageId> isUnchanged, BiConsumer<StreamId, Boolean> listener) {
+            StreamValue older,
+            Predicate<PageId> isUnchanged,
+            BiConsumer<StreamId, Boolean> listener) {
         return new KeyDiff(
                 older.entries,
                 entries,
                 isUnchanged,
-                (key, old, value) -> listener.accept(StreamId.read(ByteBuffer.wrap(key)), value != null));
+                (key, old, value) ->
+                        listener.accept(StreamId.read(ByteBuffer.wrap(key)), value != null));
     }
 
     Steps groupChangesSince(
             StreamValue older, Predicate<PageId> isUnchanged, ConsumerGroup.Changes listener) {
-        return new KeyDiff(older.groups, groups, isUnchanged, new ConsumerGroup.ChangeDecoder(this, listener));
+        return new KeyDiff(
+                older.groups, groups, isUnchanged, new ConsumerGroup.ChangeDecoder(this, listener));
     }
 
     /** Whether {@code XDEL} may have left a gap at or after this id. */

@@ -1,12 +1,5 @@
 package io.ringkv.redis.collection;
 
-import java.util.Arrays;
-import java.util.function.Consumer;
-import io.ringkv.redis.tree.KeyDiff;
-import io.ringkv.redis.tree.PageId;
-import java.util.function.Predicate;
-import io.ringkv.redis.tree.Steps;
-
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
@@ -14,14 +7,20 @@ import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.Head;
+import io.ringkv.redis.tree.KeyDiff;
 import io.ringkv.redis.tree.PageBuffer;
+import io.ringkv.redis.tree.PageId;
 import io.ringkv.redis.tree.PageReader;
+import io.ringkv.redis.tree.Steps;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A string that is read and written in parts. A flat one is the value of its key's row. A paged one has a head there, with
@@ -100,19 +99,24 @@ public final class StringValue {
     }
 
     /** Passes on the ranges that may differ from an older version, which is not longer. Both versions must be paged. */
-    Steps changesSince(StringValue older, Predicate<PageId> isUnchanged, Consumer<Extent> listener) {
-        return new KeyDiff(older.tree().tree(), tree().tree(), isUnchanged, (key, before, after) -> {
-            int offset = Bytes.getInt(key, 0);
-            int end = offset + Math.max(before == null ? 0 : before.length, after == null ? 0 : after.length);
-            int from = offset;
-            if (before != null && after != null && before.length == after.length) {
-                from += Arrays.mismatch(before, after);
-                while (before[end - offset - 1] == after[end - offset - 1]) {
-                    end--;
-                }
-            }
-            listener.accept(new Extent(from, read(from, end)));
-        });
+    Steps changesSince(
+            StringValue older, Predicate<PageId> isUnchanged, Consumer<Extent> listener) {
+        return new KeyDiff(
+                older.tree().tree(), tree().tree(), isUnchanged, (key, before, after) -> {
+                    int offset = Bytes.getInt(key, 0);
+                    int end = offset
+                            + Math.max(
+                                    before == null ? 0 : before.length,
+                                    after == null ? 0 : after.length);
+                    int from = offset;
+                    if (before != null && after != null && before.length == after.length) {
+                        from += Arrays.mismatch(before, after);
+                        while (before[end - offset - 1] == after[end - offset - 1]) {
+                            end--;
+                        }
+                    }
+                    listener.accept(new Extent(from, read(from, end)));
+                });
     }
 
     /** Prepares for writes: pads the string with zeros to at least this length, and pages it if it is long. */

@@ -1,21 +1,24 @@
 package io.ringkv.redis.rdb;
 
-import io.ringkv.redis.collection.bloom.ClassicHeader;
-import io.ringkv.protocol.keys.ExpiringField;
-import io.ringkv.redis.collection.bloom.FilterChunk;
-import java.util.List;
-import java.util.regex.Pattern;
-
 import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.keys.ExpiringField;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.collection.bloom.ClassicHeader;
+import io.ringkv.redis.collection.bloom.FilterChunk;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The server that is to load an RDB file. It would refuse the whole file for one value that it does not know. */
 public final class RdbTarget {
     public static final RdbTarget DEFAULT = new RdbTarget("redis", "", 8, 8);
+
+    /** Follows a {@link #refusal} of a node. */
+    public static final String ADVICE =
+            "; delete the key, or name the right server in the setting rdb-target";
 
     /** A replica of Redis reveals only its major version. */
     private static final int UNKNOWN = -1;
@@ -64,7 +67,8 @@ public final class RdbTarget {
      * @param valkeyVersion the version in the handshake, which only Valkey sends; otherwise empty
      * @param isRedis8 whether the handshake has a capability that Redis 7 lacks
      */
-    public static RdbTarget ofReplica(@Nullable String setting, String valkeyVersion, boolean isRedis8) {
+    public static RdbTarget ofReplica(
+            @Nullable String setting, String valkeyVersion, boolean isRedis8) {
         RdbTarget chosen = setting == null ? null : parse(setting);
         RdbTarget valkey = parse("valkey-" + valkeyVersion);
         if (valkey != null) {
@@ -96,7 +100,9 @@ public final class RdbTarget {
                     ? "a stream whose encoding depends on the minor version"
                     : "";
         }
-        return type == ValueType.HASH && !hasFieldDeadlines() && ExpiringField.ofCommand(command) != null
+        return type == ValueType.HASH
+                        && !hasFieldDeadlines()
+                        && ExpiringField.ofCommand(command) != null
                 ? "a hash with expiring fields"
                 : "";
     }

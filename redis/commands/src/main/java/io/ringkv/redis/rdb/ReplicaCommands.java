@@ -1,21 +1,23 @@
 package io.ringkv.redis.rdb;
 
-import io.ringkv.redis.collection.CollectionDiff;
-import io.ringkv.redis.collection.CollectionDump;
 import io.ringkv.protocol.keys.CollectionPart;
-import io.ringkv.redis.collection.CommandSink;
 import io.ringkv.protocol.keys.ExpiringField;
-import io.ringkv.protocol.value.HalfSurrogates;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.ringkv.redis.tree.PageId;
-import java.util.function.Predicate;
 import io.ringkv.protocol.record.Row;
-import io.ringkv.redis.tree.Steps;
-import io.ringkv.redis.collection.CollectionDiff.Stored;
-import java.util.function.Supplier;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.value.HalfSurrogates;
+import io.ringkv.redis.collection.CollectionDiff;
+import io.ringkv.redis.collection.CollectionDiff.Stored;
+import io.ringkv.redis.collection.CollectionDump;
+import io.ringkv.redis.collection.CommandSink;
+import io.ringkv.redis.tree.PageId;
+import io.ringkv.redis.tree.Steps;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Turns changes of keys into the commands of Redis' replication stream, in a form that the target executes. */
 public final class ReplicaCommands {
@@ -54,7 +56,8 @@ public final class ReplicaCommands {
      * @param before what the replica has; null if that is not known
      * @param isUnchanged as for a {@link CollectionDiff}
      */
-    public Steps update(byte[] key, @Nullable Stored before, Stored after, Predicate<PageId> isUnchanged) {
+    public Steps update(
+            byte[] key, @Nullable Stored before, Stored after, Predicate<PageId> isUnchanged) {
         ValueType type = Objects.requireNonNull(after.row().type());
         CommandSink translated = command -> translate(key, type, command);
         Supplier<Steps> rebuild = () -> rebuild(key, after, translated);
@@ -100,7 +103,8 @@ public final class ReplicaCommands {
             out.add("HSET", key, field.name(), field.value());
             out.add("HPEXPIREAT", key, field.deadlineMs(), "FIELDS", 1, field.name());
         } else if (type == ValueType.JSON && HalfSurrogates.areIn(words.get(2))) {
-            out.accept(CollectionPart.withKey(CollectionPart.document(HalfSurrogates.replaced(words.get(2))), key));
+            out.accept(CollectionPart.withKey(
+                    CollectionPart.document(HalfSurrogates.replaced(words.get(2))), key));
         } else {
             out.accept(command);
         }

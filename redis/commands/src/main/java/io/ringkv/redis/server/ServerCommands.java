@@ -1,8 +1,5 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.protocol.LiveCopy;
-import io.ringkv.redis.state.ServerState;
-
 import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Declaration.local;
 import static io.ringkv.redis.command.Flag.ADMIN;
@@ -15,6 +12,7 @@ import static io.ringkv.redis.command.Flag.STALE;
 import static io.ringkv.redis.command.Flag.UNRESTRICTED;
 import static io.ringkv.redis.session.SessionHandler.session;
 
+import io.ringkv.protocol.LiveCopy;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Member;
@@ -26,6 +24,7 @@ import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.InfoCommand;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.state.RedisModule;
+import io.ringkv.redis.state.ServerState;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 

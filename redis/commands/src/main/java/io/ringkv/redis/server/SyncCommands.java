@@ -1,7 +1,5 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.protocol.request.SyncHandshake;
-
 import static io.ringkv.redis.command.Flag.ADMIN;
 import static io.ringkv.redis.command.Flag.LOADING;
 import static io.ringkv.redis.command.Flag.NOSCRIPT;
@@ -11,6 +9,7 @@ import static io.ringkv.redis.command.Flag.STATEFUL;
 import static io.ringkv.redis.session.SessionHandler.session;
 
 import io.ringkv.protocol.access.AclCommand;
+import io.ringkv.protocol.request.SyncHandshake;
 import io.ringkv.protocol.request.SyncOption;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
@@ -19,7 +18,6 @@ import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;
 
 import java.util.List;
-import java.util.Set;
 
 /** The commands with which {@code redis-cli --rdb} fetches a snapshot, and a replica attaches. */
 public final class SyncCommands {
@@ -29,7 +27,8 @@ public final class SyncCommands {
                     .summary("Sets options for SYNC and PSYNC."),
             session("PSYNC replicationid offset", -3, SyncCommands::psync)
                     .flags(ADMIN, NOSCRIPT, NO_MULTI, STATEFUL)
-                    .summary("Makes the client a live copy: sends a snapshot, and then the changes."),
+                    .summary(
+                            "Makes the client a live copy: sends a snapshot, and then the changes."),
             session("SYNC", 1, call -> sync(call, call.client().handshake()))
                     .flags(ADMIN, NOSCRIPT, NO_MULTI, STATEFUL)
                     .summary(
@@ -52,7 +51,8 @@ public final class SyncCommands {
         call.ok();
     }
 
-    private static SyncHandshake withOption(SyncHandshake declared, Call call, int i) throws RespException {
+    private static SyncHandshake withOption(SyncHandshake declared, Call call, int i)
+            throws RespException {
         String value = call.option(i + 1);
         return switch (call.option(i)) {
             case "capa" ->
@@ -63,13 +63,15 @@ public final class SyncCommands {
                 };
             case "rdb-filter-only" -> {
                 if (!value.equals("functions")) {
-                    throw new RespException("ERR Unsupported rdb-filter-only option: " + call.text(i + 1));
+                    throw new RespException(
+                            "ERR Unsupported rdb-filter-only option: " + call.text(i + 1));
                 }
                 yield declared.with(SyncOption.ONLY_FUNCTIONS);
             }
             case "listening-port" -> {
                 long port = call.integer(i + 1);
-                yield declared.with(SyncOption.REPLICA).withAddress(declared.host(), port == (char) port ? (int) port : -1);
+                yield declared.with(SyncOption.REPLICA)
+                        .withAddress(declared.host(), port == (char) port ? (int) port : -1);
             }
             case "ip-address" -> declared.withAddress(value, declared.port());
             case "version" -> declared.withValkeyVersion(value);
@@ -91,13 +93,18 @@ public final class SyncCommands {
                 .allows(permissions -> permissions.may(sync)
                         && permissions.mayUseAllDatabases()
                         && permissions.mayUsePrefix(new byte[0], true, false))) {
-            throw new RespException("NOPERM a snapshot needs the permission to read all keys of all databases");
+            throw new RespException(
+                    "NOPERM a snapshot needs the permission to read all keys of all databases");
         }
         boolean isReplica = declared.has(SyncOption.REPLICA);
         if (isReplica && declared.has(SyncOption.ONLY_FUNCTIONS)) {
-            throw new RespException("ERR a replica needs the whole snapshot; leave out rdb-filter-only");
+            throw new RespException(
+                    "ERR a replica needs the whole snapshot; leave out rdb-filter-only");
         }
-        SyncHandshake complete = call.client().clusterMode() && !isReplica ? declared.with(SyncOption.ONLY_OWN_SLOTS) : declared;
-        call.sendAndPause(List.of(complete.toRequest()), ReplyHandlers.single((started, out) -> {}));
+        SyncHandshake complete = call.client().clusterMode() && !isReplica
+                ? declared.with(SyncOption.ONLY_OWN_SLOTS)
+                : declared;
+        call.sendAndPause(
+                List.of(complete.toRequest()), ReplyHandlers.single((started, out) -> {}));
     }
 }

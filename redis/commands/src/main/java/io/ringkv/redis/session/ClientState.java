@@ -1,7 +1,5 @@
 package io.ringkv.redis.session;
 
-import io.ringkv.protocol.request.SyncHandshake;
-
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Denial;
@@ -9,7 +7,7 @@ import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.actor.BusyScript;
 import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.WallClock;
-import io.ringkv.protocol.request.SyncOption;
+import io.ringkv.protocol.request.SyncHandshake;
 import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
@@ -19,10 +17,8 @@ import io.ringkv.redis.state.ServerState;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;

@@ -1,9 +1,7 @@
 package io.ringkv.redis.session;
 
-import io.ringkv.protocol.LiveCopy;
-import io.ringkv.redis.state.ServerState;
-
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.LiveCopy;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -13,6 +11,7 @@ import io.ringkv.protocol.view.Member;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.state.AclLog;
 import io.ringkv.redis.state.NodeReport;
+import io.ringkv.redis.state.ServerState;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -301,7 +300,11 @@ public final class InfoCommand {
     }
 
     private void liveCopies(List<LiveCopy> copies) {
-        field("connected_slaves", copies.stream().filter(copy -> copy.state() != LiveCopy.State.STOPPED).count());
+        field(
+                "connected_slaves",
+                copies.stream()
+                        .filter(copy -> copy.state() != LiveCopy.State.STOPPED)
+                        .count());
         int connected = 0;
         int stopped = 0;
         for (LiveCopy copy : copies) {
@@ -312,8 +315,10 @@ public final class InfoCommand {
             } else {
                 field(
                         "slave" + connected++,
-                        address + ",state=" + (copy.state() == LiveCopy.State.ONLINE ? "online" : "send_bulk")
-                                + ",offset=" + copy.offset() + ",lag=" + copy.lagMs() / 1000 + ",lag_ms=" + copy.lagMs());
+                        address + ",state="
+                                + (copy.state() == LiveCopy.State.ONLINE ? "online" : "send_bulk")
+                                + ",offset=" + copy.offset() + ",lag=" + copy.lagMs() / 1000
+                                + ",lag_ms=" + copy.lagMs());
             }
         }
         field("master_repl_offset", ServerState.replicationOffset(copies));

@@ -1,8 +1,7 @@
 package io.ringkv.redis.state;
 
-import io.ringkv.protocol.LiveCopy;
-
 import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.LiveCopy;
 import io.ringkv.protocol.access.BackupSchedule;
 import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.access.Settings;

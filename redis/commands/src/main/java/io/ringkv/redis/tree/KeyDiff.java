@@ -1,7 +1,8 @@
 package io.ringkv.redis.tree;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Predicate;
 

@@ -1,6 +1,7 @@
 package io.ringkv.redis.tree;
 
 import org.jspecify.annotations.Nullable;
+
 import java.util.function.Predicate;
 
 /**

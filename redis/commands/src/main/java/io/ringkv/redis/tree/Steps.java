@@ -1,9 +1,10 @@
 package io.ringkv.redis.tree;
 
-import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 import java.util.Iterator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Work that is done in short steps, so that an event loop can serve other requests in between. */

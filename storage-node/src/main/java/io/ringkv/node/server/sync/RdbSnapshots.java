@@ -1,25 +1,27 @@
 package io.ringkv.node.server.sync;
 
-import java.util.concurrent.atomic.AtomicReference;
-import java.io.BufferedReader;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.codec.ReplyEncoder;
+import io.ringkv.protocol.request.SyncHandshake;
+import io.ringkv.protocol.request.SyncOption;
+import io.ringkv.redis.rdb.RdbTarget;
+import io.ringkv.runtime.RawReply;
+import io.ringkv.runtime.process.NodeAccess;
+import io.ringkv.runtime.process.ToolProcess;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.BufferedReader;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.ringkv.runtime.process.NodeAccess;
-import io.ringkv.runtime.RawReply;
-import io.ringkv.redis.rdb.RdbTarget;
-import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.codec.ReplyEncoder;
-import java.util.concurrent.Semaphore;
 import java.nio.charset.StandardCharsets;
-import io.ringkv.protocol.request.SyncHandshake;
-import io.ringkv.protocol.request.SyncOption;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import io.ringkv.runtime.process.ToolProcess;
-import io.netty.buffer.Unpooled;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Sends RDB files, one at a time. As for a backup, a process of its own reads the snapshot and encodes it. The caller's thread
@@ -50,7 +52,8 @@ final class RdbSnapshots {
     }
 
     /** @throws IOException also if the snapshot has failed. If the file has not begun by then, the client gets an error */
-    void send(SyncHandshake handshake, RdbTarget target, Begin begin, RawReply client) throws IOException, InterruptedException {
+    void send(SyncHandshake handshake, RdbTarget target, Begin begin, RawReply client)
+            throws IOException, InterruptedException {
         while (!turn.tryAcquire(1, TimeUnit.SECONDS)) {
             // Redis' clients skip empty lines, and a replica would time out without them.
             client.send("\n");
@@ -91,7 +94,10 @@ final class RdbSnapshots {
             Thread messages = new Thread(() -> log(process, lastMessage), "snapshot-log");
             messages.setDaemon(true);
             messages.start();
-            NodeAccess.of(node.listen(), node.loop().boundPort(), node.view().get().clusterId())
+            NodeAccess.of(
+                            node.listen(),
+                            node.loop().boundPort(),
+                            node.view().get().clusterId())
                     .writeTo(job);
             ByteBuf encoded = Unpooled.buffer();
             ReplyEncoder.encode(snapshot, encoded);
@@ -101,9 +107,11 @@ final class RdbSnapshots {
             long bytes = client.send(reply);
             messages.join();
             if (process.waitFor() != 0) {
-                throw new IOException(process.exitValue() == EXPLAINED
-                        ? String.valueOf(lastMessage.get())
-                        : "the snapshot's process has ended with the code " + process.exitValue());
+                throw new IOException(
+                        process.exitValue() == EXPLAINED
+                                ? String.valueOf(lastMessage.get())
+                                : "the snapshot's process has ended with the code "
+                                        + process.exitValue());
             }
             return bytes;
         } finally {

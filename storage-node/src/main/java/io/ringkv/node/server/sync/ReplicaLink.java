@@ -1,28 +1,30 @@
 package io.ringkv.node.server.sync;
 
-import java.util.ArrayDeque;
-import java.util.Collections;
-import io.ringkv.redis.collection.CommandSink;
-import io.ringkv.protocol.request.CopyStep;
-import java.util.concurrent.CountDownLatch;
-import java.util.Deque;
-import java.time.Duration;
-import io.ringkv.runtime.process.FileProblem;
-import java.io.IOException;
-import java.util.List;
 import io.ringkv.protocol.LiveCopy;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Objects;
-import io.ringkv.runtime.RawReply;
-import io.ringkv.redis.rdb.RdbTarget;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.codec.RespArray;
-import java.nio.charset.StandardCharsets;
+import io.ringkv.protocol.request.CopyStep;
 import io.ringkv.protocol.request.SyncHandshake;
 import io.ringkv.protocol.request.SyncOption;
-import java.util.concurrent.TimeUnit;
 import io.ringkv.protocol.value.WholeNumber;
+import io.ringkv.redis.collection.CommandSink;
+import io.ringkv.redis.rdb.RdbTarget;
+import io.ringkv.runtime.RawReply;
+import io.ringkv.runtime.process.FileProblem;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** The connection of a Redis that follows the cluster: sends it a snapshot and then the changes, and reads its acknowledgements. */
 final class ReplicaLink {
@@ -33,7 +35,8 @@ final class ReplicaLink {
 
     private static final Duration FAILURE_SHOWN = RETRY_DELAY_MAX.multipliedBy(2);
     private static final int MARKS_MAX = 1_024;
-    private static final byte[] GET_ACK = RespArray.encode(CommandSink.words("REPLCONF", "GETACK", "*"));
+    private static final byte[] GET_ACK =
+            RespArray.encode(CommandSink.words("REPLCONF", "GETACK", "*"));
     private static final byte[] PING = RespArray.encode(CommandSink.words("PING"));
 
     /** Once the replica has reached this offset, it has every write that was acknowledged before this time. */
@@ -75,25 +78,36 @@ final class ReplicaLink {
     }
 
     synchronized LiveCopy status() {
-        return new LiveCopy(host, handshake.port(), state, acknowledged, sent, (System.nanoTime() - asOf) / 1_000_000, problem);
+        return new LiveCopy(
+                host,
+                handshake.port(),
+                state,
+                acknowledged,
+                sent,
+                (System.nanoTime() - asOf) / 1_000_000,
+                problem);
     }
 
     /** Whether it has ended, and there is no failure to show any more. */
     synchronized boolean isObsolete() {
-        return state == LiveCopy.State.STOPPED && (problem.isEmpty() || System.nanoTime() - stoppedAt > FAILURE_SHOWN.toNanos());
+        return state == LiveCopy.State.STOPPED
+                && (problem.isEmpty() || System.nanoTime() - stoppedAt > FAILURE_SHOWN.toNanos());
     }
 
     /** Takes the place of the replica's previous link. Returns why it may not yet; otherwise an empty text. */
     String succeed(ReplicaLink previous) {
         synchronized (previous) {
-            if (previous.state != LiveCopy.State.STOPPED || !previous.target.toString().equals(target.toString())) {
+            if (previous.state != LiveCopy.State.STOPPED
+                    || !previous.target.toString().equals(target.toString())) {
                 return "";
             }
             if (System.nanoTime() - previous.stoppedAt < previous.retryDelay.toNanos()) {
-                return "the live copy has stopped, and is tried again within a minute: " + previous.problem;
+                return "the live copy has stopped, and is tried again within a minute: "
+                        + previous.problem;
             }
             problem = previous.problem;
-            retryDelay = Collections.min(List.of(previous.retryDelay.multipliedBy(2), RETRY_DELAY_MAX));
+            retryDelay =
+                    Collections.min(List.of(previous.retryDelay.multipliedBy(2), RETRY_DELAY_MAX));
             return "";
         }
     }
@@ -110,7 +124,9 @@ final class ReplicaLink {
             failure = "";
         } catch (IOException e) {
             // A replica that is told to stop following just disconnects.
-            failure = status().state() == LiveCopy.State.ONLINE && !client.isOpen() ? "" : FileProblem.why(e);
+            failure = status().state() == LiveCopy.State.ONLINE && !client.isOpen()
+                    ? ""
+                    : FileProblem.why(e);
         } finally {
             stop(failure);
         }
@@ -131,7 +147,8 @@ final class ReplicaLink {
         mustBeHeard = true;
         while (handshake.has(SyncOption.END_MARK) && !loaded.await(1, TimeUnit.SECONDS)) {
             if (!client.isOpen()) {
-                throw new IOException("the replica has not loaded the snapshot for " + target + "; see its log");
+                throw new IOException(
+                        "the replica has not loaded the snapshot for " + target + "; see its log");
             }
         }
         synchronized (this) {

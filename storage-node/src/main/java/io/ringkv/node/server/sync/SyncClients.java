@@ -1,32 +1,34 @@
 package io.ringkv.node.server.sync;
 
-import java.util.concurrent.ExecutionException;
+import io.ringkv.protocol.LiveCopy;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.request.SyncHandshake;
+import io.ringkv.protocol.request.SyncOption;
+import io.ringkv.protocol.view.View;
+import io.ringkv.redis.rdb.RdbTarget;
+import io.ringkv.runtime.RawReply;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.SnapshotSender;
+import io.ringkv.runtime.auth.PasswordHash;
 import io.ringkv.runtime.process.FileProblem;
+import io.ringkv.runtime.process.ListenOptions;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
-import io.ringkv.runtime.process.ListenOptions;
-import io.ringkv.protocol.LiveCopy;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import java.util.Map;
 import java.util.Objects;
-import io.ringkv.runtime.auth.PasswordHash;
-import io.ringkv.runtime.RawReply;
-import io.ringkv.redis.rdb.RdbTarget;
-import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
-import io.ringkv.runtime.ServerLoop;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.runtime.SnapshotSender;
-import java.util.function.Supplier;
-import io.ringkv.protocol.request.SyncHandshake;
-import io.ringkv.protocol.request.SyncOption;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.view.View;
+import java.util.function.Supplier;
 
 /** Serves each client of {@code SYNC} and {@code PSYNC} on a thread of its own, and keeps the status of the live copies. */
 public final class SyncClients implements SnapshotSender {
@@ -38,19 +40,26 @@ public final class SyncClients implements SnapshotSender {
     private static final int REPLICATION_ID_CHARS = 40;
 
     /** What the clients need of their node. */
-    public record Node(String id, ListenOptions.Listen listen, int backupMemoryMib, ServerLoop loop, Supplier<View> view) {
+    public record Node(
+            String id,
+            ListenOptions.Listen listen,
+            int backupMemoryMib,
+            ServerLoop loop,
+            Supplier<View> view) {
         private static final int REPLY_SECONDS_MAX = 60;
 
         /** Sends a request to the first shard. Throws an IOException with the text of an error. */
         Reply call(Request.Builder request) throws IOException, InterruptedException {
             try {
-                Reply reply = loop.submitToShard(request.build()).get(REPLY_SECONDS_MAX, TimeUnit.SECONDS);
+                Reply reply = loop.submitToShard(request.build())
+                        .get(REPLY_SECONDS_MAX, TimeUnit.SECONDS);
                 if (reply.isError()) {
                     throw new IOException(reply.text());
                 }
                 return reply;
             } catch (ExecutionException | TimeoutException e) {
-                throw new IOException("this node does not answer its own requests; its disk may hang", e);
+                throw new IOException(
+                        "this node does not answer its own requests; its disk may hang", e);
             }
         }
     }
@@ -88,7 +97,8 @@ public final class SyncClients implements SnapshotSender {
             if (handshake.has(SyncOption.REPLICA)) {
                 serveReplica(handshake, client);
             } else {
-                String target = Objects.requireNonNull(node.loop.users().settings().find(Setting.RDB_TARGET));
+                String target = Objects.requireNonNull(
+                        node.loop.users().settings().find(Setting.RDB_TARGET));
                 snapshots.send(
                         handshake,
                         Objects.requireNonNull(RdbTarget.parse(target)),
@@ -104,11 +114,13 @@ public final class SyncClients implements SnapshotSender {
         }
     }
 
-    private void serveReplica(SyncHandshake handshake, RawReply client) throws IOException, InterruptedException {
+    private void serveReplica(SyncHandshake handshake, RawReply client)
+            throws IOException, InterruptedException {
         if (handshake.has(SyncOption.PSYNC)) {
             // A replica logs an error in place of the file, but takes one in place of this line
             // for a sign that PSYNC is unknown.
-            client.send("+FULLRESYNC " + PasswordHash.randomHex(REPLICATION_ID_CHARS / 2) + " 0\r\n");
+            client.send(
+                    "+FULLRESYNC " + PasswordHash.randomHex(REPLICATION_ID_CHARS / 2) + " 0\r\n");
         }
         RdbTarget target = RdbTarget.ofReplica(
                 node.loop.users().settings().values().get(Setting.RDB_TARGET),

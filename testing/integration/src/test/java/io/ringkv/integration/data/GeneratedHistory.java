@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.integration.commands.RandomCommands;
 import io.ringkv.integration.harness.Await;
-import io.ringkv.integration.harness.RealRedis;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.Tool;
 
@@ -54,10 +53,10 @@ final class GeneratedHistory {
 
     private int database = 3;
 
-    GeneratedHistory(long seed, RealRedis redis) throws IOException {
+    GeneratedHistory(long seed, int port) throws IOException {
         random = new SplittableRandom(seed);
         commands = new RandomCommands(seed);
-        port = redis.port();
+        this.port = port;
     }
 
     /** Returns once every short TTL has run out, so that the data no longer changes. */

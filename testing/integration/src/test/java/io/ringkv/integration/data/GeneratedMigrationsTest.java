@@ -8,13 +8,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Moves a generated history in each way that {@code kv load} has, and compares both sides with a reader of its own. */
+/** Moves a generated history in each way that {@code kv load} has, and back by a live copy, and compares both sides with a reader of its own. */
 class GeneratedMigrationsTest extends MigrationTestBase {
     private static final long SEED = Long.getLong("ringkv.migration.seed", 1);
     private static final int COMMANDS = Integer.getInteger("ringkv.migration.commands", 2_000);
@@ -31,13 +33,48 @@ class GeneratedMigrationsTest extends MigrationTestBase {
         moveInEveryWay(program, preamble);
     }
 
+    @Test
+    void theDataOfRedis7ComesBackAfterWritesAndAFailover() throws IOException {
+        moveThereAndBack(REDIS_7);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {REDIS_8, VALKEY})
+    @Tag("full")
+    void theDataOfNewerServersComesBackAfterWritesAndAFailover(String program) throws IOException {
+        moveThereAndBack(program);
+    }
+
+    private void moveThereAndBack(String program) throws IOException {
+        RealRedis redis = redis(program, "");
+        GeneratedHistory before = new GeneratedHistory(SEED + program.hashCode(), redis.port());
+        before.write(COMMANDS);
+        loadLive(redis, () -> before.write(COMMANDS)).assertSucceeded();
+        assertEqual(redis, "the move");
+
+        GeneratedHistory after = new GeneratedHistory(SEED, node.port());
+        follow(redis, node);
+        after.write(COMMANDS);
+        CompletableFuture<Void> writes = CompletableFuture.runAsync(() -> after.write(COMMANDS));
+        cluster.nodes().get(1).kill9();
+        writes.join();
+        after.write(COMMANDS);
+        cluster.restore();
+        after.write(COMMANDS);
+
+        kv("live-copy", "wait").assertSucceeded();
+        call(redis.port(), "REPLICAOF NO ONE");
+        assertMoved(redis, "the way back");
+        assertThat(call(redis.port(), "INFO stats")).contains("unexpected_error_replies:0");
+    }
+
     private void moveInEveryWay(String program, String preamble) throws IOException {
         RealRedis primary = redis(
                 program,
                 "--enable-debug-command local --appendonly yes --appendfsync no --aof-use-rdb-preamble "
                         + preamble);
         RealRedis replica = replicaOf(primary, program);
-        GeneratedHistory history = new GeneratedHistory(SEED + program.hashCode(), primary);
+        GeneratedHistory history = new GeneratedHistory(SEED + program.hashCode(), primary.port());
         Runnable writeMore = () -> {
             history.write(COMMANDS);
             assertThat(call(primary.port(), "PUBLISH all written", "WAIT 1 0")).isEqualTo("1");
@@ -74,6 +111,11 @@ class GeneratedMigrationsTest extends MigrationTestBase {
     }
 
     private static void assertMoved(RealRedis redis, String method) {
+        assertEqual(redis, method);
+        emptyCluster();
+    }
+
+    private static void assertEqual(RealRedis redis, String method) {
         for (int database : GeneratedHistory.DATABASES) {
             try (SeededCollections source = new SeededCollections(redis.port(), database);
                     SeededCollections target = new SeededCollections(node.port(), database)) {
@@ -89,6 +131,5 @@ class GeneratedMigrationsTest extends MigrationTestBase {
                         .isEmpty();
             }
         }
-        emptyCluster();
     }
 }

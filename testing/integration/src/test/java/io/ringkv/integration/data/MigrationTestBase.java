@@ -2,6 +2,7 @@ package io.ringkv.integration.data;
 
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealRedis;
+import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.SharedClusterTestBase;
 import io.ringkv.integration.harness.Tool;
 
@@ -73,12 +74,18 @@ abstract class MigrationTestBase extends SharedClusterTestBase {
         }
     }
 
+    /** Makes the Redis a live copy. */
+    static void follow(RealRedis redis, RealServer through) {
+        call(redis.port(), "REPLICAOF 127.0.0.1 " + through.port());
+        awaitInfo(redis, "master_link_status:up");
+    }
+
+    Tool.Result kv(String... arguments) {
+        return Tool.kv(dir, node.address(), "", arguments);
+    }
+
     Tool.Result load(String... arguments) {
-        return Tool.kv(
-                dir,
-                node.address(),
-                "",
-                Stream.concat(Stream.of("load"), Stream.of(arguments)).toArray(String[]::new));
+        return kv(Stream.concat(Stream.of("load"), Stream.of(arguments)).toArray(String[]::new));
     }
 
     /** Runs the action once the snapshot is loaded, and then presses Enter. */

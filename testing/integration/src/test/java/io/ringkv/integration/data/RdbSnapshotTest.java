@@ -200,7 +200,7 @@ class RdbSnapshotTest {
                 "~a* +@all",
                 "%W~* +@all",
                 "~* db=0 +@all",
-                "~* +get (+sync)"
+                "~* +get (+sync +psync)"
             })
     void aSnapshotNeedsAdministrationAndAllKeysOfAllDatabases(String rules) throws IOException {
         assertThat(call(port, ("ACL SETUSER limited reset on nopass " + rules).split(" ", -1)))
@@ -209,15 +209,7 @@ class RdbSnapshotTest {
             assertThat(wire.call("AUTH", "limited", "any")).isEqualTo(OK);
 
             assertThat(wire.call("SYNC")).startsWith("-NOPERM");
-        }
-    }
-
-    @Test
-    void aReplicaIsRefusedBeforeItDiscardsItsData() throws IOException {
-        try (RespWire wire = new RespWire(port, Tool.TIMEOUT)) {
-            assertThat(wire.call("REPLCONF", "listening-port", "6379")).isEqualTo(OK);
-
-            assertThat(wire.call("SYNC")).startsWith("-ERR a replica cannot follow");
+            assertThat(wire.call("PSYNC", "?", "-1")).startsWith("-NOPERM");
         }
     }
 }

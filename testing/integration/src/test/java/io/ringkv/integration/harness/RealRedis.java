@@ -50,6 +50,10 @@ public final class RealRedis implements AutoCloseable {
         });
     }
 
+    public Process process() {
+        return process;
+    }
+
     public Path dir() {
         return dir;
     }

@@ -1,7 +1,5 @@
 package io.ringkv.client.command;
 
-import io.ringkv.client.command.inspect.LiveCopyCommand;
-
 import io.ringkv.client.bench.BenchCommand;
 import io.ringkv.client.command.admin.AcceptLossCommand;
 import io.ringkv.client.command.admin.AcknowledgeLossCommand;
@@ -27,6 +25,7 @@ import io.ringkv.client.command.help.CompletionCommand;
 import io.ringkv.client.command.help.HelpCommand;
 import io.ringkv.client.command.inspect.ExplainCommand;
 import io.ringkv.client.command.inspect.GossipCommand;
+import io.ringkv.client.command.inspect.LiveCopyCommand;
 import io.ringkv.client.command.inspect.LogLevelCommand;
 import io.ringkv.client.command.inspect.NodesCommand;
 import io.ringkv.client.command.inspect.RingCommand;
@@ -88,7 +87,11 @@ final class CommandGroups {
                     List.of(PublishCommand.class, SubscribeCommand.class, FollowCommand.class)),
             new Group(
                     "Copy and back up data",
-                    List.of(ExportCommand.class, LoadCommand.class, BackupCommand.class, LiveCopyCommand.class)),
+                    List.of(
+                            ExportCommand.class,
+                            LoadCommand.class,
+                            BackupCommand.class,
+                            LiveCopyCommand.class)),
             new Group(
                     "Inspect the cluster",
                     List.of(

@@ -1,12 +1,11 @@
 package io.ringkv.node.core.execution.maintenance;
 
-import java.util.function.ToLongFunction;
-
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.protocol.Reply;
 
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /**
  * Schedules all maintenance of the slots that this node leads. It runs on the event loop, so the work that each {@link SlotJob}

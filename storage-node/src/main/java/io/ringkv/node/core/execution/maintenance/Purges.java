@@ -1,7 +1,5 @@
 package io.ringkv.node.core.execution.maintenance;
 
-import java.util.function.ToLongFunction;
-
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -11,6 +9,8 @@ import io.ringkv.node.core.storage.rows.TombstoneIndex;
 import io.ringkv.node.core.storage.slot.SlotCounts;
 import io.ringkv.node.core.storage.slot.SlotWatermarks;
 import io.ringkv.protocol.record.Version;
+
+import java.util.function.ToLongFunction;
 
 /**
  * Purges the tombstones of the slots that this node leads, the oldest first (rule D1). A periodic pass removes those that every

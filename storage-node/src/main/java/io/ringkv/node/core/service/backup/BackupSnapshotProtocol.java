@@ -1,7 +1,5 @@
 package io.ringkv.node.core.service.backup;
 
-import java.util.ArrayList;
-
 import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.service.scan.Primaries;
 import io.ringkv.protocol.ErrorCode;
@@ -15,6 +13,7 @@ import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -66,7 +65,8 @@ final class BackupSnapshotProtocol {
      * @param atMs the time against which expiry is checked
      * @param target see {@link Backups#begin}
      */
-    BackupSnapshotProtocol(Primaries primaries, View view, String id, long atMs, String target, long now) {
+    BackupSnapshotProtocol(
+            Primaries primaries, View view, String id, long atMs, String target, long now) {
         this.target = target;
         this.primaries = primaries;
         this.view = view;

@@ -1,7 +1,5 @@
 package io.ringkv.node.core.service.backup;
 
-import java.util.function.BiConsumer;
-
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peers;
@@ -23,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -36,7 +35,8 @@ public final class Backups {
 
     private static final int PENDING_MAX = 16;
 
-    private record PendingBackup(BackupSnapshotProtocol snapshot, BiConsumer<Reply, List<byte[]>> onResult) {}
+    private record PendingBackup(
+            BackupSnapshotProtocol snapshot, BiConsumer<Reply, List<byte[]>> onResult) {}
 
     private final Network network;
     private final DurableView views;
@@ -109,7 +109,8 @@ public final class Backups {
         }
         String id = Long.toHexString(random.nextLong());
         pending.add(new PendingBackup(
-                new BackupSnapshotProtocol(primaries, views.view(), id, clock.millis(now), target, now),
+                new BackupSnapshotProtocol(
+                        primaries, views.view(), id, clock.millis(now), target, now),
                 onResult));
     }
 

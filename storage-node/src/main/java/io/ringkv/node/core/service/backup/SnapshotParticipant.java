@@ -81,7 +81,12 @@ final class SnapshotParticipant {
         }
         long atMs = Long.parseLong(request.argument(2));
         if (step.equals(BackupSnapshotProtocol.FREEZE)) {
-            freeze(now, id, atMs, request.argumentCount() > 3 ? request.argument(3) : NONE, onReply);
+            freeze(
+                    now,
+                    id,
+                    atMs,
+                    request.argumentCount() > 3 ? request.argument(3) : NONE,
+                    onReply);
         } else if (!pausedForBackup.isEmpty()) {
             onReply.accept(
                     Reply.error(ErrorCode.UNAVAILABLE, "another backup is starting; try again"));

@@ -2,11 +2,12 @@ package io.ringkv.node.core.service.copy;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.ringkv.redis.collection.CommandSink;
-import java.util.List;
-import io.ringkv.protocol.codec.RespArray;
-import io.ringkv.hashing.Slots;
 import io.netty.buffer.Unpooled;
+import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.codec.RespArray;
+import io.ringkv.redis.collection.CommandSink;
+
+import java.util.List;
 
 /** The Redis commands of one reply of a primary. The replies of all primaries are interleaved, so each selects its database. */
 final class CommandBuffer implements CommandSink {

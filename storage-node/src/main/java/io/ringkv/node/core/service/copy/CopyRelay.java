@@ -1,30 +1,32 @@
 package io.ringkv.node.core.service.copy;
 
-import java.util.ArrayDeque;
-import java.util.Arrays;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.ringkv.redis.collection.CommandSink;
-import java.util.function.Consumer;
-import io.ringkv.protocol.request.CopyStep;
-import java.util.Deque;
+import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.cluster.peer.DurableView;
-import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Item;
-import io.ringkv.protocol.access.Libraries;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.ringkv.protocol.Option;
 import io.ringkv.node.core.service.follow.Positions;
 import io.ringkv.node.core.service.scan.Primaries;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.protocol.access.Libraries;
 import io.ringkv.protocol.codec.RespArray;
+import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.protocol.request.CopyStep;
 import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.redis.collection.CommandSink;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import io.netty.buffer.Unpooled;
 
 /**
  * One live copy on the node to which its replica is connected. It has each primary run one round after the other, and merges
@@ -134,7 +136,8 @@ final class CopyRelay {
     /** @param onReply receives the next commands, or none once the copy is known to be more recent, or after a second */
     void poll(long now, Consumer<Reply> onReply) {
         if (pendingPoll != null) {
-            onReply.accept(Reply.error(ErrorCode.BAD_ARGUMENT, "another request is waiting for these changes"));
+            onReply.accept(Reply.error(
+                    ErrorCode.BAD_ARGUMENT, "another request is waiting for these changes"));
             return;
         }
         pendingPoll = onReply;
@@ -178,11 +181,14 @@ final class CopyRelay {
     }
 
     private boolean isDue(long now, Upstream upstream) {
-        return !upstream.isBusy() && (upstream.isInRound || epoch == primaries.epoch() && now >= upstream.nextRoundAt);
+        return !upstream.isBusy()
+                && (upstream.isInRound
+                        || epoch == primaries.epoch() && now >= upstream.nextRoundAt);
     }
 
     private boolean hasRoomFor(Upstream upstream) {
-        return upstream == inTransaction || upstreams.stream().filter(Upstream::isBusy).count() < REPLIES_MAX;
+        return upstream == inTransaction
+                || upstreams.stream().filter(Upstream::isBusy).count() < REPLIES_MAX;
     }
 
     private void groupByPrimary(long now) {
@@ -273,7 +279,8 @@ final class CopyRelay {
         upstream.knowsPositions = !reply.isError();
         upstream.isInRound = !reply.isError() && reply.items().isEmpty();
         upstream.nextRoundAt = Math.max(
-                upstream.roundAt + ROUND_INTERVAL_NANOS, now + 1_000 * reply.longField(CopySource.PAUSE_MICROS, 0));
+                upstream.roundAt + ROUND_INTERVAL_NANOS,
+                now + 1_000 * reply.longField(CopySource.PAUSE_MICROS, 0));
         for (Item reached : reply.items()) {
             advance(Objects.requireNonNull(reached.block()));
             upstream.asOf = upstream.roundAt;
@@ -282,7 +289,9 @@ final class CopyRelay {
 
     private void addLibraries(ByteBuf commands) {
         Libraries current = libraries.get();
-        if (sentLibraries != current && (sentLibraries == null || !Arrays.equals(sentLibraries.encode(), current.encode()))) {
+        if (sentLibraries != current
+                && (sentLibraries == null
+                        || !Arrays.equals(sentLibraries.encode(), current.encode()))) {
             CommandSink out = command -> RespArray.write(command, commands);
             out.add("MULTI");
             out.add("FUNCTION", "FLUSH");
@@ -295,7 +304,8 @@ final class CopyRelay {
     /** Whether a round can continue immediately. */
     boolean hasPendingWork() {
         return failure == null
-                && upstreams.stream().anyMatch(each -> each.isInRound && !each.isBusy() && hasRoomFor(each));
+                && upstreams.stream()
+                        .anyMatch(each -> each.isInRound && !each.isBusy() && hasRoomFor(each));
     }
 
     /** @param error the reply to a pending poll */

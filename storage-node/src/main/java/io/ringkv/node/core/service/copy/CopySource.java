@@ -1,21 +1,23 @@
 package io.ringkv.node.core.service.copy;
 
-import java.util.ArrayList;
-import java.util.BitSet;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.service.follow.Positions;
+import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.redis.rdb.RdbTarget;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import io.ringkv.protocol.memory.MemoryAccount;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.node.core.service.follow.Positions;
-import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.redis.rdb.RdbTarget;
-import io.ringkv.protocol.Reply;
-import io.ringkv.node.core.replication.primary.RoleTable;
-import io.ringkv.node.core.storage.rows.Rows;
-import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.record.Version;
 
 /** One live copy on one primary: the rows that the copy has of this primary's slots, and what has been written since. */
 final class CopySource {
@@ -37,7 +39,8 @@ final class CopySource {
     private static final long STEPS_PER_WRITE = 100;
     private static final long PAUSE_MICROS_MAX = 2_000_000;
 
-    static final Reply INTERRUPTED = Reply.error(ErrorCode.UNAVAILABLE, "the round has been interrupted; start another");
+    static final Reply INTERRUPTED =
+            Reply.error(ErrorCode.UNAVAILABLE, "the round has been interrupted; start another");
 
     private final RdbTarget target;
     private final Rows rows;
@@ -60,7 +63,8 @@ final class CopySource {
     private long aborts;
 
     /** @param roles those whose current rows the copy has */
-    CopySource(long now, RdbTarget target, Rows rows, List<PrimaryRole> roles, MemoryAccount memory) {
+    CopySource(
+            long now, RdbTarget target, Rows rows, List<PrimaryRole> roles, MemoryAccount memory) {
         this.target = target;
         this.rows = rows;
         this.tracker = new WriteTracker(roles, memory);

@@ -1,30 +1,32 @@
 package io.ringkv.node.core.service.copy;
 
-import java.util.BitSet;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
-import java.util.function.Consumer;
-import io.ringkv.protocol.request.CopyStep;
 import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.execution.serving.RequestPath;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.replication.recovery.PrimaryRoles;
+import io.ringkv.node.core.service.backup.SnapshotListener;
+import io.ringkv.node.core.service.scan.MultiSlotReadBarrier;
+import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.request.CopyStep;
+import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.redis.rdb.RdbTarget;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.node.core.service.scan.MultiSlotReadBarrier;
-import io.ringkv.node.core.config.NodeConfig;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.ringkv.protocol.Option;
-import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.replication.recovery.PrimaryRoles;
-import io.ringkv.redis.rdb.RdbTarget;
-import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.node.core.execution.serving.RequestPath;
-import io.ringkv.node.core.replication.primary.RoleTable;
-import io.ringkv.node.core.storage.rows.Rows;
-import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.node.core.service.backup.SnapshotListener;
+import java.util.function.Consumer;
 
 /** The primary's side of live copies: serves the nodes that poll for changes on behalf of their replicas. */
 public final class CopySources implements SnapshotListener {
@@ -34,9 +36,11 @@ public final class CopySources implements SnapshotListener {
     private static final long WAIT_NANOS_MAX = 2_000_000_000L;
     private static final long IDLE_TIMEOUT_NANOS = 30_000_000_000L;
 
-    private static final Reply VIEW_CHANGED = Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again");
+    private static final Reply VIEW_CHANGED =
+            Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again");
     private static final Reply CANNOT_OPEN = Reply.error(
-            ErrorCode.OVERLOADED, "the cluster has " + OPEN_MAX + " live copies already; stop one with REPLICAOF NO ONE");
+            ErrorCode.OVERLOADED,
+            "the cluster has " + OPEN_MAX + " live copies already; stop one with REPLICAOF NO ONE");
 
     private final MemoryAccount memory;
     private final DurableView views;
@@ -72,7 +76,9 @@ public final class CopySources implements SnapshotListener {
     @Override
     public Reply frozen(long now, String id, long atMs, String target) {
         CopySource source = open(now, id, target, roles.all());
-        return source == null ? CANNOT_OPEN : Reply.ok().withBlock(source.freezeBase(now, ownSlots(), atMs));
+        return source == null
+                ? CANNOT_OPEN
+                : Reply.ok().withBlock(source.freezeBase(now, ownSlots(), atMs));
     }
 
     @Override
@@ -84,7 +90,8 @@ public final class CopySources implements SnapshotListener {
         }
     }
 
-    private @Nullable CopySource open(long now, String id, String targetName, List<PrimaryRole> known) {
+    private @Nullable CopySource open(
+            long now, String id, String targetName, List<PrimaryRole> known) {
         aborted(id);
         RdbTarget target = RdbTarget.parseAny(targetName);
         if (target == null || open.size() >= OPEN_MAX) {
@@ -114,7 +121,11 @@ public final class CopySources implements SnapshotListener {
         }
         switch (Objects.requireNonNull(CopyStep.of(request))) {
             case ROUND -> beginRound(now, request, onReply);
-            case CHANGES -> onReply.accept(source != null && source.isInRound() ? source.read() : CopySource.INTERRUPTED);
+            case CHANGES ->
+                onReply.accept(
+                        source != null && source.isInRound()
+                                ? source.read()
+                                : CopySource.INTERRUPTED);
             case UNFOLLOW -> {
                 aborted(id);
                 onReply.accept(Reply.ok());
@@ -143,7 +154,11 @@ public final class CopySources implements SnapshotListener {
         CopySource waiting = source;
         long aborts = source.aborts();
         // An acknowledged transaction may still be in its intents.
-        requests.intents.whenNone(now, now + WAIT_NANOS_MAX, at -> freeze(at, epoch, waiting, aborts, onReply), onReply);
+        requests.intents.whenNone(
+                now,
+                now + WAIT_NANOS_MAX,
+                at -> freeze(at, epoch, waiting, aborts, onReply),
+                onReply);
     }
 
     /** Both nodes must have the same view. Otherwise a slot might be read by no primary. */
@@ -152,7 +167,8 @@ public final class CopySources implements SnapshotListener {
     }
 
     /** The commands wait until the frozen rows are committed (rule F1), and majorities have confirmed the terms. */
-    private void freeze(long now, long epoch, CopySource source, long aborts, Consumer<Reply> onReply) {
+    private void freeze(
+            long now, long epoch, CopySource source, long aborts, Consumer<Reply> onReply) {
         Reply refusal = source.aborts() == aborts ? refusal(epoch) : CopySource.INTERRUPTED;
         if (refusal != null) {
             onReply.accept(refusal);

@@ -1,10 +1,11 @@
 package io.ringkv.node.core.service.copy;
 
-import org.jspecify.annotations.Nullable;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.port.RowSnapshot;
+import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.view.SlotSet;
+
+import org.jspecify.annotations.Nullable;
 
 /** A snapshot of some slots. Once a slot has been scanned, only later slots can be read. */
 final class FrozenRows implements AutoCloseable {

@@ -1,27 +1,28 @@
 package io.ringkv.node.core.service.copy;
 
-import io.ringkv.node.core.service.backup.Backups;
-import java.util.function.Consumer;
-import io.ringkv.protocol.request.CopyStep;
 import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.service.backup.Backups;
+import io.ringkv.node.core.service.scan.Primaries;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.actor.NodesOnly;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.request.CopyStep;
+import io.ringkv.redis.rdb.RdbTarget;
+
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import io.ringkv.node.core.config.NodeConfig;
-import io.ringkv.node.core.config.NodePorts;
-import io.ringkv.protocol.actor.NodesOnly;
-import io.ringkv.protocol.Option;
-import io.ringkv.node.core.cluster.peer.Peers;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
-import io.ringkv.node.core.service.scan.Primaries;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.redis.rdb.RdbTarget;
-import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import java.util.function.Supplier;
-import io.ringkv.protocol.access.Users;
 
 /** Handles the {@link CopyStep}s of {@code BACKUP}: those of a node's own clients, and those that other nodes send to a primary. */
 public final class LiveCopies {
@@ -29,7 +30,8 @@ public final class LiveCopies {
     private static final long IDLE_TIMEOUT_NANOS = 90_000_000_000L;
 
     private static final Reply ENDED = Reply.error(
-            ErrorCode.BAD_ARGUMENT, "this node has no such live copy; start one with BACKUP FOLLOW");
+            ErrorCode.BAD_ARGUMENT,
+            "this node has no such live copy; start one with BACKUP FOLLOW");
 
     private record Open(long connection, CopyRelay relay) {}
 
@@ -64,7 +66,12 @@ public final class LiveCopies {
     }
 
     /** @param isFromNode whether the connection belongs to another node */
-    public void request(long now, long connection, boolean isFromNode, Request request, Consumer<Reply> onReply) {
+    public void request(
+            long now,
+            long connection,
+            boolean isFromNode,
+            Request request,
+            Consumer<Reply> onReply) {
         CopyStep step = CopyStep.of(request);
         Open open = byId.get(request.argument(1));
         if (request.has(Option.FORWARDED) && isFromNode) {
@@ -77,20 +84,26 @@ public final class LiveCopies {
             onReply.accept(ENDED);
         } else if (step == CopyStep.CHANGES) {
             open.relay.poll(now, onReply);
-        } else {
+        } else if (step == CopyStep.KEEP) {
             open.relay.use(now);
-            closeIf(now, each -> each == open && step == CopyStep.UNFOLLOW);
+            onReply.accept(Reply.ok());
+        } else {
+            closeIf(now, open::equals);
             onReply.accept(Reply.ok());
         }
     }
 
     private void follow(long now, long connection, String target, Consumer<Reply> onReply) {
         if (views.view().format() < Formats.LIVE_COPIES) {
-            onReply.accept(Reply.error(ErrorCode.UNSUPPORTED, "a live copy needs every member to run this version; see: kv status"));
+            onReply.accept(Reply.error(
+                    ErrorCode.UNSUPPORTED,
+                    "a live copy needs every member to run this version; see: kv status"));
             return;
         }
         if (RdbTarget.parseAny(target) == null) {
-            onReply.accept(Reply.error(ErrorCode.BAD_ARGUMENT, "FOLLOW takes a target such as redis-7.4 or valkey-9.0"));
+            onReply.accept(Reply.error(
+                    ErrorCode.BAD_ARGUMENT,
+                    "FOLLOW takes a target such as redis-7.4 or valkey-9.0"));
             return;
         }
         backups.begin(now, target, (reply, positions) -> {
@@ -142,7 +155,8 @@ public final class LiveCopies {
     }
 
     public boolean hasPendingWork() {
-        return !byId.isEmpty() && byId.values().stream().anyMatch(open -> open.relay.hasPendingWork());
+        return !byId.isEmpty()
+                && byId.values().stream().anyMatch(open -> open.relay.hasPendingWork());
     }
 
     public void disconnected(long now, long connection) {

@@ -1,30 +1,32 @@
 package io.ringkv.node.core.service.copy;
 
-import java.util.BitSet;
-import io.ringkv.redis.collection.CollectionDiff;
-import java.util.function.Consumer;
-import io.ringkv.redis.tree.DamagedCollectionException;
-import java.util.Iterator;
-import io.ringkv.protocol.keys.KeyText;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.ringkv.redis.tree.Page;
-import io.ringkv.redis.tree.PageId;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.redis.tree.PageReader;
-import io.ringkv.node.core.service.follow.Positions;
-import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.redis.rdb.RdbTarget;
-import io.ringkv.redis.rdb.ReplicaCommands;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.node.core.storage.rows.Rows;
-import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.hashing.Slots;
-import io.ringkv.redis.tree.Steps;
-import java.util.stream.Stream;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.service.follow.Positions;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.protocol.keys.KeyText;
+import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.redis.collection.CollectionDiff;
+import io.ringkv.redis.rdb.RdbTarget;
+import io.ringkv.redis.rdb.ReplicaCommands;
+import io.ringkv.redis.tree.DamagedCollectionException;
+import io.ringkv.redis.tree.Page;
+import io.ringkv.redis.tree.PageId;
+import io.ringkv.redis.tree.PageReader;
+import io.ringkv.redis.tree.Steps;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.BitSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The commands that take a live copy from one snapshot of this primary's slots, the base, to the next. */
 final class Round {
@@ -36,7 +38,12 @@ final class Round {
 
     /** A slot that has changed, as it was at the time of the new snapshot. */
     record ChangedSlot(
-            int number, SlotWrites writes, Version position, Version newest, Version flushMark, boolean hasGap) {
+            int number,
+            SlotWrites writes,
+            Version position,
+            Version newest,
+            Version flushMark,
+            boolean hasGap) {
 
         /** @param position that of the copy */
         static ChangedSlot of(PrimaryRole role, SlotWrites writes, Version position) {
@@ -86,7 +93,13 @@ final class Round {
      * @param ownSlots all slots of this primary
      * @param expiredByMs the copy may lack the keys of the base that have expired by then
      */
-    Round(Rows rows, SlotSet ownSlots, @Nullable FrozenRows base, List<ChangedSlot> slots, RdbTarget target, long expiredByMs) {
+    Round(
+            Rows rows,
+            SlotSet ownSlots,
+            @Nullable FrozenRows base,
+            List<ChangedSlot> slots,
+            RdbTarget target,
+            long expiredByMs) {
         BitSet toScan = new BitSet();
         slots.forEach(slot -> toScan.set(slot.number, slot.writes.needsScan()));
         this.target = target;
@@ -118,7 +131,8 @@ final class Round {
     }
 
     boolean isInvalidated() {
-        return Stream.of(base, next, scanned).anyMatch(rows -> rows != null && rows.isInvalidated());
+        return Stream.of(base, next, scanned)
+                .anyMatch(rows -> rows != null && rows.isInvalidated());
     }
 
     /**
@@ -133,10 +147,11 @@ final class Round {
                 step();
             }
         } catch (ReplicaCommands.UnloadableKeyException e) {
-            throw new CopyStoppedException(target.refusal(keyName, String.valueOf(e.getMessage())));
-        } catch (DamagedCollectionException e) {
             throw new CopyStoppedException(
-                    "the collection " + keyName + " has lost some of its data; delete or restore that key");
+                    target.refusal(keyName, String.valueOf(e.getMessage())) + RdbTarget.ADVICE);
+        } catch (DamagedCollectionException e) {
+            throw new CopyStoppedException("the collection " + keyName
+                    + " has lost some of its data; delete or restore that key");
         }
         steps += out.length() / BYTES_PER_STEP;
         return out.take();
@@ -165,7 +180,8 @@ final class Round {
         }
         FrozenRows old = baseOf(slot);
         if (old == null) {
-            throw new CopyStoppedException("the deletes in slot " + slot.number + " since the copy's position are no longer known");
+            throw new CopyStoppedException("the deletes in slot " + slot.number
+                    + " since the copy's position are no longer known");
         }
         return newer.then(() -> scan(old, slot, key -> {
             if (find(next, slot, key) == null) {
@@ -216,7 +232,11 @@ final class Round {
     private CollectionDiff.@Nullable Stored inCopy(ChangedSlot slot, byte[] key) {
         FrozenRows rows = baseOf(slot);
         Row row = rows == null ? null : find(rows, slot, key);
-        return rows == null || row == null || !row.holdsKey() || row.isBelow(slot.flushMark) || row.hasExpiredAt(expiredByMs)
+        return rows == null
+                        || row == null
+                        || !row.holdsKey()
+                        || row.isBelow(slot.flushMark)
+                        || row.hasExpiredAt(expiredByMs)
                 ? null
                 : new CollectionDiff.Stored(row, pages(rows, slot));
     }

@@ -1,8 +1,9 @@
 package io.ringkv.node.core.service.copy;
 
 import io.ringkv.node.core.storage.rows.Key;
-import java.util.LinkedHashSet;
 import io.ringkv.redis.tree.PageId;
+
+import java.util.LinkedHashSet;
 import java.util.Set;
 
 /** What has been written in one slot since the position of a live copy. */

@@ -1,22 +1,24 @@
 package io.ringkv.node.core.service.copy;
 
 import io.ringkv.node.core.execution.write.AppendListener;
-import java.util.BitSet;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.service.follow.Positions;
 import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.redis.tree.PageId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.ringkv.protocol.memory.MemoryAccount;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.redis.tree.PageId;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.node.core.service.follow.Positions;
-import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.record.Version;
 
 /**
  * Lists the keys and pages that this primary writes between two rounds of a live copy. At the memory limit, one slot after the

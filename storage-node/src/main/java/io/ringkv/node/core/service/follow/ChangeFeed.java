@@ -11,10 +11,7 @@ import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**

@@ -2,7 +2,6 @@ package io.ringkv.node.core.service.follow;
 
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.storage.slot.SlotReport;
-
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
 
@@ -51,7 +50,9 @@ public final class Positions {
     /** Whether the role's term began exactly at this position of an earlier term. */
     public static boolean isStartOfTerm(PrimaryRole role, Version position) {
         SlotReport recovered = role.recovered();
-        return recovered != null && !position.isNone() && position.equals(newestVersionOf(recovered));
+        return recovered != null
+                && !position.isNone()
+                && position.equals(newestVersionOf(recovered));
     }
 
     private static Version newestVersionOf(SlotReport report) {

@@ -1,8 +1,5 @@
 package io.ringkv.node.core.service.scan;
 
-import java.util.Map;
-import java.util.TreeMap;
-
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
@@ -16,7 +13,9 @@ import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;

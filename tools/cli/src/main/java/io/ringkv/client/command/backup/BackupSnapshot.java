@@ -111,7 +111,8 @@ final class BackupSnapshot implements AutoCloseable {
 
     private static Reply begin(Nodes nodes) {
         try {
-            return await(nodes.send(Request.builder(Verb.BACKUP).argument("BEGIN").build(), null));
+            return await(
+                    nodes.send(Request.builder(Verb.BACKUP).argument("BEGIN").build(), null));
         } catch (RuntimeException e) {
             nodes.close();
             throw e;

@@ -1,7 +1,5 @@
 package io.ringkv.client.command.backup;
 
-import io.ringkv.protocol.keys.KeyText;
-
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.content.KeyCalls;
@@ -10,7 +8,6 @@ import io.ringkv.client.command.content.RequestPipeline;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.invocation.TransferProgress;
-import io.ringkv.client.command.rdb.LeftOut;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Formats;
@@ -19,6 +16,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.keys.PartBuilder;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;

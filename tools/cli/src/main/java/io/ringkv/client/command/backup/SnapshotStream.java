@@ -1,11 +1,7 @@
 package io.ringkv.client.command.backup;
 
 import io.netty.buffer.ByteBuf;
-import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.codec.ReplyDecoder;
 import io.netty.buffer.Unpooled;
-
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.output.TerminalEscaper;
 import io.ringkv.client.command.rdb.RdbExport;
@@ -13,7 +9,11 @@ import io.ringkv.client.command.rdb.Spool;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.codec.ProtocolException;
+import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.request.SyncOption;
 import io.ringkv.redis.rdb.RdbTarget;
@@ -25,7 +25,6 @@ import java.io.DataInputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import io.ringkv.protocol.codec.ProtocolException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -80,7 +79,8 @@ public final class SnapshotStream {
     private static Reply readReply(DataInputStream in) throws IOException {
         ByteBuf encoded = Unpooled.wrappedBuffer(in.readNBytes(in.readInt()));
         try {
-            return (Reply) Objects.requireNonNull(new ReplyDecoder(Limits.DEFAULT.betweenServers()).next(encoded));
+            return (Reply) Objects.requireNonNull(
+                    new ReplyDecoder(Limits.DEFAULT.betweenServers()).next(encoded));
         } catch (ProtocolException e) {
             throw new IOException("the node has sent a malformed reply", e);
         }
@@ -110,7 +110,11 @@ public final class SnapshotStream {
     }
 
     private void write(BackupSnapshot snapshot, OutputStream to) {
-        RdbExport file = new RdbExport(to, target, false, SnapshotStream::log);
+        RdbExport file = new RdbExport(
+                to,
+                target,
+                message -> RdbExport.fail(message + RdbTarget.ADVICE),
+                SnapshotStream::log);
         byte[] users = snapshot.beginReply().block();
         if (users != null) {
             Users.decode(users)

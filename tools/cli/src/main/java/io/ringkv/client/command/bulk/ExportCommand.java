@@ -137,7 +137,14 @@ public final class ExportCommand extends InspectCommand {
             throw new CommandException(ExitCode.USAGE, "an RDB file is binary; add > dump.rdb");
         }
         RdbExport file = new RdbExport(
-                options().streams().out(), rdbTarget, partial, options()::printMessage);
+                options().streams().out(),
+                rdbTarget,
+                partial
+                        ? options()::printMessage
+                        : message -> RdbExport.fail(
+                                message
+                                        + "; the file is incomplete. kv export --partial leaves out such keys"),
+                options()::printMessage);
         long[] keys = {0};
         try (PageExporter exporter = new PageExporter(options(), timeout, file)) {
             boolean hasFunctions = cluster.view().format() >= Formats.COLLECTIONS;

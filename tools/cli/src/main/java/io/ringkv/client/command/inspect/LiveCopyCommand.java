@@ -1,14 +1,16 @@
 package io.ringkv.client.command.inspect;
 
 import io.ringkv.client.command.cluster.Cluster;
-import picocli.CommandLine.Command;
-import io.ringkv.options.ExitCode;
 import io.ringkv.client.command.cluster.InspectCommand;
-import java.util.List;
-import io.ringkv.protocol.LiveCopy;
-import picocli.CommandLine.Parameters;
 import io.ringkv.client.command.cluster.ProgressWaiter;
 import io.ringkv.client.command.output.Report;
+import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.LiveCopy;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+import java.util.List;
 
 /** {@code kv live-copy}: shows the Redis servers that follow the cluster, or waits until they have caught up. */
 @Command(
@@ -32,7 +34,8 @@ public final class LiveCopyCommand extends InspectCommand {
         wait
     }
 
-    private record Catching(LiveCopies copies, List<LiveCopies.Attached> behind) implements ProgressWaiter.Progress {
+    private record Catching(LiveCopies copies, List<LiveCopies.Attached> behind)
+            implements ProgressWaiter.Progress {
         @Override
         public String text() {
             return behind.get(0).text();
@@ -44,7 +47,10 @@ public final class LiveCopyCommand extends InspectCommand {
         }
     }
 
-    @Parameters(arity = "0..1", paramLabel = "status|wait", description = "What to do (default: status).")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "status|wait",
+            description = "What to do (default: status).")
     private Action action = Action.status;
 
     @Override
@@ -53,14 +59,24 @@ public final class LiveCopyCommand extends InspectCommand {
         LiveCopies copies = action == Action.status
                 ? fetch(cluster)
                 : new ProgressWaiter(options(), "the copy may lack writes; see: kv live-copy")
-                        .until(() -> catching(cluster, startedAt), now -> now.behind.isEmpty() || hasFailed(now.copies))
+                        .until(
+                                () -> catching(cluster, startedAt),
+                                now -> now.behind.isEmpty() || hasFailed(now.copies))
                         .copies();
         Report report = new Report("copies", List.of("copy", "node", "state", "lag-ms", "problem"));
         for (LiveCopies.Attached each : copies.all()) {
             LiveCopy copy = each.copy();
-            report.row(copy.address(), each.node(), copy.state().label(), copy.lagMs(), copy.problem());
+            report.row(
+                    copy.address(),
+                    each.node(),
+                    copy.state().label(),
+                    copy.lagMs(),
+                    copy.problem());
         }
-        write(copies.all().isEmpty() ? report.footer("no Redis follows the cluster; start one with REPLICAOF") : report);
+        write(
+                copies.all().isEmpty()
+                        ? report.footer("no Redis follows the cluster; start one with REPLICAOF")
+                        : report);
         if (hasFailed(copies)) {
             return ExitCode.FOUND_PROBLEMS;
         }
@@ -78,10 +94,13 @@ public final class LiveCopyCommand extends InspectCommand {
 
     private Catching catching(Cluster cluster, long startedAt) {
         LiveCopies copies = fetch(cluster);
-        return new Catching(copies, copies.all().stream().filter(each -> !each.isAsOf(startedAt)).toList());
+        return new Catching(
+                copies,
+                copies.all().stream().filter(each -> !each.isAsOf(startedAt)).toList());
     }
 
     private static boolean hasFailed(LiveCopies copies) {
-        return copies.all().stream().anyMatch(each -> each.copy().state() == LiveCopy.State.STOPPED);
+        return copies.all().stream()
+                .anyMatch(each -> each.copy().state() == LiveCopy.State.STOPPED);
     }
 }

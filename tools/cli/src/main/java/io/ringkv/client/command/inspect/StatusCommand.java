@@ -1,7 +1,5 @@
 package io.ringkv.client.command.inspect;
 
-import java.time.Duration;
-
 import io.ringkv.client.Health;
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
@@ -15,6 +13,7 @@ import io.ringkv.protocol.Reply;
 
 import picocli.CommandLine.Command;
 
+import java.time.Duration;
 import java.util.List;
 
 /** {@code kv status}: shows the cluster's health in one word, with its reasons and an exit code for scripts. */
@@ -60,7 +59,9 @@ public final class StatusCommand extends InspectCommand {
     /** The other rows name the nodes that do not answer. A user who may not list the copies sees none. */
     private static void addLiveCopies(Report report, Cluster cluster) {
         try {
-            LiveCopies.fetch(cluster, NODE_TIMEOUT).all().forEach(each -> report.row("NOTE", each.node(), each.text()));
+            LiveCopies.fetch(cluster, NODE_TIMEOUT)
+                    .all()
+                    .forEach(each -> report.row("NOTE", each.node(), each.text()));
         } catch (KvException e) {
             // The cluster has not formed yet, which the other rows say.
         }

@@ -1,7 +1,5 @@
 package io.ringkv.client.command.rdb;
 
-import io.ringkv.protocol.keys.KeyText;
-
 import io.ringkv.client.command.content.CommandServer;
 import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.content.KeyWriter;
@@ -9,6 +7,7 @@ import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ExpiringField;
+import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
@@ -34,7 +33,7 @@ import java.util.function.Consumer;
 public final class RdbExport implements KeyWriter {
     private final RdbWriter file;
     private final RdbTarget target;
-    private final boolean isPartial;
+    private final Consumer<String> onUnloadable;
     private final Consumer<String> warnings;
     private final Spool spool = new Spool();
     private ValueWriter value;
@@ -52,25 +51,36 @@ public final class RdbExport implements KeyWriter {
 
     private long keysLeftOut;
 
-    /** @param isPartial whether to go on after a key that the target could not load */
+    /** @param onUnloadable takes the message for a key that the target could not load. Unless it throws, the key is left out */
     public RdbExport(
-            OutputStream out, RdbTarget target, boolean isPartial, Consumer<String> warnings) {
-        this(new RdbWriter(new BufferedOutputStream(out), target), target, isPartial, warnings);
+            OutputStream out,
+            RdbTarget target,
+            Consumer<String> onUnloadable,
+            Consumer<String> warnings) {
+        this(new RdbWriter(new BufferedOutputStream(out), target), target, onUnloadable, warnings);
     }
 
     private RdbExport(
-            RdbWriter file, RdbTarget target, boolean isPartial, Consumer<String> warnings) {
+            RdbWriter file,
+            RdbTarget target,
+            Consumer<String> onUnloadable,
+            Consumer<String> warnings) {
         this.file = file;
         this.target = target;
-        this.isPartial = isPartial;
+        this.onUnloadable = onUnloadable;
         this.warnings = warnings;
         value = new ValueWriter(spool, target, false);
         withDeadlines = new ValueWriter(spoolWithDeadlines, target, true);
     }
 
+    /** For the constructor: fails the export at a key that the target could not load. */
+    public static void fail(String message) {
+        throw new CommandException(ExitCode.REJECTED, message);
+    }
+
     /** Returns another export into the same file, for a collection whose parts arrive between those of other keys. */
     public RdbExport fork() {
-        return new RdbExport(file, target, isPartial, warnings);
+        return new RdbExport(file, target, onUnloadable, warnings);
     }
 
     public void library(byte[] source) {
@@ -131,13 +141,7 @@ public final class RdbExport implements KeyWriter {
     }
 
     private void leaveOut(byte[] key, String problem) {
-        String message = target.refusal(KeyText.forMessage(database, key), problem);
-        if (!isPartial) {
-            throw new CommandException(
-                    ExitCode.REJECTED,
-                    message + "; the file is incomplete. kv export --partial leaves out such keys");
-        }
-        warnings.accept(message);
+        onUnloadable.accept(target.refusal(KeyText.forMessage(database, key), problem));
         isLeftOut = true;
         keysLeftOut++;
     }

@@ -1,10 +1,9 @@
 package io.ringkv.client.command.rdb;
 
-import io.ringkv.protocol.keys.KeyText;
-
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.record.Row;
 
 /** A key of an RDB snapshot. */

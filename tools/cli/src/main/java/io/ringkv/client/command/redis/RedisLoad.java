@@ -1,7 +1,5 @@
 package io.ringkv.client.command.redis;
 
-import io.ringkv.protocol.keys.KeyText;
-
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
@@ -30,6 +28,7 @@ import io.ringkv.client.command.redis.source.RedisAddress;
 import io.ringkv.client.command.redis.source.RedisSource;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.keys.KeyText;
 
 import org.jspecify.annotations.Nullable;
 

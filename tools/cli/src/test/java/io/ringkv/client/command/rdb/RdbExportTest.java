@@ -50,7 +50,7 @@ class RdbExportTest {
 
     @Test
     void halves_of_surrogate_pairs_are_replaced_and_their_keys_named() {
-        RdbExport export = new RdbExport(file, RdbTarget.DEFAULT, false, warnings::add);
+        RdbExport export = new RdbExport(file, RdbTarget.DEFAULT, RdbExport::fail, warnings::add);
         String whole = "[\"\\\\ud83d\",\"\\ud83d\\ude00\"]";
 
         export.write(document("whole", whole));
@@ -64,17 +64,20 @@ class RdbExportTest {
 
     @Test
     void a_filter_in_the_earlier_layout_ends_the_export() {
-        RdbExport export = new RdbExport(file, RdbTarget.DEFAULT, false, warnings::add);
+        RdbExport export = new RdbExport(file, RdbTarget.DEFAULT, RdbExport::fail, warnings::add);
         List<byte[]> header = KeyCalls.words("BF.LOADCHUNK", 1, BLOCKED_HEADER);
 
         assertThatThrownBy(() -> export.write(part("seen", ValueType.BLOOM, 1, false, header)))
-                .hasMessageContainingAll("seen", "layout of RingKV 0.4", "--partial");
+                .hasMessageContainingAll("seen", "layout of RingKV 0.4");
     }
 
     @Test
     void a_partial_export_has_nothing_of_a_key_whose_later_part_does_not_suit_the_target() {
         RdbExport export = new RdbExport(
-                file, Objects.requireNonNull(RdbTarget.parse("redis-7.2.4")), true, warnings::add);
+                file,
+                Objects.requireNonNull(RdbTarget.parse("redis-7.2.4")),
+                warnings::add,
+                warnings::add);
         List<byte[]> plain = KeyCalls.words("HSET", "dropped field", "v");
 
         export.write(part("session", ValueType.HASH, 1, true, plain));

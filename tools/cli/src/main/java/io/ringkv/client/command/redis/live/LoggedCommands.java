@@ -1,7 +1,5 @@
 package io.ringkv.client.command.redis.live;
 
-import io.ringkv.protocol.keys.KeyText;
-
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.content.LoadRequests;
@@ -13,6 +11,7 @@ import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.codec.RespArray;
+import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.redis.CallRequests;
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.call.ClientCall;

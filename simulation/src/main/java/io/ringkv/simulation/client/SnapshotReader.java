@@ -1,0 +1,152 @@
+package io.ringkv.simulation.client;
+
+import io.ringkv.node.core.service.backup.Backups;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.actor.Network;
+import io.ringkv.simulation.world.World;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.function.Consumer;
+
+/** Reads the pages of a backup, from one node after the other. Its client passes on the events of its connections. */
+final class SnapshotReader {
+    private static final long TIMEOUT_NANOS = 8_000_000_000L;
+    private static final long NONE = -1;
+
+    private record NodeAddress(String host, int port, int shard) {}
+
+    private final World world;
+    private final Network network;
+    private final Deque<NodeAddress> remainingNodes = new ArrayDeque<>();
+    private Consumer<Reply> onPage = page -> {};
+    private Consumer<Boolean> onEnd = isComplete -> {};
+    private NodeAddress current = new NodeAddress("", 0, 0);
+    private long connection = NONE;
+    private String id = "";
+    private long page;
+    private long deadline;
+
+    SnapshotReader(World world, Network network) {
+        this.world = world;
+        this.network = network;
+    }
+
+    boolean isReading() {
+        return connection != NONE;
+    }
+
+    /**
+     * @param begun the reply to the request that took the snapshot
+     * @param end takes whether all pages have been read
+     */
+    void read(Reply begun, Consumer<Reply> pages, Consumer<Boolean> end) {
+        id = String.valueOf(begun.field("backup"));
+        onPage = pages;
+        onEnd = end;
+        for (Item node : begun.items()) {
+            String address = node.word(2);
+            int colon = address.lastIndexOf(':');
+            remainingNodes.add(new NodeAddress(
+                    address.substring(0, colon),
+                    Integer.parseInt(address.substring(colon + 1)),
+                    0));
+        }
+        nextNode();
+    }
+
+    private void nextNode() {
+        disconnect();
+        if (remainingNodes.isEmpty()) {
+            onEnd.accept(true);
+            return;
+        }
+        deadline = world.now() + TIMEOUT_NANOS;
+        page = 0;
+        current = remainingNodes.remove();
+        connection = network.connectToShard(current.host, current.port, current.shard);
+    }
+
+    private void disconnect() {
+        if (connection != NONE) {
+            network.close(connection);
+        }
+        connection = NONE;
+    }
+
+    void abort() {
+        if (isReading()) {
+            disconnect();
+            remainingNodes.clear();
+            onEnd.accept(false);
+        }
+    }
+
+    void connected(long opened) {
+        if (opened == connection) {
+            requestPage();
+        }
+    }
+
+    private void requestPage() {
+        network.request(
+                connection,
+                Request.builder(Verb.BACKUP)
+                        .option(Option.POS, page)
+                        .option(Option.FORMAT, Formats.COLLECTIONS)
+                        .argument("READ")
+                        .argument(id)
+                        .build());
+    }
+
+    void reply(long from, Reply reply) {
+        if (from != connection) {
+            return;
+        }
+        if (reply.isError()) {
+            RequestSender.requireValidRequest(reply);
+            abort();
+            return;
+        }
+        addOtherShards(reply);
+        onPage.accept(reply);
+        if (reply.field("last") != null) {
+            nextNode();
+        } else {
+            page++;
+            requestPage();
+        }
+    }
+
+    /** A real node reads its shards for the client, outside the core. Here the client does that. */
+    private void addOtherShards(Reply reply) {
+        String shards = reply.field(Backups.SHARDS);
+        if (shards != null && current.shard == 0) {
+            Arrays.stream(shards.split(",", -1))
+                    .map(Integer::parseInt)
+                    .filter(shard -> shard > 0)
+                    .forEach(shard ->
+                            remainingNodes.add(new NodeAddress(current.host, current.port, shard)));
+        }
+    }
+
+    void disconnected(long closed) {
+        if (closed == connection) {
+            connection = NONE;
+            remainingNodes.clear();
+            onEnd.accept(false);
+        }
+    }
+
+    void tick() {
+        if (world.now() > deadline) {
+            abort();
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package io.ringkv.simulation.scenario.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.request.CopyStep;
+import io.ringkv.simulation.client.SimLiveCopy;
+import io.ringkv.simulation.scenario.Scenario;
+import io.ringkv.simulation.world.SimHost;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** A Redis that follows the cluster through a node that is not the primary of the keys. It never needs a second snapshot. */
+class LiveCopyScenarioTest extends Scenario {
+    private static final String TAG = "{" + KEY + "}";
+    private static final String HASH = TAG + "hash";
+    private static final String LIST = TAG + "list";
+
+    private final SimHost primary = replicas.get(0);
+    private final SimHost relay = replicas.get(2);
+
+    private SimLiveCopy follow() {
+        SimLiveCopy copy = script.liveCopy(relay);
+        assertConverges(copy);
+        return copy;
+    }
+
+    private void assertConverges(SimLiveCopy copy) {
+        copy.compare();
+        script.waitFor("the copy to equal the cluster", copy::matchesCluster);
+        assertThat(copy.snapshots()).isOne();
+    }
+
+    private static String words(String format, int from, int to) {
+        return IntStream.range(from, to)
+                .mapToObj(i -> " " + format.replace("#", "" + i))
+                .collect(Collectors.joining());
+    }
+
+    private void fillCollections() {
+        assertThat(script.redis(relay, "HSET " + HASH + words("field# value", 0, 3_000)))
+                .isEqualTo("3000");
+        assertThat(script.redis(relay, "RPUSH " + LIST + words("element#", 0, 3_000)))
+                .isEqualTo("3000");
+    }
+
+    private void changeCollections(int step) {
+        script.redis(relay, "HSET " + HASH + " field" + step + " other");
+        script.redis(relay, "LMOVE " + LIST + " " + LIST + " LEFT RIGHT");
+    }
+
+    @Test
+    void only_the_changes_of_a_large_collection_are_sent() {
+        fillCollections();
+        SimLiveCopy copy = follow();
+
+        for (int i = 0; i < 10; i++) {
+            changeCollections(i);
+            script.seconds(0.2);
+        }
+
+        assertConverges(copy);
+        assertThat(copy.bytes()).isLessThan(10_000);
+    }
+
+    @Test
+    void a_primary_keeps_sending_only_changes_when_a_replica_is_replaced_in_its_slots() {
+        fillCollections();
+        SimLiveCopy copy = follow();
+        long epoch = script.cluster().view().epoch();
+
+        copy.pause(true);
+        changeCollections(1);
+        script.cluster().kill(replicas.get(1));
+        script.waitFor(
+                "a new view",
+                () -> script.cluster().view().epoch() > epoch && script.serves(primary));
+        changeCollections(2);
+        copy.pause(false);
+
+        assertConverges(copy);
+        assertThat(copy.bytes()).isLessThan(10_000);
+    }
+
+    @Test
+    void a_slow_copy_learns_of_deletes_whose_tombstones_are_gone() {
+        fillCollections();
+        script.redis(relay, "MSET" + words(TAG + "# x", 0, 400));
+        SimLiveCopy copy = follow();
+
+        copy.pause(true);
+        script.seconds(2);
+        // After a flush, the primary has no list of the deleted keys either.
+        script.redis(relay, "FLUSHALL");
+        script.redis(relay, "MSET" + words(TAG + "# new", 390, 410));
+        script.waitFor(
+                "the purge",
+                () -> script.stat(primary, "flushed-keys") == 0
+                        && script.stat(primary, "tombstones") < 200);
+        copy.pause(false);
+
+        assertConverges(copy);
+    }
+
+    @Test
+    void the_next_primary_continues_the_copy_with_the_deletes_that_it_has_missed() {
+        fillCollections();
+        script.redis(relay, "MSET" + words(TAG + "# x", 0, 20));
+        SimLiveCopy copy = follow();
+
+        copy.pause(true);
+        script.seconds(2);
+        script.redis(relay, "DEL" + words(TAG + "#", 0, 10));
+        changeCollections(1);
+        script.seconds(20);
+        script.cluster().kill(primary);
+        script.waitFor("another primary", () -> script.primaryOf(KEY) != primary);
+        changeCollections(2);
+        copy.pause(false);
+
+        assertConverges(copy);
+    }
+
+    @Test
+    void a_write_that_a_failover_rolls_back_never_reaches_the_copy() {
+        ask(put("committed"));
+        SimLiveCopy copy = script.liveCopy(primary);
+        assertConverges(copy);
+        long before = copy.bytes();
+
+        script.cut(primary, replicas.get(1));
+        script.cut(primary, relay);
+        script.putAndForget(primary, KEY, "lost");
+        script.seconds(2);
+
+        assertThat(copy.bytes()).isEqualTo(before);
+    }
+
+    @Test
+    void clients_cannot_send_the_requests_of_nodes() {
+        Request round = CopyStep.ROUND.request("id").option(Option.FORWARDED).build();
+
+        assertThat(script.call(primary, round).isError(ErrorCode.NOT_AUTHORIZED))
+                .isTrue();
+    }
+}

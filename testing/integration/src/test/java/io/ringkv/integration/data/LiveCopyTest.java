@@ -1,0 +1,125 @@
+package io.ringkv.integration.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.integration.harness.Await;
+import io.ringkv.integration.harness.RealRedis;
+import io.ringkv.integration.harness.Tool;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+
+/** Real servers follow a cluster of three nodes. */
+class LiveCopyTest extends MigrationTestBase {
+    private static final String FUNCTION =
+            "#!lua name=copied\nredis.register_function{function_name='one', callback=function() return 1 end, flags={'no-writes'}}";
+
+    @AfterEach
+    void deleteFunctions() {
+        call(node.port(), "FUNCTION FLUSH");
+    }
+
+    private void assertEqualAfterWait(RealRedis redis, int database) {
+        kv("live-copy", "wait").assertSucceeded();
+        try (SeededCollections source = new SeededCollections(node.port(), database);
+                SeededCollections copy = new SeededCollections(redis.port(), database)) {
+            assertThat(copy.content()).isNotEmpty().isEqualTo(source.content());
+        }
+        assertThat(call(redis.port(), "INFO stats")).contains("unexpected_error_replies:0");
+    }
+
+    @Test
+    void redis7GetsEveryTypeBySnapshotAndAsChanges() throws IOException {
+        copyEveryType(REDIS_7, false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {REDIS_8, VALKEY})
+    @Tag("full")
+    void newerServersGetExpiringFieldsToo(String program) throws IOException {
+        copyEveryType(program, true);
+    }
+
+    private void copyEveryType(String program, boolean hasDeadlines) throws IOException {
+        RealRedis redis = redis(program, "");
+        try (SeededCollections early = new SeededCollections(node.port(), 0);
+                SeededCollections late = new SeededCollections(node.port(), 5)) {
+            early.fill();
+            follow(redis, cluster.nodes().get(2));
+            late.fill();
+            if (hasDeadlines) {
+                late.fillWithDeadlines();
+            }
+            late.call("FUNCTION", "LOAD", FUNCTION);
+        }
+
+        assertEqualAfterWait(redis, 0);
+        assertEqualAfterWait(redis, 5);
+        Await.until(
+                "the function arrives",
+                Tool.TIMEOUT,
+                () -> call(redis.port(), "FUNCTION LIST").contains("copied"));
+        assertThat(call(cluster.nodes().get(2).port(), "INFO replication"))
+                .contains(
+                        "connected_slaves:1",
+                        "slave0:ip=127.0.0.1,port=" + redis.port() + ",state=online,offset=");
+        assertThat(kv("status").out())
+                .containsPattern("the live copy " + redis.address() + " is [0-9,]+ ms behind");
+    }
+
+    @Test
+    void aHungCopyDelaysNoWriteAndCatchesUpLater() throws IOException {
+        RealRedis redis = redis(REDIS_7, "");
+        follow(redis, node);
+
+        Tool.signal(dir, "STOP", redis.process());
+        try {
+            // More than the buffers of the sockets hold.
+            for (int i = 0; i < 60; i++) {
+                assertThat(call(node.port(), "SET key" + i + " " + "v".repeat(500_000)))
+                        .isEqualTo("OK");
+            }
+            call(node.port(), "DEL key0");
+            assertThat(call(node.port(), "SET k v", "WAIT 9 0")).isIn("1", "2");
+        } finally {
+            Tool.signal(dir, "CONT", redis.process());
+        }
+
+        assertEqualAfterWait(redis, 0);
+    }
+
+    @Test
+    void aKeyThatTheCopyCouldNotLoadStopsItUntilTheKeyIsDeleted() throws IOException {
+        RealRedis redis = redis(REDIS_7, "");
+        call(node.port(), "SET kept 1");
+        follow(redis, node);
+
+        call(node.port(), "JSON.SET document $ 1");
+
+        Tool.Result stopped = kv("live-copy", "wait");
+        assertThat(stopped.exitCode()).isEqualTo(9);
+        assertThat(stopped.out())
+                .contains("the key document is a JSON document, which redis-7 could not load");
+        awaitInfo(redis, "master_link_status:down");
+        assertThat(call(redis.port(), "GET kept")).isEqualTo("1");
+
+        call(node.port(), "DEL document", "SET later 1");
+        awaitInfo(redis, "master_link_status:up");
+        assertEqualAfterWait(redis, 0);
+    }
+
+    @Test
+    void waitingFailsWithoutACopy() {
+        Await.until(
+                "earlier copies have gone",
+                Tool.TIMEOUT,
+                () -> kv("live-copy").out().contains("no Redis follows"));
+
+        assertThat(kv("live-copy", "wait").exitCode()).isEqualTo(1);
+    }
+}
