@@ -171,6 +171,7 @@ public final class Slot {
         transferTerm = 0;
         installing = false;
         suspect = false;
+        staysSuspect = false;
         hasRefusedWrites = false;
         changeBytes(-bytes);
         counts(new SlotCounts());
