@@ -2,8 +2,10 @@ package io.ringkv.protocol.access;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * An ACL rule that contains a password or its SHA-256: {@code >pw}, {@code <pw}, {@code #hash}, {@code !hash}. The
@@ -63,6 +65,17 @@ public record PasswordRule(boolean adds, byte[] digest) {
     /** Returns the form of this rule that servers forward to each other. */
     public String with(StoredPassword password) {
         return (adds ? "#" : "!") + password.text();
+    }
+
+    /** Returns the rules with their passwords in the form that servers store, which the function computes from a {@link #digest}. */
+    public static List<String> hashed(List<String> rules, Function<byte[], StoredPassword> hash)
+            throws BadRuleException {
+        List<String> hashed = new ArrayList<>();
+        for (String rule : rules) {
+            PasswordRule password = of(rule);
+            hashed.add(password == null ? rule : password.with(hash.apply(password.digest())));
+        }
+        return hashed;
     }
 
     /** Returns the rules other than password rules; they can be validated before any password is hashed. */

@@ -244,11 +244,8 @@ public final class PasswordRequests {
         String salt = stored.isEmpty() ? PasswordHash.newSalt() : stored.get(0).salt();
         Request.Builder next = Request.builder(Verb.SET_USER).argument(name);
         try {
-            for (String rule : rules) {
-                PasswordRule password = PasswordRule.of(rule);
-                next.argument(
-                        password == null ? rule : password.with(storedAs(password, stored, salt)));
-            }
+            PasswordRule.hashed(rules, digest -> storedAs(digest, stored, salt))
+                    .forEach(next::argument);
             return next.build();
         } catch (BadRuleException e) {
             return Refusal.of(refused(e), false);
@@ -256,8 +253,8 @@ public final class PasswordRequests {
     }
 
     private static StoredPassword storedAs(
-            PasswordRule password, List<StoredPassword> stored, String salt) {
-        List<StoredPassword> matching = matching(stored, password.digest());
-        return matching.isEmpty() ? PasswordHash.of(password.digest(), salt) : matching.get(0);
+            byte[] digest, List<StoredPassword> stored, String salt) {
+        List<StoredPassword> matching = matching(stored, digest);
+        return matching.isEmpty() ? PasswordHash.of(digest, salt) : matching.get(0);
     }
 }

@@ -89,7 +89,7 @@ final class AppliedDirectives {
 
     private List<String> hashed(String name, List<String> rules) throws BadRuleException {
         String salt = digest(applied.getProperty(SALT) + name).substring(0, 32);
-        return UserDirectives.hashed(rules, salt, PasswordHash::of);
+        return PasswordRule.hashed(rules, digest -> PasswordHash.of(digest, salt));
     }
 
     private void save() throws IOException {

@@ -2,7 +2,6 @@ package io.ringkv.server.redis;
 
 import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.PasswordRule;
-import io.ringkv.protocol.access.StoredPassword;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.runtime.auth.PasswordHash;
@@ -12,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /** Collects the users of {@code user}, {@code aclfile} and {@code requirepass}. */
@@ -92,24 +90,14 @@ final class UserDirectives {
 
     private void declare(Directive source, String name, List<String> rules) {
         try {
-            checked = checked.with(name, hashed(rules, "0".repeat(32), PasswordHash::quick));
+            checked = checked.with(
+                    name,
+                    PasswordRule.hashed(
+                            rules, digest -> PasswordHash.quick(digest, "0".repeat(32))));
             rulesByName.put(name, rules);
         } catch (BadRuleException e) {
             directives.refuse(source, name + " cannot be created: " + e.getMessage());
         }
-    }
-
-    /** Returns the rules with their passwords in the form that servers store. */
-    static List<String> hashed(
-            List<String> rules, String salt, BiFunction<byte[], String, StoredPassword> hash)
-            throws BadRuleException {
-        List<String> hashed = new ArrayList<>();
-        for (String rule : rules) {
-            PasswordRule password = PasswordRule.of(rule);
-            hashed.add(
-                    password == null ? rule : password.with(hash.apply(password.digest(), salt)));
-        }
-        return hashed;
     }
 
     boolean admitsAnonymous() {
