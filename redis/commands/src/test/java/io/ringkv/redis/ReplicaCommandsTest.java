@@ -207,14 +207,17 @@ class ReplicaCommandsTest {
 
     @ParameterizedTest
     @MethodSource("types")
-    void a_change_takes_a_small_part_of_the_whole_key(String type) {
+    void fifty_changes_take_fewer_bytes_than_the_whole_key(String type) {
         fill(type, 2 * ELEMENTS);
         long whole = send(RdbTarget.DEFAULT);
 
+        long changes = 0;
         for (int i = 0; i < 50; i++) {
             change(type);
-            assertThat(send(RdbTarget.DEFAULT)).isLessThan(whole / 10);
+            changes += send(RdbTarget.DEFAULT);
         }
+
+        assertThat(changes).isLessThan(whole);
         assertEqual("at the end");
     }
 

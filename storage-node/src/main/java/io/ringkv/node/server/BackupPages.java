@@ -33,7 +33,9 @@ final class BackupPages {
     private record Position(int shard, long page) {}
 
     private final ShardGroup group;
-    private final Map<String, Sequence> byId = new LinkedHashMap<>();
+
+    /** In the order of their last use. */
+    private final Map<String, Sequence> byId = new LinkedHashMap<>(BACKUPS_MAX, 1, true);
 
     BackupPages(ShardGroup group) {
         this.group = group;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.request.CopyStep;
 import io.ringkv.simulation.client.SimLiveCopy;
 import io.ringkv.simulation.scenario.Scenario;
@@ -139,6 +140,20 @@ class LiveCopyScenarioTest extends Scenario {
         script.seconds(2);
 
         assertThat(copy.bytes()).isEqualTo(before);
+    }
+
+    @Test
+    void abandoned_snapshots_do_not_displace_a_backup_that_is_being_read() {
+        Request begin = Request.builder(Verb.BACKUP).argument("BEGIN").build();
+        Request read = Request.builder(Verb.BACKUP)
+                .argument("READ")
+                .argument(String.valueOf(script.call(relay, begin).field("backup")))
+                .build();
+
+        for (int i = 0; i < 6; i++) {
+            assertThat(script.call(primary, read).isOk()).isTrue();
+            assertThat(script.call(relay, begin).isOk()).isTrue();
+        }
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Moves a generated history in each way that {@code kv load} has, and back by a live copy, and compares both sides with a reader of its own. */
@@ -50,7 +51,7 @@ class GeneratedMigrationsTest extends MigrationTestBase {
         GeneratedHistory before = new GeneratedHistory(SEED + program.hashCode(), redis.port());
         before.write(COMMANDS);
         loadLive(redis, () -> before.write(COMMANDS)).assertSucceeded();
-        assertEqual(redis, "the move");
+        assertEqual(redis, "the move", SeededCollections::movableContent);
 
         GeneratedHistory after = new GeneratedHistory(SEED, node.port());
         follow(redis, node);
@@ -64,7 +65,7 @@ class GeneratedMigrationsTest extends MigrationTestBase {
 
         kv("live-copy", "wait").assertSucceeded();
         call(redis.port(), "REPLICAOF NO ONE");
-        assertMoved(redis, "the way back");
+        assertEqual(redis, "the way back", SeededCollections::copiedContent);
         assertThat(call(redis.port(), "INFO stats")).contains("unexpected_error_replies:0");
     }
 
@@ -111,16 +112,19 @@ class GeneratedMigrationsTest extends MigrationTestBase {
     }
 
     private static void assertMoved(RealRedis redis, String method) {
-        assertEqual(redis, method);
+        assertEqual(redis, method, SeededCollections::movableContent);
         emptyCluster();
     }
 
-    private static void assertEqual(RealRedis redis, String method) {
+    private static void assertEqual(
+            RealRedis redis,
+            String method,
+            Function<SeededCollections, Map<String, String>> reader) {
         for (int database : GeneratedHistory.DATABASES) {
             try (SeededCollections source = new SeededCollections(redis.port(), database);
                     SeededCollections target = new SeededCollections(node.port(), database)) {
-                Map<String, String> expected = source.movableContent();
-                Map<String, String> actual = target.movableContent();
+                Map<String, String> expected = reader.apply(source);
+                Map<String, String> actual = reader.apply(target);
                 assertThat(expected).hasSizeGreaterThan(10);
                 assertThat(Stream.concat(expected.keySet().stream(), actual.keySet().stream())
                                 .distinct()

@@ -77,7 +77,7 @@ class LiveCopyTest extends MigrationTestBase {
         RealRedis redis = redis(REDIS_7, "");
         follow(redis, node);
 
-        Tool.signal(dir, "STOP", redis.process());
+        Tool.signal(dir, "-STOP", redis.process());
         try {
             // More than the buffers of the sockets hold.
             for (int i = 0; i < 60; i++) {
@@ -87,7 +87,7 @@ class LiveCopyTest extends MigrationTestBase {
             call(node.port(), "DEL key0");
             assertThat(call(node.port(), "SET k v", "WAIT 9 0")).isIn("1", "2");
         } finally {
-            Tool.signal(dir, "CONT", redis.process());
+            Tool.signal(dir, "-CONT", redis.process());
         }
 
         assertEqualAfterWait(redis, 0);

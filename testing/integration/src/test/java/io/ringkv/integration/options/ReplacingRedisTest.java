@@ -219,6 +219,22 @@ class ReplacingRedisTest {
         assertThat(call(redisPort, "AUTH two", "ACL USERS")).isEqualTo("*1\r\n$7\r\ndefault\r\n");
     }
 
+    @Test
+    @Tag("full")
+    void aLoadThatIsKilledStartsAgainFromNothing() throws IOException {
+        int counters = 200_000;
+        writeLog(IntStream.range(0, counters).mapToObj(i -> "INCR " + i).toArray(String[]::new));
+        configure();
+        RealServer server = standalone();
+        server.start();
+        Await.until("the first keys are loaded", Tool.TIMEOUT, () -> server.stat("keys") > 0);
+
+        restart(server);
+
+        assertThat(firstReply(redisPort, "DBSIZE")).isEqualTo(":" + counters + "\r\n");
+        assertThat(call(redisPort, "GET 0")).isEqualTo("$1\r\n1\r\n");
+    }
+
     private void writeLog(String... commands) throws IOException {
         Files.writeString(
                 dir.resolve("appendonly.aof"),

@@ -6,6 +6,8 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -33,10 +35,13 @@ final class NodeSnapshots {
 
     private final Map<String, OpenSnapshot> byId = new LinkedHashMap<>();
 
-    /** Adds a snapshot. At the limit, the oldest one is released. */
+    /** Adds a snapshot. At the limit, the one that has been idle longest is released. */
     void add(long now, String id, NodeSnapshot snapshot) {
         if (byId.size() >= OPEN_MAX) {
-            release(byId.keySet().iterator().next());
+            release(Collections.min(
+                            byId.entrySet(),
+                            Comparator.comparingLong(open -> open.getValue().usedAt))
+                    .getKey());
         }
         byId.put(id, new OpenSnapshot(snapshot, now));
     }
