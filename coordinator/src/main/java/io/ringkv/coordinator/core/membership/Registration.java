@@ -8,6 +8,7 @@ import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.Proposals;
 import io.ringkv.coordinator.core.move.Moves;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -73,7 +74,7 @@ public final class Registration {
     public void register(long connection, long sequence, NodeRegistration request) {
         proposals.submit(() -> membership.register(request, anotherIsAlive(request)), reply -> {
             if (!reply.isOk()) {
-                network.sendReply(connection, sequence, reply);
+                refuse(request, reply, refusal -> network.sendReply(connection, sequence, refusal));
                 return;
             }
             if (handshakes.isNode(connection)) {
@@ -88,6 +89,16 @@ public final class Registration {
                             .with("clock", clock.millis())
                             .with("format", Formats.NEWEST));
         });
+    }
+
+    /** A starting node exits if the cluster rejects it. A replaced leader must not do that because the node knows a later epoch. */
+    private void refuse(NodeRegistration request, Reply refusal, Consumer<Reply> respond) {
+        if (refusal.isError(ErrorCode.WRONG_CLUSTER)
+                && request.directory().epoch() > metadata.view().epoch()) {
+            proposals.confirm(refusal, respond);
+        } else {
+            respond.accept(refusal);
+        }
     }
 
     private boolean anotherIsAlive(NodeRegistration request) {

@@ -20,8 +20,10 @@ public final class EpochJump {
 
     /** Adds the jump to the records. A log that this process has created needs none. */
     List<MetadataRecord> addTo(List<MetadataRecord> records) {
-        boolean createsCluster = records.get(0) instanceof MetadataRecord.ClusterCreated;
-        if (done || increment == 0 || createsCluster || !new LogEntry(0, records).changesView()) {
+        if (done
+                || increment == 0
+                || !new LogEntry(0, records).changesView()
+                || records.get(0) instanceof MetadataRecord.ClusterCreated) {
             return records;
         }
         List<MetadataRecord> withJump = new ArrayList<>(records);

@@ -17,7 +17,8 @@ import java.util.function.Supplier;
  * sent once it is committed. Handlers therefore never see a state that might not be committed.
  */
 public final class Proposals {
-    private record Proposal(Supplier<Decision> handler, Consumer<Reply> onReply) {}
+    private record Proposal(
+            Supplier<Decision> handler, Consumer<Reply> onReply, boolean isAlwaysAppended) {}
 
     private record Appended(LogEntry entry, Reply reply, Consumer<Reply> onReply) {}
 
@@ -61,11 +62,20 @@ public final class Proposals {
     }
 
     public void submit(Supplier<Decision> handler, Consumer<Reply> onReply) {
+        enqueue(new Proposal(handler, onReply, false));
+    }
+
+    /** Passes the reply on once an empty entry has shown that this coordinator still leads; otherwise an error. */
+    public void confirm(Reply reply, Consumer<Reply> onReply) {
+        enqueue(new Proposal(() -> Decision.replyOnly(reply), onReply, true));
+    }
+
+    private void enqueue(Proposal proposal) {
         if (!leading || queue.size() >= QUEUED_MAX) {
-            onReply.accept(leading ? QUEUE_FULL : notLeading());
+            proposal.onReply.accept(leading ? QUEUE_FULL : notLeading());
             return;
         }
-        queue.add(new Proposal(handler, onReply));
+        queue.add(proposal);
         next();
     }
 
@@ -80,7 +90,7 @@ public final class Proposals {
         while (leading && appended == null && !queue.isEmpty()) {
             Proposal proposal = queue.remove();
             Decision decision = proposal.handler.get();
-            if (decision.records().isEmpty()) {
+            if (decision.records().isEmpty() && !proposal.isAlwaysAppended) {
                 proposal.onReply.accept(decision.reply());
             } else {
                 LogEntry entry =

@@ -52,6 +52,20 @@ class RegistrationTest {
     }
 
     @Test
+    void only_a_leader_that_can_still_commit_rejects_a_node_for_its_later_epoch() {
+        long epoch = coordinator.view().epoch();
+        Request later = Cluster.registration("n1", 11, "d1")
+                .option(Option.EPOCH, epoch + 1)
+                .build();
+        assertThat(coordinator.send(1, later).isError(ErrorCode.WRONG_CLUSTER)).isTrue();
+        assertThat(coordinator.view().epoch()).isEqualTo(epoch);
+
+        coordinator.dropEntries(any -> true);
+
+        assertThat(coordinator.send(1, later).isError(ErrorCode.TIMEOUT)).isTrue();
+    }
+
+    @Test
     void a_node_whose_old_connection_is_known_to_be_gone_is_admitted_at_once() {
         coordinator.disconnect(1);
         assertThat(coordinator.register(10, "n1", 11).isOk()).isTrue();
