@@ -395,6 +395,9 @@ final class AcceptedConnection extends PausableConnection {
             return;
         }
         if (transportRequests.tryServe(sequence, request, isServer)) {
+            if (transportRequests.sendsSnapshot()) {
+                admission.follows(request);
+            }
             return;
         }
         if (Admission.isServerHello(request)) {

@@ -36,7 +36,7 @@ final class Admission {
     private boolean isProtected;
     private boolean serversOnly;
 
-    /** The FOLLOW request with which this client subscribed to changes; null if there is none. */
+    /** The request, such as FOLLOW or PSYNC, with which this client subscribed to changes; null if there is none. */
     private @Nullable Request followRequest;
 
     /** @param isProtected whether protected mode applies to this client */
@@ -104,7 +104,7 @@ final class Admission {
         return followRequest != null;
     }
 
-    /** Applies a changed user list. Returns false if the user was deleted, or may no longer run its FOLLOW. */
+    /** Applies a changed user list. Returns false if the user was deleted, or may no longer receive its changes. */
     boolean updateUsers(Users users) {
         return login.updateUsers(users)
                 && (followRequest == null || VerbPermissions.refusal(login, followRequest) == null);

@@ -27,7 +27,7 @@ public enum Setting {
     SLOWLOG_MAX_LEN("128", Setting::slowLogLength),
     LATENCY_MONITOR_THRESHOLD("0", integer(0, Long.MAX_VALUE)),
     BUSY_REPLY_THRESHOLD("0", integer(0, Long.MAX_VALUE), "lua-time-limit"),
-    RDB_TARGET("redis-8.8", Setting::rdbTarget),
+    RDB_TARGET("auto", Setting::rdbTarget),
     BACKUP_DESTINATION("", text -> text.isEmpty() ? "" : new BackupDestination(text).text()),
     BACKUP_INTERVAL("0", text -> text.equals("0") ? text : period().apply(text)),
     BACKUP_FULL_INTERVAL("86400", period()),
@@ -152,9 +152,9 @@ public enum Setting {
     }
 
     private static String rdbTarget(String text) {
-        if (!RDB_TARGETS.matcher(text).matches()) {
+        if (!text.equals("auto") && !RDB_TARGETS.matcher(text).matches()) {
             throw new IllegalArgumentException(
-                    "argument must be a server of version 7 or later, such as redis-7.2 or valkey-9.0");
+                    "argument must be auto, or a server of version 7 or later, such as redis-7.2 or valkey-9.0");
         }
         return text;
     }

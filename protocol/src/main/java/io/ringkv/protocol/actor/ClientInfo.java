@@ -19,5 +19,6 @@ public record ClientInfo(
         String localAddress,
         @Nullable User user,
         boolean isSubscriber,
+        boolean isReplica,
         long ageSeconds,
         String line) {}

@@ -14,6 +14,9 @@ import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.PermissionSet;
 import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.access.User;
+import io.ringkv.protocol.request.CopyStep;
+import io.ringkv.protocol.request.SyncHandshake;
+import io.ringkv.protocol.request.SyncOption;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandPermissions;
@@ -180,6 +183,12 @@ public final class VerbPermissions {
                     ? null
                     : Denial.ofKey(prefix(request));
         }
+        if (request.verb() == Verb.BACKUP
+                && (SyncHandshake.of(request) != null || CopyStep.of(request) != null)) {
+            return permissions.mayUsePrefix(new byte[0], true, false)
+                    ? null
+                    : Denial.ofKey(new byte[0]);
+        }
         boolean showsValues = request.verb() == Verb.FOLLOW
                 || request.verb() == Verb.SCAN && request.has(Option.VALUES);
         return showsValues ? readDenial(permissions, prefix(request)) : null;
@@ -217,6 +226,11 @@ public final class VerbPermissions {
         String given =
                 request.argumentCount() == 0 ? "" : request.argument(0).toUpperCase(Locale.ROOT);
         return Stream.of(others).filter(given::equalsIgnoreCase).findFirst().orElse(otherwise);
+    }
+
+    private static String backupCommand(Request request) {
+        SyncHandshake handshake = SyncHandshake.of(request);
+        return handshake == null ? "backup" : handshake.has(SyncOption.PSYNC) ? "psync" : "sync";
     }
 
     private static String scriptCommand(Request request) {
@@ -276,7 +290,7 @@ public final class VerbPermissions {
             case LIBRARIES ->
                 "function|" + subcommand(request, "restore", "dump", "delete", "load");
             case COUNT -> request.has(Option.SAMPLE) ? "randomkey" : "dbsize";
-            case BACKUP -> "backup";
+            case BACKUP -> backupCommand(request);
             case FOLLOW -> "follow";
             case DELETE_ALL -> "flushall";
             // Traced requests are events, so they reveal keys like the slow log.

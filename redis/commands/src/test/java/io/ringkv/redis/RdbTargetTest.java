@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.rdb.RdbTarget;
 
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 
@@ -39,15 +39,15 @@ class RdbTargetTest {
 
     @ParameterizedTest
     @CsvSource({
-        ",                  '',    false, redis-7,           false",
-        ",                  '',    true,  redis-8,           false",
+        "auto,              '',    false, redis-7,           false",
+        "auto,              '',    true,  redis-8,           false",
         "redis-8.2,         '',    true,  redis-8.2,         true",
         "valkey-9.0,        '',    false, redis-7,           false",
         "redis-8.8,         9.1.0, false, valkey-9.1,        false",
         "valkey-bundle-9.0, 9.1.0, false, valkey-bundle-9.1, true"
     })
     void a_replica_has_modules_only_if_the_setting_says_so(
-            @Nullable String setting,
+            String setting,
             String valkeyVersion,
             boolean isRedis8,
             String name,
@@ -59,8 +59,22 @@ class RdbTargetTest {
     }
 
     @Test
+    void only_valkey_loads_a_library_that_calls_the_api_by_its_name() {
+        String source =
+                "#!lua name=lib\nredis.register_function('f', function(server) return CALL end)";
+        byte[] valkeys =
+                source.replace("CALL", "server.call('ping')").getBytes(StandardCharsets.UTF_8);
+        byte[] common = source.replace("CALL", "server.caller").getBytes(StandardCharsets.UTF_8);
+
+        assertThat(RdbTarget.DEFAULT.refusalOfLibrary(valkeys)).contains("library lib ");
+        assertThat(RdbTarget.DEFAULT.refusalOfLibrary(common)).isEmpty();
+        assertThat(RdbTarget.ofReplica("auto", "9.0.0", false).refusalOfLibrary(valkeys))
+                .isEmpty();
+    }
+
+    @Test
     void a_stream_is_refused_if_its_encoding_depends_on_an_unknown_minor_version() {
-        RdbTarget anyRedis8 = RdbTarget.ofReplica(null, "", true);
+        RdbTarget anyRedis8 = RdbTarget.ofReplica("auto", "", true);
         List<byte[]> add = List.of(new byte[4], new byte[16_378]);
 
         assertThat(anyRedis8.problem(ValueType.STREAM, add)).isNotEmpty();

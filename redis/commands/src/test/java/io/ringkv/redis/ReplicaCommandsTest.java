@@ -125,7 +125,7 @@ class ReplicaCommandsTest {
     /** Brings the replica up to date, and returns the bytes sent. */
     private long send(RdbTarget target) {
         long[] bytes = {0};
-        ReplicaCommands commands = new ReplicaCommands(target, command -> {
+        ReplicaCommands commands = new ReplicaCommands(target, "marker", command -> {
             bytes[0] += RespArray.length(command);
             execute(command);
         });
@@ -230,7 +230,7 @@ class ReplicaCommandsTest {
     void a_key_that_the_target_could_not_load_is_refused(String command, String problem) {
         source.run(command);
 
-        assertThatThrownBy(() -> send(RdbTarget.ofReplica(null, "", false))).hasMessage(problem);
+        assertThatThrownBy(() -> send(RdbTarget.ofReplica("auto", "", false))).hasMessage(problem);
         assertThat(send(RdbTarget.DEFAULT)).isPositive();
     }
 }

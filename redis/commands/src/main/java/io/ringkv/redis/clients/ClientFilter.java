@@ -43,9 +43,10 @@ public final class ClientFilter {
 
     private static Predicate<ClientInfo> ofType(Args args, int i) throws RespException {
         return switch (args.option(i)) {
-            case "normal" -> client -> !client.isSubscriber();
+            case "normal" -> client -> !client.isSubscriber() && !client.isReplica();
             case "pubsub" -> ClientInfo::isSubscriber;
-            case "master", "replica", "slave" -> client -> false;
+            case "replica", "slave" -> ClientInfo::isReplica;
+            case "master" -> client -> false;
             default -> throw new RespException("ERR Unknown client type '" + args.text(i) + "'");
         };
     }

@@ -22,10 +22,11 @@ import java.util.function.Supplier;
  * is not included.
  *
  * @param isUnchanged whether a page of the newer version has not been written since the older one
- * @param rebuild returns the steps that replace the whole key, for versions that have too little in common
+ * @param marker a value that no list has, because no client knows it
  */
 public record CollectionDiff(
-        byte[] key, Predicate<PageId> isUnchanged, CommandSink out, Supplier<Steps> rebuild) {
+        byte[] key, Predicate<PageId> isUnchanged, CommandSink out, String marker) {
+    private static final int COMMAND_BYTES = 16 << 10;
 
     /** The row of a key, and the pages of its slot at the same moment. */
     public record Stored(Row row, PageReader pages) {
@@ -38,25 +39,46 @@ public record CollectionDiff(
         }
     }
 
+    /** Replaces the whole key. */
+    public Steps rebuild(Stored value) {
+        out.add("DEL", key);
+        CollectionDump dump = new CollectionDump(key, value.row, value.pages);
+        Steps content = () -> {
+            if (!dump.hasNext()) {
+                return false;
+            }
+            if (dump.prepare()) {
+                out.accept(dump.next(COMMAND_BYTES));
+            }
+            return true;
+        };
+        return value.row.type() == ValueType.STREAM
+                ? content.then(() ->
+                        new StreamRestore(key, new StreamValue(value.head())).setPositions(out))
+                : content;
+    }
+
     public Steps between(Stored before, Stored after) {
+        Supplier<Steps> rebuild = () -> rebuild(after);
         ValueType type = Objects.requireNonNull(after.row.type());
         if (before.row.type() != type || !before.row.hasPages() || !after.row.hasPages()) {
             return rebuild.get();
         }
         return switch (type) {
-            case HASH, SET -> hash(type, new HashValue(before.head()), new HashValue(after.head()));
+            case HASH, SET ->
+                hash(type, new HashValue(before.head()), new HashValue(after.head()), rebuild);
             case ZSET ->
                 sortedSet(new SortedSetValue(before.head()), new SortedSetValue(after.head()));
             case LIST -> new ListDiff(this, before.head(), after.head());
-            case STREAM -> new StreamDiff(this, before.head(), after.head()).steps();
-            case STRING -> string(before.string(), after.string());
+            case STREAM -> new StreamDiff(this, before.head(), after.head()).steps(rebuild);
+            case STRING -> string(before.string(), after.string(), rebuild);
             // No command of Redis changes the counters of a filter, or a node of a document by its
             // id.
             case JSON, BLOOM -> rebuild.get();
         };
     }
 
-    private Steps hash(ValueType type, HashValue before, HashValue after) {
+    private Steps hash(ValueType type, HashValue before, HashValue after, Supplier<Steps> rebuild) {
         if (before.isSmall() || after.isSmall()) {
             return rebuild.get();
         }
@@ -82,7 +104,7 @@ public record CollectionDiff(
         });
     }
 
-    private Steps string(StringValue before, StringValue after) {
+    private Steps string(StringValue before, StringValue after, Supplier<Steps> rebuild) {
         if (after.length() < before.length()) {
             return rebuild.get();
         }

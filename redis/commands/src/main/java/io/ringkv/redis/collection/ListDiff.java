@@ -22,7 +22,7 @@ final class ListDiff implements Steps {
     private static final int PUSHED_BYTES_MAX = 16 << 10;
 
     /** Redis inserts and removes by value, so a position is first given a value that nothing else has. */
-    private static final String MARKER = "ringkv-marker-8f3b1c6e52d94a07b1e4c9a05d7e2f68";
+    private final String marker;
 
     private final byte[] key;
     private final CommandSink out;
@@ -36,6 +36,7 @@ final class ListDiff implements Steps {
     ListDiff(CollectionDiff diff, Head before, Head after) {
         this.key = diff.key();
         this.out = diff.out();
+        this.marker = diff.marker();
         this.before = new ListValue(before);
         this.after = new ListValue(after);
         this.ranges = new RankDiff(before.tree(0), after.tree(0), diff.isUnchanged());
@@ -152,17 +153,17 @@ final class ListDiff implements Steps {
     }
 
     private Steps insert(long from, long to) {
-        out.add("LSET", key, from, MARKER);
+        out.add("LSET", key, from, marker);
         return forEachIndex(
                         from,
                         to,
-                        index -> out.add("LINSERT", key, "BEFORE", MARKER, after.get(index)))
+                        index -> out.add("LINSERT", key, "BEFORE", marker, after.get(index)))
                 .thenRun(() -> out.add("LSET", key, to, after.get(to)));
     }
 
     private Steps remove(long from, long count) {
-        return forEachIndex(from, from + count, index -> out.add("LSET", key, index, MARKER))
-                .thenRun(() -> out.add("LREM", key, count, MARKER));
+        return forEachIndex(from, from + count, index -> out.add("LSET", key, index, marker))
+                .thenRun(() -> out.add("LREM", key, count, marker));
     }
 
     private static Steps forEachIndex(long from, long to, Consumer<Long> action) {

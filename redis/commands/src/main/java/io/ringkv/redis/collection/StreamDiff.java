@@ -5,6 +5,7 @@ import io.ringkv.redis.tree.Steps;
 
 import java.util.Iterator;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +20,7 @@ final class StreamDiff implements ConsumerGroup.Changes {
     private final StreamValue before;
     private final StreamValue after;
     private final StreamRestore commands;
+    private boolean haveGroupsChanged;
     private boolean mustRebuild;
 
     StreamDiff(CollectionDiff diff, Head before, Head after) {
@@ -30,20 +32,20 @@ final class StreamDiff implements ConsumerGroup.Changes {
         this.commands = new StreamRestore(key, this.after);
     }
 
-    Steps steps() {
+    Steps steps(Supplier<Steps> rebuild) {
         if (before.lastId().isAfter(after.lastId())
                 || before.maxDeletedId().isAfter(after.maxDeletedId())
                 || before.lastId().equals(StreamId.MAX)) {
-            return diff.rebuild().get();
+            return rebuild.get();
         }
         StreamId firstNew = before.lastId().next();
         Steps changes = Steps.forEach(commands.additions(firstNew), out::accept)
                 .then(() -> after.groupChangesSince(before, diff.isUnchanged(), this))
                 .then(() -> after.entryChangesSince(before, diff.isUnchanged(), this::entryChanged))
                 .then(() -> Steps.forEach(placeholders(firstNew), this::deleteIfMissing))
-                .thenRun(this::finish);
+                .then(this::finish);
         Steps untilRebuild = () -> !mustRebuild && changes.step();
-        return untilRebuild.then(() -> mustRebuild ? diff.rebuild().get() : Steps.NONE);
+        return untilRebuild.then(() -> mustRebuild ? rebuild.get() : Steps.NONE);
     }
 
     private Iterator<StreamId> placeholders(StreamId from) {
@@ -69,21 +71,22 @@ final class StreamDiff implements ConsumerGroup.Changes {
         }
     }
 
-    private void finish() {
+    private Steps finish() {
         if (after.size() == 0) {
             out.add("XTRIM", key, "MAXLEN", 0);
         } else {
             out.add("XTRIM", key, "MINID", after.firstId());
         }
         out.accept(commands.setCounters());
+        return haveGroupsChanged ? commands.setPositions(out) : Steps.NONE;
     }
 
     @Override
     public void group(byte[] name) {
+        haveGroupsChanged = true;
         ConsumerGroup old = before.group(name);
         ConsumerGroup current = after.group(name);
         if (old != null && current != null && old.number() == current.number()) {
-            out.accept(commands.setPosition(current));
             return;
         }
         if (old != null) {

@@ -2,6 +2,8 @@ package io.ringkv.redis.collection;
 
 import static io.ringkv.redis.collection.CommandSink.words;
 
+import io.ringkv.redis.tree.Steps;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.Iterator;
@@ -46,15 +48,18 @@ final class StreamRestore {
                 group.entriesRead());
     }
 
-    List<byte[]> setPosition(ConsumerGroup group) {
-        return words(
-                "XGROUP",
-                "SETID",
-                key,
-                group.name(),
-                group.lastDelivered(),
-                "ENTRIESREAD",
-                group.entriesRead());
+    /** Must follow {@link #setCounters}, because Redis 8 limits a group's number of read entries to that of the added ones. */
+    Steps setPositions(CommandSink out) {
+        return Steps.forEach(
+                stream.groups().iterator(),
+                group -> out.add(
+                        "XGROUP",
+                        "SETID",
+                        key,
+                        group.name(),
+                        group.lastDelivered(),
+                        "ENTRIESREAD",
+                        group.entriesRead()));
     }
 
     List<byte[]> claim(ConsumerGroup group, ConsumerGroup.Pending pending) {

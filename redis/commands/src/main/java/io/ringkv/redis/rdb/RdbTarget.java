@@ -8,6 +8,7 @@ import io.ringkv.redis.collection.bloom.FilterChunk;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,12 +19,16 @@ public final class RdbTarget {
 
     /** Follows a {@link #refusal} of a node. */
     public static final String ADVICE =
-            "; delete the key, or name the right server in the setting rdb-target";
+            "; change or delete it, or name the right server in the setting rdb-target";
 
     /** A replica of Redis reveals only its major version. */
     private static final int UNKNOWN = -1;
 
     private static final Pattern WITHOUT_MINOR = Pattern.compile("redis-([78])");
+
+    private static final Pattern LIBRARY_NAME = Pattern.compile("name=(\\w+)");
+    private static final Pattern VALKEY_API = Pattern.compile(
+            "(?<![\\w.])server\\.(register_function|p?call|error_reply|status_reply|sha1hex|log|setresp|set_repl|acl_check_cmd)\\s*[({\"']");
 
     private final String product;
     private final String edition;
@@ -63,13 +68,12 @@ public final class RdbTarget {
      * Returns the target for a replica. A replica only logs a command that it does not know, so it is assumed to have no
      * modules unless the setting says so.
      *
-     * @param setting the value of {@code rdb-target}; null if it has not been set
+     * @param setting the value of {@code rdb-target}
      * @param valkeyVersion the version in the handshake, which only Valkey sends; otherwise empty
      * @param isRedis8 whether the handshake has a capability that Redis 7 lacks
      */
-    public static RdbTarget ofReplica(
-            @Nullable String setting, String valkeyVersion, boolean isRedis8) {
-        RdbTarget chosen = setting == null ? null : parse(setting);
+    public static RdbTarget ofReplica(String setting, String valkeyVersion, boolean isRedis8) {
+        RdbTarget chosen = parse(setting);
         RdbTarget valkey = parse("valkey-" + valkeyVersion);
         if (valkey != null) {
             String edition = chosen != null && chosen.isValkey() ? chosen.edition : "";
@@ -105,6 +109,17 @@ public final class RdbTarget {
                         && ExpiringField.ofCommand(command) != null
                 ? "a hash with expiring fields"
                 : "";
+    }
+
+    /** Returns the sentence for a function library that this target could not load; otherwise an empty text. */
+    public String refusalOfLibrary(byte[] source) {
+        String text = new String(source, StandardCharsets.ISO_8859_1);
+        if (isValkey() || !VALKEY_API.matcher(text).find()) {
+            return "";
+        }
+        Matcher name = LIBRARY_NAME.matcher(text);
+        return "the function library " + (name.find() ? name.group(1) : "")
+                + " calls the API by Valkey's name server, which " + this + " does not know";
     }
 
     /** Returns the sentence for a key with a {@link #problem}. */

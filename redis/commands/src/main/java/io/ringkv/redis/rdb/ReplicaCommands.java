@@ -7,7 +7,6 @@ import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.HalfSurrogates;
 import io.ringkv.redis.collection.CollectionDiff;
 import io.ringkv.redis.collection.CollectionDiff.Stored;
-import io.ringkv.redis.collection.CollectionDump;
 import io.ringkv.redis.collection.CommandSink;
 import io.ringkv.redis.tree.PageId;
 import io.ringkv.redis.tree.Steps;
@@ -17,17 +16,17 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /** Turns changes of keys into the commands of Redis' replication stream, in a form that the target executes. */
 public final class ReplicaCommands {
-    private static final int COMMAND_BYTES = 16 << 10;
-
     private final RdbTarget target;
+    private final String marker;
     private final CommandSink out;
     private boolean isInTransaction;
 
-    public ReplicaCommands(RdbTarget target, CommandSink out) {
+    /** @param marker as for a {@link CollectionDiff} */
+    public ReplicaCommands(RdbTarget target, String marker, CommandSink out) {
+        this.marker = marker;
         this.target = target;
         this.out = out;
     }
@@ -59,13 +58,11 @@ public final class ReplicaCommands {
     public Steps update(
             byte[] key, @Nullable Stored before, Stored after, Predicate<PageId> isUnchanged) {
         ValueType type = Objects.requireNonNull(after.row().type());
-        CommandSink translated = command -> translate(key, type, command);
-        Supplier<Steps> rebuild = () -> rebuild(key, after, translated);
+        CollectionDiff diff = new CollectionDiff(
+                key, isUnchanged, command -> translate(key, type, command), marker);
         out.add("MULTI");
         isInTransaction = true;
-        Steps content = before == null
-                ? rebuild.get()
-                : new CollectionDiff(key, isUnchanged, translated, rebuild).between(before, after);
+        Steps content = before == null ? diff.rebuild(after) : diff.between(before, after);
         return content.thenRun(() -> {
             if (after.row().expiryMs() != Row.NEVER) {
                 out.add("PEXPIREAT", key, after.row().expiryMs());
@@ -77,23 +74,10 @@ public final class ReplicaCommands {
         });
     }
 
-    private Steps rebuild(byte[] key, Stored value, CommandSink translated) {
-        delete(key);
-        CollectionDump dump = new CollectionDump(key, value.row(), value.pages());
-        return () -> {
-            if (!dump.hasNext()) {
-                return false;
-            }
-            if (dump.prepare()) {
-                translated.accept(dump.next(COMMAND_BYTES));
-            }
-            return true;
-        };
-    }
-
     private void translate(byte[] key, ValueType type, List<byte[]> command) {
         List<byte[]> words = CollectionPart.withoutKey(command);
-        String problem = target.problem(type, words);
+        String problem =
+                CollectionPart.name(words).equals("DEL") ? "" : target.problem(type, words);
         if (!problem.isEmpty()) {
             throw new UnloadableKeyException(problem);
         }
@@ -102,7 +86,8 @@ public final class ReplicaCommands {
             // Redis 7.4 has no HSETEX.
             out.add("HSET", key, field.name(), field.value());
             out.add("HPEXPIREAT", key, field.deadlineMs(), "FIELDS", 1, field.name());
-        } else if (type == ValueType.JSON && HalfSurrogates.areIn(words.get(2))) {
+        } else if (CollectionPart.name(words).equals("JSON.SET")
+                && HalfSurrogates.areIn(words.get(2))) {
             out.accept(CollectionPart.withKey(
                     CollectionPart.document(HalfSurrogates.replaced(words.get(2))), key));
         } else {

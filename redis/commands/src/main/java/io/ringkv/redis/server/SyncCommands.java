@@ -14,6 +14,7 @@ import io.ringkv.protocol.request.SyncOption;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.session.Call;
+import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;
 
@@ -96,15 +97,17 @@ public final class SyncCommands {
             throw new RespException(
                     "NOPERM a snapshot needs the permission to read all keys of all databases");
         }
+        ClientState client = call.client();
         boolean isReplica = declared.has(SyncOption.REPLICA);
         if (isReplica && declared.has(SyncOption.ONLY_FUNCTIONS)) {
             throw new RespException(
                     "ERR a replica needs the whole snapshot; leave out rdb-filter-only");
         }
-        SyncHandshake complete = call.client().clusterMode() && !isReplica
+        SyncHandshake complete = client.clusterMode() && !isReplica
                 ? declared.with(SyncOption.ONLY_OWN_SLOTS)
                 : declared;
         call.sendAndPause(
-                List.of(complete.toRequest()), ReplyHandlers.single((started, out) -> {}));
+                List.of(complete.toRequest()),
+                ReplyHandlers.single((started, out) -> client.handshake(complete)));
     }
 }

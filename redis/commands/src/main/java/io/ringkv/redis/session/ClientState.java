@@ -8,6 +8,7 @@ import io.ringkv.protocol.actor.BusyScript;
 import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.protocol.actor.WallClock;
 import io.ringkv.protocol.request.SyncHandshake;
+import io.ringkv.protocol.request.SyncOption;
 import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
@@ -460,6 +461,7 @@ public final class ClientState {
                 localAddress,
                 login.isAuthenticated() ? login.user() : null,
                 subscriptions.count() > 0,
+                handshake.has(SyncOption.PSYNC),
                 ageSeconds,
                 line);
     }
@@ -480,6 +482,7 @@ public final class ClientState {
 
     private String flags() {
         String flags = (subscriptions.monitors ? "O" : "")
+                + (handshake.has(SyncOption.PSYNC) ? "S" : "")
                 + (subscriptions.count() > 0 ? "P" : "")
                 + (transaction != null && transaction.isOpen() ? "x" : "")
                 + (blocked ? "b" : "")

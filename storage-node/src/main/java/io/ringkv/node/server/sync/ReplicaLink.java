@@ -33,7 +33,7 @@ final class ReplicaLink {
     /** A replica tries again every second, and each attempt costs a snapshot. */
     private static final Duration RETRY_DELAY_MAX = Duration.ofMinutes(1);
 
-    private static final Duration FAILURE_SHOWN = RETRY_DELAY_MAX.multipliedBy(2);
+    private static final String DISCONNECTED = "its connection was closed";
     private static final int MARKS_MAX = 1_024;
     private static final byte[] GET_ACK =
             RespArray.encode(CommandSink.words("REPLCONF", "GETACK", "*"));
@@ -88,10 +88,8 @@ final class ReplicaLink {
                 problem);
     }
 
-    /** Whether it has ended, and there is no failure to show any more. */
-    synchronized boolean isObsolete() {
-        return state == LiveCopy.State.STOPPED
-                && (problem.isEmpty() || System.nanoTime() - stoppedAt > FAILURE_SHOWN.toNanos());
+    synchronized boolean hasStoppedFor(Duration time) {
+        return state == LiveCopy.State.STOPPED && System.nanoTime() - stoppedAt >= time.toNanos();
     }
 
     /** Takes the place of the replica's previous link. Returns why it may not yet; otherwise an empty text. */
@@ -101,7 +99,7 @@ final class ReplicaLink {
                     || !previous.target.toString().equals(target.toString())) {
                 return "";
             }
-            if (System.nanoTime() - previous.stoppedAt < previous.retryDelay.toNanos()) {
+            if (!previous.hasStoppedFor(previous.retryDelay)) {
                 return "the live copy has stopped, and is tried again within a minute: "
                         + previous.problem;
             }
@@ -121,11 +119,10 @@ final class ReplicaLink {
             snapshots.send(handshake, target, this::follow, client);
             awaitLoad();
             sendChanges();
-            failure = "";
+            failure = DISCONNECTED;
         } catch (IOException e) {
-            // A replica that is told to stop following just disconnects.
             failure = status().state() == LiveCopy.State.ONLINE && !client.isOpen()
-                    ? ""
+                    ? DISCONNECTED
                     : FileProblem.why(e);
         } finally {
             stop(failure);
@@ -220,7 +217,6 @@ final class ReplicaLink {
         }
     }
 
-    /** @param failure empty if the replica has disconnected */
     private void stop(String failure) {
         submit(CopyStep.UNFOLLOW);
         synchronized (this) {
@@ -228,10 +224,6 @@ final class ReplicaLink {
             problem = failure;
             stoppedAt = System.nanoTime();
         }
-        if (failure.isEmpty()) {
-            LOG.info("the live copy {} has disconnected", status().address());
-        } else {
-            LOG.warn("the live copy {} has stopped: {}", status().address(), failure);
-        }
+        LOG.warn("the live copy {} has stopped: {}", status().address(), failure);
     }
 }

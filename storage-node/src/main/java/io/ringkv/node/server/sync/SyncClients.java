@@ -20,10 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.util.LinkedHashMap;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +39,9 @@ public final class SyncClients implements SnapshotSender {
     /** Those that follow the cluster, and those that wait for a snapshot. */
     private static final int CLIENTS_MAX = 12;
 
+    /** Longer than a replica must wait before its next attempt. */
+    private static final Duration FAILURE_SHOWN = Duration.ofMinutes(2);
+
     private static final int REPLICATION_ID_CHARS = 40;
 
     /** What the clients need of their node. */
@@ -46,20 +51,26 @@ public final class SyncClients implements SnapshotSender {
             int backupMemoryMib,
             ServerLoop loop,
             Supplier<View> view) {
-        private static final int REPLY_SECONDS_MAX = 60;
+        private static final int BUSY_PAUSE_MILLIS = 100;
 
-        /** Sends a request to the first shard. Throws an IOException with the text of an error. */
+        /** Sends a request to the first shard, and repeats it while that is busy. Throws an IOException with the text of an error. */
         Reply call(Request.Builder request) throws IOException, InterruptedException {
+            long deadline = System.nanoTime() + RawReply.STALL_MAX.toNanos();
             try {
-                Reply reply = loop.submitToShard(request.build())
-                        .get(REPLY_SECONDS_MAX, TimeUnit.SECONDS);
-                if (reply.isError()) {
-                    throw new IOException(reply.text());
+                while (true) {
+                    Reply reply = loop.submitToShard(request.build())
+                            .get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                    if (!reply.isError()) {
+                        return reply;
+                    }
+                    if (reply.field("retry-after") == null) {
+                        throw new IOException(reply.text());
+                    }
+                    Thread.sleep(BUSY_PAUSE_MILLIS);
                 }
-                return reply;
             } catch (ExecutionException | TimeoutException e) {
                 throw new IOException(
-                        "this node does not answer its own requests; its disk may hang", e);
+                        "this node has not served its own request for a minute; see: kv doctor", e);
             }
         }
     }
@@ -68,8 +79,8 @@ public final class SyncClients implements SnapshotSender {
     private final RdbSnapshots snapshots;
     private final Semaphore places = new Semaphore(CLIENTS_MAX);
 
-    /** The newest link of each replica, by its address. One that has failed stays for a while. Guarded by this. */
-    private final Map<String, ReplicaLink> links = new LinkedHashMap<>();
+    /** The oldest first. One that has stopped stays for a while, unless its replica connects again. Guarded by this. */
+    private final List<ReplicaLink> links = new ArrayList<>();
 
     public SyncClients(Node node) {
         this.node = node;
@@ -77,8 +88,19 @@ public final class SyncClients implements SnapshotSender {
     }
 
     public synchronized List<LiveCopy> liveCopies() {
-        links.values().removeIf(ReplicaLink::isObsolete);
-        return links.values().stream().map(ReplicaLink::status).toList();
+        dropStoppedLinks();
+        return links.stream().map(ReplicaLink::status).toList();
+    }
+
+    private void dropStoppedLinks() {
+        Set<String> newer = new HashSet<>();
+        for (int i = links.size() - 1; i >= 0; i--) {
+            ReplicaLink link = links.get(i);
+            boolean isSuperseded = !newer.add(link.name()) || newer.size() > 2 * CLIENTS_MAX;
+            if (link.hasStoppedFor(isSuperseded ? Duration.ZERO : FAILURE_SHOWN)) {
+                links.remove(i);
+            }
+        }
     }
 
     @Override
@@ -97,11 +119,10 @@ public final class SyncClients implements SnapshotSender {
             if (handshake.has(SyncOption.REPLICA)) {
                 serveReplica(handshake, client);
             } else {
-                String target = Objects.requireNonNull(
-                        node.loop.users().settings().find(Setting.RDB_TARGET));
                 snapshots.send(
                         handshake,
-                        Objects.requireNonNull(RdbTarget.parse(target)),
+                        Objects.requireNonNullElse(
+                                RdbTarget.parse(chosenTarget()), RdbTarget.DEFAULT),
                         () -> node.call(Request.builder(Verb.BACKUP).argument("BEGIN")),
                         client);
             }
@@ -114,6 +135,10 @@ public final class SyncClients implements SnapshotSender {
         }
     }
 
+    private String chosenTarget() {
+        return Objects.requireNonNull(node.loop.users().settings().find(Setting.RDB_TARGET));
+    }
+
     private void serveReplica(SyncHandshake handshake, RawReply client)
             throws IOException, InterruptedException {
         if (handshake.has(SyncOption.PSYNC)) {
@@ -123,9 +148,7 @@ public final class SyncClients implements SnapshotSender {
                     "+FULLRESYNC " + PasswordHash.randomHex(REPLICATION_ID_CHARS / 2) + " 0\r\n");
         }
         RdbTarget target = RdbTarget.ofReplica(
-                node.loop.users().settings().values().get(Setting.RDB_TARGET),
-                handshake.valkeyVersion(),
-                handshake.has(SyncOption.REDIS_8));
+                chosenTarget(), handshake.valkeyVersion(), handshake.has(SyncOption.REDIS_8));
         ReplicaLink link = new ReplicaLink(node, handshake, target, client);
         String refusal = register(link);
         if (refusal.isEmpty()) {
@@ -137,15 +160,14 @@ public final class SyncClients implements SnapshotSender {
 
     /** Returns why the replica must wait; empty if it need not. */
     private synchronized String register(ReplicaLink link) {
-        links.values().removeIf(ReplicaLink::isObsolete);
-        ReplicaLink previous = links.get(link.name());
-        String refusal = previous == null ? "" : link.succeed(previous);
-        if (refusal.isEmpty()) {
-            links.put(link.name(), link);
+        dropStoppedLinks();
+        for (ReplicaLink previous : links) {
+            String refusal = previous.name().equals(link.name()) ? link.succeed(previous) : "";
+            if (!refusal.isEmpty()) {
+                return refusal;
+            }
         }
-        if (links.size() > 2 * CLIENTS_MAX) {
-            links.values().removeIf(each -> each.status().state() == LiveCopy.State.STOPPED);
-        }
-        return refusal;
+        links.add(link);
+        return "";
     }
 }

@@ -160,6 +160,9 @@ final class SpecLines {
 
     /** Returns a value that an option with this label accepts. */
     static String sample(String label) {
+        if (label.equals("HOST:PORT")) {
+            return "127.0.0.1:1";
+        }
         return Arrays.stream(label.split("\\|", -1))
                 .filter(word -> word.matches("[a-z]+"))
                 .findFirst()

@@ -63,7 +63,7 @@ class GeneratedMigrationsTest extends MigrationTestBase {
         cluster.restore();
         after.write(COMMANDS);
 
-        kv("live-copy", "wait").assertSucceeded();
+        kv("live-copy", "wait", redis.address()).assertSucceeded();
         call(redis.port(), "REPLICAOF NO ONE");
         assertEqual(redis, "the way back", SeededCollections::copiedContent);
         assertThat(call(redis.port(), "INFO stats")).contains("unexpected_error_replies:0");

@@ -25,7 +25,7 @@ class LiveCopyTest extends MigrationTestBase {
     }
 
     private void assertEqualAfterWait(RealRedis redis, int database) {
-        kv("live-copy", "wait").assertSucceeded();
+        kv("live-copy", "wait", redis.address()).assertSucceeded();
         try (SeededCollections source = new SeededCollections(node.port(), database);
                 SeededCollections copy = new SeededCollections(redis.port(), database)) {
             assertThat(copy.content()).isNotEmpty().isEqualTo(source.content());
@@ -56,6 +56,11 @@ class LiveCopyTest extends MigrationTestBase {
                 late.fillWithDeadlines();
             }
             late.call("FUNCTION", "LOAD", FUNCTION);
+            late.call("XGROUP", "CREATE", "trimmed", "g", 0, "MKSTREAM");
+            for (int i = 0; i < 9; i++) {
+                late.call("XADD", "trimmed", "MAXLEN", 3, "*", "f", "v");
+                late.call("XREADGROUP", "GROUP", "g", "c", "NOACK", "STREAMS", "trimmed", ">");
+            }
         }
 
         assertEqualAfterWait(redis, 0);
@@ -101,7 +106,7 @@ class LiveCopyTest extends MigrationTestBase {
 
         call(node.port(), "JSON.SET document $ 1");
 
-        Tool.Result stopped = kv("live-copy", "wait");
+        Tool.Result stopped = kv("live-copy", "wait", redis.address());
         assertThat(stopped.exitCode()).isEqualTo(9);
         assertThat(stopped.out())
                 .contains("the key document is a JSON document, which redis-7 could not load");
@@ -114,12 +119,35 @@ class LiveCopyTest extends MigrationTestBase {
     }
 
     @Test
-    void waitingFailsWithoutACopy() {
-        Await.until(
-                "earlier copies have gone",
-                Tool.TIMEOUT,
-                () -> kv("live-copy").out().contains("no Redis follows"));
+    void aLibraryThatRedisCouldNotLoadStopsTheCopyAndNeverReachesIt() throws IOException {
+        RealRedis redis = redis(REDIS_7, "");
+        follow(redis, node);
 
-        assertThat(kv("live-copy", "wait").exitCode()).isEqualTo(1);
+        try (SeededCollections source = new SeededCollections(node.port(), 0)) {
+            source.call("FUNCTION", "LOAD", FUNCTION.replace("redis.", "server."));
+        }
+
+        Await.until(
+                "the next snapshot is refused too",
+                Tool.TIMEOUT,
+                () -> node.logText()
+                        .contains(
+                                "snapshot: the function library copied calls the API by Valkey's name"));
+        assertThat(kv("live-copy", "status", redis.address()).exitCode()).isEqualTo(9);
+        assertThat(call(redis.port(), "PING")).isEqualTo("PONG");
+    }
+
+    @Test
+    void waitingFailsForACopyThatIsUnknownOrWasDisconnected() throws IOException {
+        RealRedis redis = redis(REDIS_7, "");
+        assertThat(kv("live-copy", "wait", redis.address()).exitCode()).isEqualTo(1);
+        follow(redis, node);
+        assertThat(call(node.port(), "CLIENT LIST TYPE replica")).contains("flags=S");
+
+        call(redis.port(), "REPLICAOF NO ONE");
+
+        Tool.Result gone = kv("live-copy", "wait");
+        assertThat(gone.exitCode()).isEqualTo(9);
+        assertThat(gone.out()).contains("its connection was closed");
     }
 }

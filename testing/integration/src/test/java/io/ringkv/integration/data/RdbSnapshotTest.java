@@ -7,6 +7,8 @@ import io.ringkv.integration.harness.RealRedis;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.Tool;
+import io.ringkv.integration.harness.Wire;
+import io.ringkv.protocol.ErrorCode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,6 +22,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** Fetches snapshots as {@code redis-cli --rdb} does, and has Redis load them. */
@@ -190,6 +193,28 @@ class RdbSnapshotTest {
                             .contains("is a JSON document, which redis-7.0 could not load"));
         } finally {
             call(port, "DEL", "document");
+        }
+    }
+
+    @Test
+    void aReplicaIsDisconnectedWhenItsUserMayNoLongerReadAllKeys() throws IOException {
+        assertThat(call(port, "ACL SETUSER replica on nopass ~* +psync +backup".split(" ", -1)))
+                .isEqualTo(OK);
+        try (RespWire replica = new RespWire(port, Tool.TIMEOUT);
+                Wire typed = server.wire()) {
+            assertThat(replica.call("AUTH", "replica", "any")).isEqualTo(OK);
+            assertThat(replica.call("PSYNC", "?", "-1")).startsWith("+FULLRESYNC");
+
+            assertThat(call(port, "ACL", "SETUSER", "replica", "resetkeys", "~a*"))
+                    .isEqualTo(OK);
+
+            Await.until(
+                    "the copy stops",
+                    Duration.ofSeconds(40),
+                    () -> call(port, "INFO", "replication").contains("stopped_copy0"));
+            assertThat(typed.call("AUTH replica any").isOk()).isTrue();
+            assertThat(typed.call("BACKUP FOLLOW redis-7.4").isError(ErrorCode.NOT_AUTHORIZED))
+                    .isTrue();
         }
     }
 

@@ -52,7 +52,7 @@ final class NodeSnapshots {
         if (!isRead || request.arguments().size() != 2) {
             return Reply.error(
                     ErrorCode.BAD_ARGUMENT,
-                    "BACKUP takes BEGIN, READ with a backup id, SAVED, START or STATUS");
+                    "BACKUP takes BEGIN, READ with a backup id, SAVED, START or STATUS; HELP BACKUP has the others");
         }
         String id = request.argument(1);
         OpenSnapshot open = byId.get(id);

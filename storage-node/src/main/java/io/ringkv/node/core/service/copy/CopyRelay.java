@@ -12,11 +12,13 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Libraries;
+import io.ringkv.protocol.access.Library;
 import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.request.CopyStep;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.redis.collection.CommandSink;
+import io.ringkv.redis.rdb.RdbTarget;
 
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +78,7 @@ final class CopyRelay {
     }
 
     private final String id;
-    private final String target;
+    private final RdbTarget target;
     private final Primaries primaries;
     private final DurableView views;
     private final Supplier<Libraries> libraries;
@@ -104,7 +106,7 @@ final class CopyRelay {
     CopyRelay(
             long startedAt,
             String id,
-            String target,
+            RdbTarget target,
             Primaries primaries,
             DurableView views,
             Supplier<Libraries> libraries,
@@ -206,7 +208,7 @@ final class CopyRelay {
                 .option(Option.FORWARDED)
                 .option(Option.EPOCH, epoch);
         if (!upstream.knowsPositions) {
-            builder.argument(target).value(positions.encode(upstream.slots));
+            builder.argument(target.toString()).value(positions.encode(upstream.slots));
         }
         upstream.roundAt = upstream.isInRound ? upstream.roundAt : now;
         upstream.isInRound = true;
@@ -247,6 +249,8 @@ final class CopyRelay {
         }
         if (inTransaction == null) {
             addLibraries(commands);
+        }
+        if (inTransaction == null && failure == null) {
             asOf = upstreams.stream().mapToLong(each -> each.asOf).min().orElse(asOf);
         }
         if (commands.isReadable() || asOf != before || now - usedAt >= LONG_POLL_NANOS) {
@@ -289,16 +293,24 @@ final class CopyRelay {
 
     private void addLibraries(ByteBuf commands) {
         Libraries current = libraries.get();
-        if (sentLibraries != current
-                && (sentLibraries == null
-                        || !Arrays.equals(sentLibraries.encode(), current.encode()))) {
-            CommandSink out = command -> RespArray.write(command, commands);
-            out.add("MULTI");
-            out.add("FUNCTION", "FLUSH");
-            current.all().forEach(library -> out.add("FUNCTION", "LOAD", library.source()));
-            out.add("EXEC");
-        }
+        Libraries sent = sentLibraries;
         sentLibraries = current;
+        if (sent != null
+                && (sent.equals(current) || Arrays.equals(sent.encode(), current.encode()))) {
+            return;
+        }
+        for (Library library : current.all()) {
+            String refusal = target.refusalOfLibrary(library.source());
+            if (!refusal.isEmpty()) {
+                failure = Reply.error(ErrorCode.COMMAND_FAILED, refusal + RdbTarget.ADVICE);
+                return;
+            }
+        }
+        CommandSink out = command -> RespArray.write(command, commands);
+        out.add("MULTI");
+        out.add("FUNCTION", "FLUSH");
+        current.all().forEach(library -> out.add("FUNCTION", "LOAD", library.source()));
+        out.add("EXEC");
     }
 
     /** Whether a round can continue immediately. */

@@ -42,6 +42,7 @@ final class CopySource {
     static final Reply INTERRUPTED =
             Reply.error(ErrorCode.UNAVAILABLE, "the round has been interrupted; start another");
 
+    private final String id;
     private final RdbTarget target;
     private final Rows rows;
     private final Positions positions = new Positions();
@@ -64,7 +65,13 @@ final class CopySource {
 
     /** @param roles those whose current rows the copy has */
     CopySource(
-            long now, RdbTarget target, Rows rows, List<PrimaryRole> roles, MemoryAccount memory) {
+            long now,
+            String id,
+            RdbTarget target,
+            Rows rows,
+            List<PrimaryRole> roles,
+            MemoryAccount memory) {
+        this.id = id;
         this.target = target;
         this.rows = rows;
         this.tracker = new WriteTracker(roles, memory);
@@ -135,7 +142,7 @@ final class CopySource {
             }
         });
         expiredByMs = Math.max(expiredByMs, nowMs);
-        round = new Round(rows, slots, base, changed, target, expiredByMs);
+        round = new Round(rows, slots, base, changed, target, id, expiredByMs);
         baseAt = now;
         justifiedSteps = STEPS_MIN + STEPS_PER_WRITE * (tracker.count() - countAtRound);
         countAtRound = tracker.count();

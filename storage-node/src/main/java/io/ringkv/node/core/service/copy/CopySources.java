@@ -97,7 +97,7 @@ public final class CopySources implements SnapshotListener {
         if (target == null || open.size() >= OPEN_MAX) {
             return null;
         }
-        CopySource source = new CopySource(now, target, rows, known, memory);
+        CopySource source = new CopySource(now, id, target, rows, known, memory);
         requests.writes.log.addListener(source.tracker());
         open.put(id, source);
         return source;

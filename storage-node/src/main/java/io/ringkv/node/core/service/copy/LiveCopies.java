@@ -93,20 +93,21 @@ public final class LiveCopies {
         }
     }
 
-    private void follow(long now, long connection, String target, Consumer<Reply> onReply) {
+    private void follow(long now, long connection, String targetName, Consumer<Reply> onReply) {
         if (views.view().format() < Formats.LIVE_COPIES) {
             onReply.accept(Reply.error(
                     ErrorCode.UNSUPPORTED,
                     "a live copy needs every member to run this version; see: kv status"));
             return;
         }
-        if (RdbTarget.parseAny(target) == null) {
+        RdbTarget target = RdbTarget.parseAny(targetName);
+        if (target == null) {
             onReply.accept(Reply.error(
                     ErrorCode.BAD_ARGUMENT,
                     "FOLLOW takes a target such as redis-7.4 or valkey-9.0"));
             return;
         }
-        backups.begin(now, target, (reply, positions) -> {
+        backups.begin(now, targetName, (reply, positions) -> {
             String id = reply.field("backup");
             if (id != null) {
                 CopyRelay relay = new CopyRelay(

@@ -91,6 +91,7 @@ final class Round {
      * Freezes the rows.
      *
      * @param ownSlots all slots of this primary
+     * @param id that of the copy, which is random
      * @param expiredByMs the copy may lack the keys of the base that have expired by then
      */
     Round(
@@ -99,6 +100,7 @@ final class Round {
             @Nullable FrozenRows base,
             List<ChangedSlot> slots,
             RdbTarget target,
+            String id,
             long expiredByMs) {
         BitSet toScan = new BitSet();
         slots.forEach(slot -> toScan.set(slot.number, slot.writes.needsScan()));
@@ -109,7 +111,7 @@ final class Round {
         this.expiredByMs = expiredByMs;
         this.slots = slots;
         this.remaining = slots.iterator();
-        this.commands = new ReplicaCommands(target, out);
+        this.commands = new ReplicaCommands(target, "ringkv-marker-" + id, out);
     }
 
     List<ChangedSlot> slots() {

@@ -3,12 +3,18 @@ package io.ringkv.client.command.inspect;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.ProgressWaiter;
+import io.ringkv.client.command.cluster.Servers;
 import io.ringkv.client.command.output.Report;
+import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.LiveCopy;
 
+import org.jspecify.annotations.Nullable;
+
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 import java.util.List;
 
@@ -24,14 +30,26 @@ import java.util.List;
             "  status  lists the copies, and how far each is behind",
             "  wait    returns once each has all writes acknowledged before the command began",
             "",
+            "Only a copy's own node knows it, so name the copy that you rely on.",
             "Exits with 9 if a copy has stopped. wait exits with 1 if there is no copy.",
             "",
-            "Example: kv live-copy wait && redis-cli -h fallback replicaof no one"
+            "Example: kv live-copy wait 10.0.0.9:6379 && redis-cli -h 10.0.0.9 replicaof no one"
         })
 public final class LiveCopyCommand extends InspectCommand {
     private enum Action {
         status,
         wait
+    }
+
+    static final class Address implements ITypeConverter<HostAndPort> {
+        @Override
+        public HostAndPort convert(String text) {
+            try {
+                return HostAndPort.parse(text);
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException(String.valueOf(e.getMessage()));
+            }
+        }
     }
 
     private record Catching(LiveCopies copies, List<LiveCopies.Attached> behind)
@@ -48,10 +66,19 @@ public final class LiveCopyCommand extends InspectCommand {
     }
 
     @Parameters(
+            index = "0",
             arity = "0..1",
             paramLabel = "status|wait",
             description = "What to do (default: status).")
     private Action action = Action.status;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "HOST:PORT",
+            converter = Address.class,
+            description = "Only this copy, as status lists it.")
+    private @Nullable HostAndPort only;
 
     @Override
     public int inspect(Cluster cluster) {
@@ -75,21 +102,36 @@ public final class LiveCopyCommand extends InspectCommand {
         }
         write(
                 copies.all().isEmpty()
-                        ? report.footer("no Redis follows the cluster; start one with REPLICAOF")
+                        ? report.footer(
+                                (only == null ? "no Redis follows" : only + " does not follow")
+                                        + " the cluster; start a copy with REPLICAOF")
                         : report);
-        if (hasFailed(copies)) {
+        if (only == null) {
+            Servers.members(cluster.view()).stream()
+                    .filter(node -> !node.isUp())
+                    .forEach(
+                            node -> warn(
+                                    node.id()
+                                            + " is not up; a copy that has followed it is not listed, and lacks later writes"));
+        }
+        if (copies.all().stream().anyMatch(each -> !each.copy().problem().isEmpty())) {
             return ExitCode.FOUND_PROBLEMS;
         }
         return action == Action.wait && copies.all().isEmpty() ? ExitCode.NOT_FOUND : ExitCode.OK;
     }
 
-    /** A copy on a node that does not answer must not pass for one that has caught up. */
+    /** A node that does not answer may have a copy that is behind, unless the named one has been found. */
     private LiveCopies fetch(Cluster cluster) {
         LiveCopies copies = LiveCopies.fetch(cluster, options().requestTimeout());
-        if (!copies.failures().isEmpty()) {
+        List<LiveCopies.Attached> chosen = copies.all().stream()
+                .filter(each -> only == null
+                        || only.equals(
+                                new HostAndPort(each.copy().host(), each.copy().port())))
+                .toList();
+        if (!copies.failures().isEmpty() && (only == null || chosen.isEmpty())) {
             throw copies.failures().get(0);
         }
-        return copies;
+        return new LiveCopies(chosen, List.of());
     }
 
     private Catching catching(Cluster cluster, long startedAt) {

@@ -51,7 +51,7 @@ public final class RdbExport implements KeyWriter {
 
     private long keysLeftOut;
 
-    /** @param onUnloadable takes the message for a key that the target could not load. Unless it throws, the key is left out */
+    /** @param onUnloadable takes the message for a key or library that the target could not load. Unless it throws, that is left out */
     public RdbExport(
             OutputStream out,
             RdbTarget target,
@@ -84,7 +84,12 @@ public final class RdbExport implements KeyWriter {
     }
 
     public void library(byte[] source) {
-        file.library(source);
+        String refusal = target.refusalOfLibrary(source);
+        if (refusal.isEmpty()) {
+            file.library(source);
+        } else {
+            onUnloadable.accept(refusal);
+        }
     }
 
     /** Writes the server's function libraries. */
@@ -96,7 +101,7 @@ public final class RdbExport implements KeyWriter {
         }
         // The source is the last field.
         reply.elements()
-                .forEach(library -> file.library(
+                .forEach(library -> library(
                         library.elements().get(library.elements().size() - 1).bytes()));
     }
 
