@@ -5,8 +5,10 @@ import io.ringkv.protocol.Verb;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,14 +21,15 @@ import java.util.stream.Stream;
  * @param valkeyVersion empty unless it is a Valkey
  */
 public record SyncHandshake(Set<SyncOption> options, String host, int port, String valkeyVersion) {
-    public static final SyncHandshake NONE = new SyncHandshake(Set.of(), "", 0, "");
+    public static final SyncHandshake NONE =
+            new SyncHandshake(EnumSet.noneOf(SyncOption.class), "", 0, "");
 
     private static final String SUBCOMMAND = "SYNC";
     private static final Pattern REPLICA =
             Pattern.compile("([\\w.:%-]{0,255})/([0-9]{1,5})/([\\w.-]{0,40})");
 
     public SyncHandshake {
-        options = Set.copyOf(options);
+        options = Collections.unmodifiableSet(new TreeSet<>(options));
     }
 
     public boolean has(SyncOption option) {
@@ -77,7 +80,7 @@ public record SyncHandshake(Set<SyncOption> options, String host, int port, Stri
                 ? new SyncHandshake(
                         Stream.of(SyncOption.values())
                                 .filter(option -> option.isIn(request.argument(1)))
-                                .collect(Collectors.toSet()),
+                                .collect(Collectors.toCollection(TreeSet::new)),
                         replica.group(1),
                         Integer.parseInt(replica.group(2)),
                         replica.group(3))

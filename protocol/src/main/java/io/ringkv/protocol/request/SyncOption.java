@@ -18,10 +18,7 @@ public enum SyncOption {
     REDIS_8;
 
     public static String text(Collection<SyncOption> options) {
-        return options.stream()
-                .map(SyncOption::name)
-                .sorted()
-                .collect(Collectors.joining(",", "[", "]"));
+        return options.stream().map(SyncOption::name).collect(Collectors.joining(",", "[", "]"));
     }
 
     /** @param options a {@link #text} */

@@ -15,6 +15,7 @@ import io.ringkv.redis.tree.Steps;
 import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -219,6 +220,25 @@ class ReplicaCommandsTest {
 
         assertThat(changes).isLessThan(whole);
         assertEqual("at the end");
+    }
+
+    @Test
+    void a_pending_id_above_the_last_one_does_not_count_as_deleted() {
+        Stream.of(
+                        "XADD k 9-0 f v",
+                        "XGROUP CREATE k g0 0",
+                        "XREADGROUP GROUP g0 c STREAMS k >",
+                        "XTRIM k MAXLEN 0",
+                        "XSETID k 0-0")
+                .forEach(source::run);
+
+        for (int round = 0; round < 2; round++) {
+            IntStream.range(0, 200).forEach(i -> run("XADD k 0-* f TEXT"));
+            send(RdbTarget.DEFAULT);
+
+            assertEqual("after round " + round);
+            assertThat(replica.run("XINFO STREAM k")).contains("max-deleted-entry-id 0-0");
+        }
     }
 
     @ParameterizedTest

@@ -42,8 +42,11 @@ public record CollectionDiff(
     /** Replaces the whole key. */
     public Steps rebuild(Stored value) {
         out.add("DEL", key);
+        if (value.row.type() == ValueType.STREAM) {
+            return new StreamRestore(key, new StreamValue(value.head())).createOnRedis(out);
+        }
         CollectionDump dump = new CollectionDump(key, value.row, value.pages);
-        Steps content = () -> {
+        return () -> {
             if (!dump.hasNext()) {
                 return false;
             }
@@ -52,10 +55,6 @@ public record CollectionDiff(
             }
             return true;
         };
-        return value.row.type() == ValueType.STREAM
-                ? content.then(() ->
-                        new StreamRestore(key, new StreamValue(value.head())).setPositions(out))
-                : content;
     }
 
     public Steps between(Stored before, Stored after) {

@@ -3,10 +3,7 @@ package io.ringkv.redis.collection;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.Steps;
 
-import java.util.Iterator;
-import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * The {@link CollectionDiff} of a stream. It adds entries first and deletes them last, because an entry can be made pending only
@@ -35,25 +32,21 @@ final class StreamDiff implements ConsumerGroup.Changes {
     Steps steps(Supplier<Steps> rebuild) {
         if (before.lastId().isAfter(after.lastId())
                 || before.maxDeletedId().isAfter(after.maxDeletedId())
-                || before.lastId().equals(StreamId.MAX)) {
+                || before.lastId().equals(StreamId.MAX)
+                // Only XSETID can put the last id below a pending one.
+                || before.firstPendingFrom(before.lastId().next()) != null
+                || !after.lastId().equals(StreamId.MAX)
+                        && after.firstPendingFrom(after.lastId().next()) != null) {
             return rebuild.get();
         }
         StreamId firstNew = before.lastId().next();
         Steps changes = Steps.forEach(commands.additions(firstNew), out::accept)
                 .then(() -> after.groupChangesSince(before, diff.isUnchanged(), this))
                 .then(() -> after.entryChangesSince(before, diff.isUnchanged(), this::entryChanged))
-                .then(() -> Steps.forEach(placeholders(firstNew), this::deleteIfMissing))
+                .then(() -> Steps.forEach(commands.pendingIds(firstNew), this::deleteIfMissing))
                 .then(this::finish);
         Steps untilRebuild = () -> !mustRebuild && changes.step();
         return untilRebuild.then(() -> mustRebuild ? rebuild.get() : Steps.NONE);
-    }
-
-    private Iterator<StreamId> placeholders(StreamId from) {
-        return Stream.iterate(
-                        after.firstPendingFrom(from),
-                        Objects::nonNull,
-                        id -> id.equals(StreamId.MAX) ? null : after.firstPendingFrom(id.next()))
-                .iterator();
     }
 
     private void entryChanged(StreamId id, boolean exists) {

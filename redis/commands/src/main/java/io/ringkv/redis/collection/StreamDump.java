@@ -43,9 +43,7 @@ final class StreamDump implements Iterator<List<byte[]>> {
 
     private void addGroup(ConsumerGroup group) {
         add(List.of(commands.create(group)));
-        add(Iterables.map(
-                group.consumers(),
-                member -> words("XGROUP", "CREATECONSUMER", key, group.name(), member.name())));
+        add(Iterables.map(group.consumers(), member -> commands.create(group, member)));
         add(Iterables.map(allPending(group), pending -> commands.claim(group, pending)));
     }
 

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Work that is done in short steps, so that an event loop can serve other requests in between. */
@@ -26,6 +27,23 @@ public interface Steps {
                 action.accept(elements.next());
             }
             return hasNext;
+        };
+    }
+
+    /** Does the steps of one element after the other. */
+    static <T> Steps ofEach(Iterator<T> elements, Function<T, Steps> stepsOf) {
+        return new Steps() {
+            private Steps current = NONE;
+
+            @Override
+            public boolean step() {
+                if (current.step()) {
+                    return true;
+                }
+                boolean hasNext = elements.hasNext();
+                current = hasNext ? stepsOf.apply(elements.next()) : NONE;
+                return hasNext;
+            }
         };
     }
 

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Moves a generated history in each way that {@code kv load} has, and back by a live copy, and compares both sides with a reader of its own. */
@@ -51,7 +50,7 @@ class GeneratedMigrationsTest extends MigrationTestBase {
         GeneratedHistory before = new GeneratedHistory(SEED + program.hashCode(), redis.port());
         before.write(COMMANDS);
         loadLive(redis, () -> before.write(COMMANDS)).assertSucceeded();
-        assertEqual(redis, "the move", SeededCollections::movableContent);
+        assertEqual(redis, "the move");
 
         GeneratedHistory after = new GeneratedHistory(SEED, node.port());
         follow(redis, node);
@@ -65,8 +64,8 @@ class GeneratedMigrationsTest extends MigrationTestBase {
 
         kv("live-copy", "wait", redis.address()).assertSucceeded();
         call(redis.port(), "REPLICAOF NO ONE");
-        assertEqual(redis, "the way back", SeededCollections::copiedContent);
-        assertThat(call(redis.port(), "INFO stats")).contains("unexpected_error_replies:0");
+        assertEqual(redis, "the way back");
+        assertNoCommandFailed(redis);
     }
 
     private void moveInEveryWay(String program, String preamble) throws IOException {
@@ -112,19 +111,16 @@ class GeneratedMigrationsTest extends MigrationTestBase {
     }
 
     private static void assertMoved(RealRedis redis, String method) {
-        assertEqual(redis, method, SeededCollections::movableContent);
+        assertEqual(redis, method);
         emptyCluster();
     }
 
-    private static void assertEqual(
-            RealRedis redis,
-            String method,
-            Function<SeededCollections, Map<String, String>> reader) {
+    private static void assertEqual(RealRedis redis, String method) {
         for (int database : GeneratedHistory.DATABASES) {
             try (SeededCollections source = new SeededCollections(redis.port(), database);
                     SeededCollections target = new SeededCollections(node.port(), database)) {
-                Map<String, String> expected = reader.apply(source);
-                Map<String, String> actual = reader.apply(target);
+                Map<String, String> expected = source.movableContent();
+                Map<String, String> actual = target.movableContent();
                 assertThat(expected).hasSizeGreaterThan(10);
                 assertThat(Stream.concat(expected.keySet().stream(), actual.keySet().stream())
                                 .distinct()

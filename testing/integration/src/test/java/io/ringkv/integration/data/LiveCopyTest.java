@@ -30,7 +30,7 @@ class LiveCopyTest extends MigrationTestBase {
                 SeededCollections copy = new SeededCollections(redis.port(), database)) {
             assertThat(copy.content()).isNotEmpty().isEqualTo(source.content());
         }
-        assertThat(call(redis.port(), "INFO stats")).contains("unexpected_error_replies:0");
+        assertNoCommandFailed(redis);
     }
 
     @Test

@@ -1,5 +1,8 @@
 package io.ringkv.integration.data;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
+
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealRedis;
 import io.ringkv.integration.harness.RealServer;
@@ -78,6 +81,13 @@ abstract class MigrationTestBase extends SharedClusterTestBase {
     static void follow(RealRedis redis, RealServer through) {
         call(redis.port(), "REPLICAOF 127.0.0.1 " + through.port());
         awaitInfo(redis, "master_link_status:up");
+    }
+
+    /** A replica only logs a command of its primary that fails. */
+    static void assertNoCommandFailed(RealRedis replica) {
+        assertThat(contentOf(replica.dir().resolve("log").toFile()).lines())
+                .filteredOn(line -> line.contains("CRITICAL"))
+                .isEmpty();
     }
 
     Tool.Result kv(String... arguments) {

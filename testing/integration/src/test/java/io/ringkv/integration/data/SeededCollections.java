@@ -16,7 +16,6 @@ final class SeededCollections implements AutoCloseable {
     /** Enough for several parts of a backup, and for many pages. */
     private static final int LARGE = 5_000;
 
-    private static final String MAX_DELETED_ID = "max-deleted-entry-id";
     private static final long FAR_EXPIRY_MS = 4_000_000_000_000L;
     private static final List<String> SCORES = List.of("0", "-inf", "inf", "0.1", "1e300", "-3");
 
@@ -141,13 +140,6 @@ final class SeededCollections implements AutoCloseable {
         return content(false);
     }
 
-    /** Also leaves out a stream's highest deleted id, which no command of Redis can set to 0-0 again. */
-    Map<String, String> copiedContent() {
-        Map<String, String> content = movableContent();
-        content.replaceAll((key, value) -> value.replaceFirst(MAX_DELETED_ID + "=[0-9-]+", ""));
-        return content;
-    }
-
     private Map<String, String> content(boolean isExact) {
         Map<String, String> content = new TreeMap<>();
         for (Object key : list("KEYS", "*")) {
@@ -205,8 +197,8 @@ final class SeededCollections implements AutoCloseable {
         Map<String, Object> info = pairs(list("XINFO", "STREAM", key));
         List<Object> state =
                 new ArrayList<>(List.of(call("XRANGE", key, "-", "+").hashCode()));
-        List.of("length", "last-generated-id", "entries-added", MAX_DELETED_ID)
-                .forEach(name -> state.add(name + "=" + info.get(name)));
+        List.of("length", "last-generated-id", "entries-added", "max-deleted-entry-id")
+                .forEach(name -> state.add(info.get(name)));
         for (Object fields : list("XINFO", "GROUPS", key)) {
             Map<String, Object> group = pairs((List<?>) fields);
             if (!isExact) {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -52,7 +53,7 @@ final class CopySource {
     private long expiredByMs;
 
     private @Nullable Round round;
-    private Map<Integer, SlotWrites> writesOfRound = Map.of();
+    private Map<Integer, SlotWrites> writesOfRound = Collections.emptySortedMap();
     private boolean hasSentCommands;
 
     /** Values of {@link WriteTracker#count}. */
@@ -214,7 +215,7 @@ final class CopySource {
 
     private void clearRound() {
         round = null;
-        writesOfRound = Map.of();
+        writesOfRound = Collections.emptySortedMap();
         hasSentCommands = false;
     }
 

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.TypeConversionException;
 
 import java.util.List;
 
@@ -44,11 +43,7 @@ public final class LiveCopyCommand extends InspectCommand {
     static final class Address implements ITypeConverter<HostAndPort> {
         @Override
         public HostAndPort convert(String text) {
-            try {
-                return HostAndPort.parse(text);
-            } catch (IllegalArgumentException e) {
-                throw new TypeConversionException(String.valueOf(e.getMessage()));
-            }
+            return HostAndPort.parse(text);
         }
     }
 
