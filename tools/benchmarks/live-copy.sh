@@ -68,7 +68,8 @@ pids[redis]=$!
 start_redis $copy
 await replies 5700 0 hlen ready
 for server in ringkv redis; do
-    seq 0 $((keys - 1)) | awk '{ printf "SET key:%012d %0100d\n", $1, $1 }' | redis-cli -p "${ports[$server]}" --pipe >/dev/null
+    seq 0 $((keys - 1)) | awk '{ printf "*3\r\n$3\r\nSET\r\n$16\r\nkey:%012d\r\n$100\r\n%0100d\r\n", $1, $1 }' |
+        redis-cli -p "${ports[$server]}" --pipe >/dev/null
     redis-benchmark -p "${ports[$server]}" -q -r "$keys" -n 1000000 -P 16 zadd large __rand_int__ __rand_int__ >/dev/null
 done
 

@@ -210,9 +210,12 @@ final class Network implements RealCluster.Machines {
     }
 
     void heal() {
-        for (String process : addresses.keySet()) {
-            shell("ip netns exec " + namespace(process) + " nft flush chain inet rkv arriving");
-        }
+        addresses.keySet().forEach(this::admitAllTo);
+    }
+
+    /** Removes the rules for the packets that arrive at one process. */
+    void admitAllTo(String process) {
+        shell("ip netns exec " + namespace(process) + " nft flush chain inet rkv arriving");
     }
 
     /** Returns how many packets the current rules have dropped. */

@@ -70,8 +70,11 @@ abstract class StoreDamageTestBase {
         }
     }
 
+    /** The node takes its primary roles back once it is healthy, and level all needs every replica in those new terms. */
     void restart(RealServer node) {
         node.start();
+        cluster.awaitHealthy();
+        cluster.restore();
         cluster.awaitHealthy();
     }
 
