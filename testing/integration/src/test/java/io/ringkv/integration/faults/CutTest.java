@@ -88,7 +88,8 @@ class CutTest extends FaultTestBase {
                         network.cut(node(i), List.of(node(i + 1)));
                         hold(1);
                         network.refuseConnections(node(i), cluster.coordinator());
-                        // The tools that change the network take up to a second in all, which would add to the outage.
+                        // The tools that change the network take up to a second in all, which would
+                        // add to the outage.
                         long brokenAt = System.nanoTime();
                         network.breakConnections(node(i), cluster.coordinator());
                         hold(LESS_THAN_NODE_TIMEOUT_SECONDS - (System.nanoTime() - brokenAt) / 1e9);

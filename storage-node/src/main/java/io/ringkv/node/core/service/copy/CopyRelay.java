@@ -39,7 +39,10 @@ final class CopyRelay {
     private static final int REPLIES_MAX = 8;
 
     private static final long REPLY_TIMEOUT_NANOS = 15_000_000_000L;
-    private static final long ROUND_INTERVAL_NANOS = 20_000_000L;
+
+    /** Each round takes a snapshot, which costs a few milliseconds under load. */
+    private static final long ROUND_INTERVAL_NANOS = 100_000_000L;
+
     private static final long KEEP_INTERVAL_NANOS = 5_000_000_000L;
     private static final long LONG_POLL_NANOS = 1_000_000_000L;
 
