@@ -11,12 +11,14 @@ import io.ringkv.simulation.client.SimLiveCopy;
 import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.world.SimHost;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A Redis that follows the cluster through a node that is not the primary of the keys. It never needs a second snapshot. */
+@Tag("thorough")
 class LiveCopyScenarioTest extends Scenario {
     private static final String TAG = "{" + KEY + "}";
     private static final String HASH = TAG + "hash";
