@@ -32,7 +32,7 @@ import java.util.List;
             "Only a copy's own node knows it, so name the copy that you rely on.",
             "Exits with 9 if a copy has stopped. wait exits with 1 if there is no copy.",
             "",
-            "Example: kv live-copy wait 10.0.0.9:6379 && redis-cli -h 10.0.0.9 replicaof no one"
+            "Example: kv live-copy wait 10.0.0.9:6379"
         })
 public final class LiveCopyCommand extends InspectCommand {
     private enum Action {
