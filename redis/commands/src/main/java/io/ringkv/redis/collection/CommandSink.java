@@ -14,14 +14,14 @@ public interface CommandSink {
         accept(words(words));
     }
 
-    /** Returns a modifiable command. A word is an array of bytes, or an object with an ASCII text. */
+    /** Returns a modifiable command. A word is an array of bytes, or any object, which stands for its text. */
     static List<byte[]> words(Object... words) {
         List<byte[]> encoded = new ArrayList<>(words.length);
         for (Object word : words) {
             encoded.add(
                     word instanceof byte[] bytes
                             ? bytes
-                            : word.toString().getBytes(StandardCharsets.US_ASCII));
+                            : word.toString().getBytes(StandardCharsets.UTF_8));
         }
         return encoded;
     }

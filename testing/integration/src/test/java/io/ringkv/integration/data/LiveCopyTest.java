@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealRedis;
+import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.Tool;
 
 import org.junit.jupiter.api.AfterEach;
@@ -140,12 +141,21 @@ class LiveCopyTest extends MigrationTestBase {
     @Test
     void waitingFailsForACopyThatIsUnknownOrWasDisconnected() throws IOException {
         RealRedis redis = redis(REDIS_7, "");
-        assertThat(kv("live-copy", "wait", redis.address()).exitCode()).isEqualTo(1);
+        // A tool may follow without a port of its own.
+        try (RespWire tool = new RespWire(node.port(), Tool.TIMEOUT)) {
+            assertThat(tool.call("PSYNC", "?", "-1")).startsWith("+FULLRESYNC");
+            Await.until(
+                    "it is listed",
+                    Tool.TIMEOUT,
+                    () -> kv("live-copy").out().contains("127.0.0.1:0 "));
+            assertThat(kv("live-copy", "wait", redis.address()).exitCode()).isEqualTo(1);
+        }
         follow(redis, node);
         assertThat(call(node.port(), "CLIENT LIST TYPE replica")).contains("flags=S");
 
         call(redis.port(), "REPLICAOF NO ONE");
 
+        assertThat(kv("live-copy", "wait", redis.address()).exitCode()).isEqualTo(9);
         Tool.Result gone = kv("live-copy", "wait");
         assertThat(gone.exitCode()).isEqualTo(9);
         assertThat(gone.out()).contains("its connection was closed");

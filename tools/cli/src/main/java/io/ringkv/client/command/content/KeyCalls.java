@@ -1,10 +1,9 @@
 package io.ringkv.client.command.content;
 
 import io.ringkv.protocol.value.WholeNumber;
+import io.ringkv.redis.collection.CommandSink;
 import io.ringkv.redis.wire.RespValue;
 
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -36,14 +35,7 @@ public final class KeyCalls {
 
     /** Returns byte arrays as they are, and anything else as its text. */
     public static List<byte[]> words(Object... words) {
-        List<byte[]> all = new ArrayList<>(words.length);
-        for (Object word : words) {
-            all.add(
-                    word instanceof byte[] bytes
-                            ? bytes
-                            : word.toString().getBytes(StandardCharsets.UTF_8));
-        }
-        return all;
+        return CommandSink.words(words);
     }
 
     Call send(Object... words) {

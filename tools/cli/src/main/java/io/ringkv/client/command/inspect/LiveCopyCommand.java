@@ -120,8 +120,8 @@ public final class LiveCopyCommand extends InspectCommand {
         LiveCopies copies = LiveCopies.fetch(cluster, options().requestTimeout());
         List<LiveCopies.Attached> chosen = copies.all().stream()
                 .filter(each -> only == null
-                        || only.equals(
-                                new HostAndPort(each.copy().host(), each.copy().port())))
+                        || only.host().equals(each.copy().host())
+                                && only.port() == each.copy().port())
                 .toList();
         if (!copies.failures().isEmpty() && (only == null || chosen.isEmpty())) {
             throw copies.failures().get(0);
