@@ -27,6 +27,8 @@
     <module>protocol</module>
     <module>redis/resp</module>
     <module>redis/commands</module>
+    <module>search/engine</module>
+    <module>search/lucene</module>
     <module>network/transport</module>
     <module>network/runtime</module>
     <module>network/http</module>
@@ -69,6 +71,8 @@
     <lettuce.version>7.7.0.RELEASE</lettuce.version>
     <logback.version>1.5.38</logback.version>
     <luaj.version>3.0.1</luaj.version>
+    <!-- The last line for Java 17. -->
+    <lucene.version>9.12.3</lucene.version>
     <netty.version>4.2.18.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.9.0</prometheus.version>
@@ -259,6 +263,16 @@
       </dependency>
       <dependency>
         <groupId>io.ringkv</groupId>
+        <artifactId>ringkv-search</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ringkv</groupId>
+        <artifactId>ringkv-search-lucene</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ringkv</groupId>
         <artifactId>ringkv-transport</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -341,6 +355,16 @@
         <groupId>org.luaj</groupId>
         <artifactId>luaj-jse</artifactId>
         <version>${luaj.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.lucene</groupId>
+        <artifactId>lucene-core</artifactId>
+        <version>${lucene.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.lucene</groupId>
+        <artifactId>lucene-analysis-common</artifactId>
+        <version>${lucene.version}</version>
       </dependency>
       <dependency>
         <groupId>org.rocksdb</groupId>

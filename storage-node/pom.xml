@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>
+      <artifactId>ringkv-search-lucene</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ringkv</groupId>
       <artifactId>ringkv-runtime</artifactId>
     </dependency>
     <dependency>

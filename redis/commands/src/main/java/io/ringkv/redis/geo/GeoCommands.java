@@ -144,14 +144,7 @@ public final class GeoCommands {
     }
 
     static double metersPerUnit(Args args, int i) throws RespException {
-        return switch (args.option(i)) {
-            case "m" -> 1;
-            case "km" -> 1_000;
-            case "ft" -> 0.3048;
-            case "mi" -> 1_609.34;
-            default ->
-                throw new RespException("ERR unsupported unit provided. please use M, KM, FT, MI");
-        };
+        return Position.metersPer(args.option(i));
     }
 
     static void writeDistance(double distance, RespWriter out) {

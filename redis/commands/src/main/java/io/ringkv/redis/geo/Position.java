@@ -9,25 +9,40 @@ import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 
 /** A point on the earth, in degrees. */
-record Position(double longitude, double latitude) {
+public record Position(double longitude, double latitude) {
     static final double LONGITUDE_MAX = 180;
 
     /** The limit of the Web Mercator projection. */
     static final double LATITUDE_MAX = 85.05112878;
 
-    static final double EARTH_RADIUS_METERS = 6372797.560856;
+    public static final double EARTH_RADIUS_METERS = 6372797.560856;
 
     private static final double ROUNDING_MARGIN = 1e-9;
     private static final String BASE_32 = "0123456789bcdefghjkmnpqrstuvwxyz";
 
     static Position parse(Args args, int i) throws RespException {
         Position position = new Position(args.decimal(i), args.decimal(i + 1));
-        if (Math.abs(position.longitude) > LONGITUDE_MAX
-                || Math.abs(position.latitude) > LATITUDE_MAX) {
+        if (!position.isValid()) {
             throw new RespException("ERR invalid longitude,latitude pair "
                     + text(position.longitude) + "," + text(position.latitude));
         }
         return position;
+    }
+
+    public boolean isValid() {
+        return Math.abs(longitude) <= LONGITUDE_MAX && Math.abs(latitude) <= LATITUDE_MAX;
+    }
+
+    /** @param unit in lower case */
+    public static double metersPer(String unit) throws RespException {
+        return switch (unit) {
+            case "m" -> 1;
+            case "km" -> 1_000;
+            case "ft" -> 0.3048;
+            case "mi" -> 1_609.34;
+            default ->
+                throw new RespException("ERR unsupported unit provided. please use M, KM, FT, MI");
+        };
     }
 
     /** Java's {@code %f} differs from C's for large numbers. */
@@ -56,7 +71,7 @@ record Position(double longitude, double latitude) {
     }
 
     /** Returns the great-circle distance in meters, by the haversine formula. */
-    double distanceTo(Position other) {
+    public double distanceTo(Position other) {
         double east = StrictMath.sin((radians(other.longitude) - radians(longitude)) / 2);
         if (east == 0) {
             return EARTH_RADIUS_METERS * Math.abs(radians(other.latitude) - radians(latitude));
@@ -71,7 +86,7 @@ record Position(double longitude, double latitude) {
     }
 
     /** Returns at most {@link #distanceTo}, and nearly that for nearby points. It is several times as fast. */
-    double distanceAtLeast(Position other) {
+    public double distanceAtLeast(Position other) {
         double east = sineAtLeast(Math.abs(radians(other.longitude) - radians(longitude)) / 2);
         double north = sineAtLeast(Math.abs(radians(other.latitude) - radians(latitude)) / 2);
         double chord = north * north

@@ -56,7 +56,7 @@ public final class PageBuffer {
 
     /** Returns the size above which a page is split. */
     public int pageBytes() {
-        return store().pageBytes();
+        return reader.pageBytes();
     }
 
     int format() {

@@ -9,6 +9,8 @@ import java.util.List;
 /** Reads the pages of one slot. */
 @FunctionalInterface
 public interface PageReader {
+    int PAGE_BYTES = 1 << 10;
+
     /** Returns a copy of the page, which the caller may change; null if there is no such page. */
     @Nullable
     Page read(PageId id);
@@ -46,6 +48,11 @@ public interface PageReader {
      * stop.
      */
     default void spend(long steps) {}
+
+    /** Returns the size above which a page is split. */
+    default int pageBytes() {
+        return PAGE_BYTES;
+    }
 
     /** Returns the format that the cluster has enabled. */
     default int format() {

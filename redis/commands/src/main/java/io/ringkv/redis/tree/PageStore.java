@@ -2,9 +2,6 @@ package io.ringkv.redis.tree;
 
 /** The pages of one slot, as one operation sees them. */
 public interface PageStore extends PageReader {
-    /** Returns the size above which a page is split. */
-    int pageBytes();
-
     PageId allocate();
 
     /** Whether a changed page keeps its id. If not, it is written under a new one (copy-on-write). */

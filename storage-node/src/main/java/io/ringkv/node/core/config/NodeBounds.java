@@ -1,5 +1,7 @@
 package io.ringkv.node.core.config;
 
+import io.ringkv.redis.tree.PageReader;
+
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.memory.MemoryBudget;
@@ -44,7 +46,6 @@ public record NodeBounds(
     private static final long TRANSFER_IN_FLIGHT_BYTES = 4L << 20;
     private static final int OPEN_OPERATIONS_MAX = 100_000;
     private static final int SLOT_REQUEST_IDS_MAX = 250_000;
-    private static final int PAGE_BYTES = 1 << 10;
     private static final int EVENT_LOOP_VALUE_BYTES_MAX = 16 << 20;
 
     private static final int SINGLE_CHUNK_FACTOR = 64;
@@ -73,7 +74,7 @@ public record NodeBounds(
                 openOperationsMax,
                 slotRequestIdsMax,
                 0,
-                PAGE_BYTES,
+                PageReader.PAGE_BYTES,
                 Limits.DEFAULT);
     }
 
@@ -92,7 +93,7 @@ public record NodeBounds(
                 OPEN_OPERATIONS_MAX,
                 SLOT_REQUEST_IDS_MAX,
                 0,
-                PAGE_BYTES,
+                PageReader.PAGE_BYTES,
                 limits);
     }
 
@@ -123,12 +124,12 @@ public record NodeBounds(
 
     /** Returns how many rows a large operation writes in one turn. With the tiny pages of tests, small ones take several too. */
     public int rowsPerTurn() {
-        return pageBytes < PAGE_BYTES ? pageBytes / 64 : 1_024;
+        return pageBytes < PageReader.PAGE_BYTES ? pageBytes / 64 : 1_024;
     }
 
     /** Returns how many tombstones the slots that a shard leads may keep, however few keys they have. Tests keep only some. */
     public long tombstonesKept() {
-        return pageBytes < PAGE_BYTES
+        return pageBytes < PageReader.PAGE_BYTES
                 ? transferChunkBytes / 32
                 : Math.min(TOMBSTONES_KEPT_MAX, memoryBytes >> 10);
     }
@@ -150,7 +151,7 @@ public record NodeBounds(
 
     /** Returns the size to which a shard's delta log may grow. In a memory store, deltas would save nothing. */
     public long deltaLogBytes() {
-        long bytes = pageBytes < PAGE_BYTES ? 16L * pageBytes : DELTA_LOG_BYTES_MAX;
+        long bytes = pageBytes < PageReader.PAGE_BYTES ? 16L * pageBytes : DELTA_LOG_BYTES_MAX;
         return storeReserveBytes > 0 ? 0 : Math.min(bytes, memoryBytes / 32);
     }
 

@@ -1,0 +1,114 @@
+package io.ringkv.search.document;
+
+import java.util.ArrayList;
+import io.ringkv.redis.tree.DamagedCollectionException;
+import io.ringkv.redis.tree.Entry;
+import io.ringkv.search.schema.Field;
+import io.ringkv.protocol.record.FieldExpiry;
+import io.ringkv.redis.collection.HashValue;
+import io.ringkv.redis.tree.Head;
+import io.ringkv.redis.json.JsonSelector;
+import io.ringkv.redis.collection.JsonValue;
+import java.util.List;
+import io.ringkv.search.schema.Location;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.ringkv.redis.tree.PageBuffer;
+import io.ringkv.redis.tree.PageReader;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.search.schema.Schema;
+import java.nio.charset.StandardCharsets;
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.record.Version;
+
+/** A hash or a JSON document in the store. It reads only the pages that it needs, and is valid until the next write. */
+public final class StoredDocument {
+    private final Schema schema;
+    private final Row row;
+    private final Budget budget;
+    private final @Nullable HashValue hash;
+    private final JsonSelector.@Nullable Root json;
+
+    private StoredDocument(Schema schema, Row row, PageReader pages, long nowMs, Budget budget) {
+        this.schema = schema;
+        this.row = row;
+        this.budget = budget;
+        PageBuffer buffer = new PageBuffer(pages);
+        this.hash = schema.isJson() ? null : new HashValue(new Head(buffer, row), nowMs);
+        this.json = schema.isJson() ? new JsonSelector.Root(new JsonValue(buffer, row), budget::spend) : null;
+    }
+
+    /** Whether an index with this schema has a document for the row. */
+    public static boolean isIndexed(Schema schema, Row row) {
+        return !row.isFlushed() && row.type() == (schema.isJson() ? ValueType.JSON : ValueType.HASH);
+    }
+
+    /** @param row must be {@linkplain #isIndexed indexed} */
+    public static StoredDocument open(Schema schema, Row row, PageReader pages, long nowMs, Budget budget) {
+        return new StoredDocument(schema, row, pages, nowMs, budget);
+    }
+
+    public Version version() {
+        return row.version();
+    }
+
+    /** Returns the value of a hash field, or the text of each value that a JSON path selects. */
+    public List<byte[]> values(Location location) throws RespException {
+        List<byte[]> values;
+        if (json != null) {
+            values = Objects.requireNonNull(location.path()).select(json);
+        } else {
+            byte[] value = hash().get(fieldOf(location));
+            values = value == null ? List.of() : List.of(value);
+        }
+        values.forEach(value -> budget.reserve(value.length));
+        return values;
+    }
+
+    /** Returns all fields of a hash. */
+    public Iterable<Entry> entries() {
+        return hash().entries();
+    }
+
+    /** Returns the whole text of a JSON document. */
+    public byte[] text() {
+        JsonValue document = Objects.requireNonNull(json).document();
+        budget.reserve(document.length());
+        return document.text();
+    }
+
+    private HashValue hash() {
+        return Objects.requireNonNull(hash);
+    }
+
+    private static byte[] fieldOf(Location location) {
+        return location.identifier().getBytes(StandardCharsets.UTF_8);
+    }
+
+    public Source toSource(byte[] key, int slot) {
+        KeyVersion id = new KeyVersion(key, slot, row.version());
+        FieldExpiry fieldExpiry = row.fieldExpiry();
+        long expiresAtMs = fieldExpiry == null ? row.expiryMs() : earlier(row.expiryMs(), fieldExpiry.lastMs());
+        long changesAtMs = Row.NEVER;
+        List<List<byte[]>> values = new ArrayList<>(schema.fields().size());
+        try {
+            for (Field field : schema.fields()) {
+                List<byte[]> ofField = values(field.location());
+                values.add(ofField);
+                if (fieldExpiry != null && !ofField.isEmpty()) {
+                    changesAtMs = earlier(changesAtMs, hash().deadline(fieldOf(field.location())));
+                }
+            }
+        } catch (RespException e) {
+            return new Source(id, expiresAtMs, Row.NEVER, List.of(), e.error());
+        } catch (DamagedCollectionException e) {
+            return new Source(id, expiresAtMs, Row.NEVER, List.of(), "The key has lost some of its data");
+        }
+        return new Source(id, expiresAtMs, changesAtMs, values, null);
+    }
+
+    private static long earlier(long oneMs, long otherMs) {
+        return oneMs == Row.NEVER || otherMs != Row.NEVER && otherMs < oneMs ? otherMs : oneMs;
+    }
+}
