@@ -154,6 +154,9 @@ public final class Formats {
     /** The first format whose primaries send their changes to a Redis that follows the cluster. */
     public static final int LIVE_COPIES = 5;
 
+    /** The first format with search indexes. */
+    public static final int SEARCH = 5;
+
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 
     private Formats() {}

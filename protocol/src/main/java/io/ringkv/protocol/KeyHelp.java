@@ -120,6 +120,18 @@ final class KeyHelp {
             "REPLY_CACHE --length=0",
             "OK");
 
+    static final VerbHelp INDEXES = new VerbHelp(
+            "INDEXES --length=n change",
+            "Changes the search indexes for a node's client; type FT.CREATE instead.",
+            "INDEXES --length=9 DROP\n, 2 0   ,",
+            "OK users=3");
+
+    static final VerbHelp SEARCH = new VerbHelp(
+            "SEARCH --length=n (PART | CURSOR)",
+            "Asks another node for its part of a search, or for the rows of a cursor; type FT.SEARCH instead.",
+            "SEARCH --length=0 PART\n",
+            "ERR FATAL BAD_ARGUMENT : the block is malformed");
+
     static final VerbHelp CANCEL_WAIT = new VerbHelp(
             "CANCEL_WAIT --pos=waiter",
             "Removes a node's blocked client from the wait queues of a primary.",

@@ -176,7 +176,9 @@ public enum Option {
     /** The request concerns the keys of all databases. */
     ALL_DATABASES(OptionKind.FLAG),
     /** Between nodes: the cross-slot transaction stands for a {@code DELETE_ALL} without a prefix. */
-    FLUSH(OptionKind.FLAG);
+    FLUSH(OptionKind.FLAG),
+    /** Within a node: the id of the search index for which the user's permissions were checked. */
+    INDEX(OptionKind.NUMBER);
 
     private static final NameTable<Option> NAMES = new NameTable<>();
 

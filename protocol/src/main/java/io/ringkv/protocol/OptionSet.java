@@ -121,6 +121,7 @@ final class OptionSet {
             Option.QUEUE_TIMEOUT,
             Option.LAST_COMMIT,
             Option.PER_PRIMARY,
+            Option.INDEX,
             Option.WAITER,
             Option.TICKET,
             Option.SINCE,

@@ -19,6 +19,7 @@ public record Shape(int min, int max, boolean keyed, boolean rest, boolean block
     static final Shape KEYS = new Shape(1, Integer.MAX_VALUE, true, false, false, false);
     static final Shape KEY_VALUE = new Shape(1, 1, true, true, true, true);
     static final Shape KEY_BLOCK = new Shape(1, 1, true, false, true, true);
+    static final Shape WORD_BLOCK = new Shape(1, 1, false, false, true, true);
     static final Shape RECORDS = new Shape(0, 1, true, true, true, false);
 
     static Shape words(int min, int max) {

@@ -124,11 +124,12 @@ public enum Verb {
     CANCEL_WAIT(NODE, STORAGE, OTHER, Shape.words(0, 0), OptionSet.PEER, NOW),
     TRACK(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.TRACK, NOW),
     CLIENTS(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW),
-    TRANSACTION(
-            NODE, STORAGE, OTHER, new Shape(1, 1, false, false, true, true), OptionSet.PEER, NOW),
+    TRANSACTION(NODE, STORAGE, OTHER, Shape.WORD_BLOCK, OptionSet.PEER, NOW),
     RUN_AS(NODE, STORAGE, OTHER, new Shape(2, 2, false, false, true, true), OptionSet.PEER, NOW),
     REPLY_CACHE(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW),
-    WAIT_SYNC(CLIENT, STORAGE, OTHER, Shape.words(0, 0), OptionSet.WAIT_SYNC, NOW);
+    WAIT_SYNC(CLIENT, STORAGE, OTHER, Shape.words(0, 0), OptionSet.WAIT_SYNC, NOW),
+    INDEXES(NODE, COORDINATOR, OTHER, Shape.WORD_BLOCK, OptionSet.NONE, NOW),
+    SEARCH(NODE, STORAGE, OTHER, Shape.WORD_BLOCK, OptionSet.NONE, NOW);
 
     /** Who may send a verb. NODE needs a connection that opened with {@code HELLO --role=node} and the secret. */
     public enum Role {

@@ -266,6 +266,8 @@ public record VerbHelp(String syntax, String summary, String example, String rep
             case WAIT_SYNC -> KeyHelp.WAIT_SYNC;
             case MESSAGES -> KeyHelp.MESSAGES;
             case REPLY_CACHE -> KeyHelp.REPLY_CACHE;
+            case INDEXES -> KeyHelp.INDEXES;
+            case SEARCH -> KeyHelp.SEARCH;
             case CANCEL_WAIT -> KeyHelp.CANCEL_WAIT;
             case TRANSACTION -> KeyHelp.TRANSACTION;
             case TRACK -> KeyHelp.TRACK;

@@ -1,5 +1,7 @@
 package io.ringkv.simulation;
 
+import io.ringkv.simulation.search.SimSearcher;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.hashing.Slots;
@@ -61,6 +63,7 @@ final class Workload {
     private final @Nullable TransactionClients transactions;
     private final @Nullable SimPipelineClient pipelines;
     private final @Nullable SimFlusher flusher;
+    private final @Nullable SimSearcher searcher;
     private final SimBackup backup;
     private final SimSubscriber subscriber;
     private final @Nullable SimLiveCopy liveCopy;
@@ -143,6 +146,7 @@ final class Workload {
         flusher = evicts || settings.hunted() != null || world.stream("flushes").nextBoolean()
                 ? null
                 : new SimFlusher(world, network, cluster);
+        searcher = evicts || !settings.usesSearch() ? null : new SimSearcher(world, network, cluster);
         SimHost backupHost = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
         backup = new SimBackup(
                 world, network.of(backupHost), cluster.nodes(), keys, counterPair, operations);
@@ -251,8 +255,12 @@ final class Workload {
         if (transactions != null) {
             transactions.runUntil(end);
         }
+        scanner.expectMoreKeys(() -> (pipelines == null ? 0 : pipelines.keysMax() + SimEventOrder.KEYS_MAX)
+                + (searcher == null ? 0 : searcher.keysMax()));
+        if (searcher != null) {
+            searcher.runUntil(end);
+        }
         if (pipelines != null) {
-            scanner.expectMoreKeys(() -> pipelines.keysMax() + SimEventOrder.KEYS_MAX);
             pipelines.runUntil(end);
         }
         if (flusher != null) {
@@ -288,6 +296,7 @@ final class Workload {
                 && scanner.idle()
                 && expirer.idle()
                 && locker.idle()
+                && (searcher == null || searcher.idle())
                 && (flusher == null || flusher.idle())
                 && (pipelines == null || pipelines.idle())
                 && (transactions == null || transactions.idle())
@@ -310,6 +319,9 @@ final class Workload {
         }
         if (liveCopy != null && !liveCopy.matchesCluster()) {
             describeWaiting.append("\n    ").append(liveCopy);
+        }
+        if (searcher != null && !searcher.idle()) {
+            describeWaiting.append("\n    no search succeeds, or a document is still being written");
         }
         clients.stream()
                 .filter(client -> !client.idle())

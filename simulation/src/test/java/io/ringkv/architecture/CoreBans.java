@@ -86,7 +86,10 @@ final class CoreBans {
                     "io.ringkv..core..",
                     "io.ringkv.hashing..",
                     "io.ringkv.protocol..",
-                    "io.ringkv.redis..")
+                    "io.ringkv.redis..",
+                    "io.ringkv.search..")
+            .and()
+            .resideOutsideOfPackage("io.ringkv.search.lucene..")
             .should(useNothingBanned());
 
     private CoreBans() {}

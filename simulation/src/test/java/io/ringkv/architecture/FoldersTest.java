@@ -21,6 +21,7 @@ class FoldersTest {
             "hashing",
             "protocol",
             "redis",
+            "search",
             "network",
             "client",
             "coordinator",

@@ -34,6 +34,7 @@ final class Layers {
             mayDependOn("hashing"),
             mayDependOn("protocol", "hashing"),
             mayDependOn("redis", "hashing", "protocol"),
+            mayDependOn("search", "protocol", "redis"),
             mayDependOn("transport", "protocol"),
             mayDependOn("runtime", "protocol", "redis", "transport"),
             mayDependOn("http", "protocol", "transport", "runtime"),
@@ -45,6 +46,7 @@ final class Layers {
                     "protocol",
                     "redis",
                     "script",
+                    "search",
                     "transport",
                     "runtime",
                     "http"),
@@ -57,6 +59,7 @@ final class Layers {
                     "hashing",
                     "protocol",
                     "redis",
+                    "search",
                     "runtime.text",
                     "coordinator",
                     "node",
@@ -65,6 +68,7 @@ final class Layers {
             gatewayNeedsNoCommandLine(),
             coresUseNoIo(),
             onlyIn("io.ringkv.node.store.rocksdb..", resideInAPackage("org.rocksdb..")),
+            onlyIn("io.ringkv.search.lucene..", resideInAPackage("org.apache.lucene..")),
             onlyIn("io.ringkv.coordinator.log..", resideInAPackage("org.apache.ratis..")),
             onlyIn("io.ringkv.http..", resideInAPackage("io.prometheus..")),
             onlyIn("io.ringkv.client..", resideInAPackage("org.jline..")),
@@ -130,6 +134,7 @@ final class Layers {
                 .dependOnClassesThat(resideInAnyPackage(
                                 "io.ringkv.transport..",
                                 "io.ringkv.runtime..",
+                                "io.ringkv.search.lucene..",
                                 "io.ringkv..store..",
                                 "io.ringkv..log..")
                         .or(resideInAPackage("io.netty..").and(not(NETTY_BUFFER))))

@@ -41,6 +41,8 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                     layer(
                             "service",
                             "scan",
+                            "index",
+                            "search",
                             "transaction.wire",
                             "transaction.participant",
                             "transaction.manager",
@@ -128,12 +130,17 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "collection.bloom",
                             "collection",
                             "command",
+                            "geo",
                             "json",
                             "rdb",
                             "state",
                             "clients",
                             "session",
                             "sentinel")),
+            new PackageOrder(
+                    "io.ringkv.search",
+                    List.of("vector", "schema", "document", "index", "query", "ranking", "aggregate", "command", "lucene"),
+                    List.of("schema", "document", "index", "query", "ranking", "command", "lucene")),
             new PackageOrder(
                     "io.ringkv.simulation",
                     List.of(
@@ -144,6 +151,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "cluster",
                             "client",
                             "messaging",
+                            "search",
                             "fault",
                             "gossip",
                             "scale"),

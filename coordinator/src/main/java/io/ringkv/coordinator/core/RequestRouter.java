@@ -23,6 +23,8 @@ final class RequestRouter {
         Verb verb = request.verb();
         if (verb.side() != Verb.Side.COORDINATOR && verb != Verb.STATUS) {
             handleLocally(connection, sequence, request);
+        } else if (verb == Verb.INDEXES && parts.handshakes.isNode(connection) && parts.proposals.leading()) {
+            handleAsLeader(connection, sequence, request);
         } else if (verb.role() == Verb.Role.NODE) {
             parts.nodeRequests.request(parts.now, connection, sequence, request);
         } else if (parts.pauseDetector.wasRecentlyPaused(parts.now) && request.changes()) {
@@ -99,7 +101,7 @@ final class RequestRouter {
                         parts.now,
                         request,
                         reply -> parts.network.sendReply(connection, sequence, reply));
-            case LIBRARIES, SET_CONFIG ->
+            case LIBRARIES, INDEXES, SET_CONFIG ->
                 parts.userChanges.changeShared(
                         parts.now,
                         request,

@@ -100,7 +100,7 @@ public final class AclNames {
             commandlog|reset ft._aliasaddifnx ft._aliasdelifx ft._alterifnx ft._createifnx ft._dropifx ft._dropindexifx
             ft._list ft._restoreifnx ft._restoreifnx|schema ft.add ft.aggregate ft.aliasadd ft.aliasdel ft.aliasupdate
             ft.alter ft.config ft.config|get ft.config|help ft.config|set ft.create ft.cursor ft.cursor|del ft.cursor|gc
-            ft.cursor|read ft.del ft.dictadd ft.dictdel ft.dictdump ft.drop ft.dropindex ft.explain ft.explaincli ft.get
+            ft.cursor|help ft.cursor|read ft.del ft.dictadd ft.dictdel ft.dictdump ft.drop ft.dropindex ft.explain ft.explaincli ft.get
             ft.hybrid ft.info ft.mget ft.profile ft.safeadd ft.search ft.spellcheck ft.sugadd ft.sugdel ft.sugget
             ft.suglen ft.synadd ft.syndump ft.synupdate ft.tagvals hotkeys hotkeys|get hotkeys|help hotkeys|reset
             hotkeys|start hotkeys|stop increx json.numpowby search.clusterinfo search.clusterrefresh search.clusterset

@@ -1,5 +1,9 @@
 package io.ringkv.protocol.access;
 
+import java.util.ArrayList;
+import io.ringkv.protocol.index.IndexDefinition;
+import io.ringkv.protocol.index.Indexes;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
@@ -11,7 +15,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * All users of a cluster, with its function libraries and its settings, which servers store and exchange with them. Immutable.
+ * All users of a cluster, with its function libraries, search indexes and settings, which servers store and exchange with them. Immutable.
  * Each change increments the version, by which a server notices that its copy is out of date. {@link User#DEFAULT}
  * always exists.
  */
@@ -33,6 +37,8 @@ public final class Users {
     /** No user's name starts with a space. Any other line that does is a setting. */
     private static final String LIBRARIES_LINE = " libraries ";
 
+    private static final String INDEX_LINE = " index ";
+
     private static final int NAME_CHARACTERS_MAX = 128;
     private static final int COUNT_MAX = 1_000;
 
@@ -48,13 +54,15 @@ public final class Users {
     private final Map<String, User> byName;
 
     private final Libraries libraries;
+    private final Indexes indexes;
     private final Settings settings;
 
     private Users(long version, Map<String, User> byName) {
-        this(version, byName, Libraries.NONE, Settings.NONE);
+        this(version, byName, Libraries.NONE, Indexes.NONE, Settings.NONE);
     }
 
-    private Users(long version, Map<String, User> byName, Libraries libraries, Settings settings) {
+    private Users(long version, Map<String, User> byName, Libraries libraries, Indexes indexes, Settings settings) {
+        this.indexes = indexes;
         this.settings = settings;
         this.libraries = libraries;
         this.version = version;
@@ -70,7 +78,15 @@ public final class Users {
     }
 
     public Users with(Libraries next) {
-        return new Users(version + 1, byName, next, settings);
+        return new Users(version + 1, byName, next, indexes, settings);
+    }
+
+    public Indexes indexes() {
+        return indexes;
+    }
+
+    public Users with(Indexes next) {
+        return new Users(version + 1, byName, libraries, next, settings);
     }
 
     /** Whether there is more than users, which needs format 3. */
@@ -83,13 +99,13 @@ public final class Users {
     }
 
     public Users with(Settings next) {
-        return next.equals(settings) ? this : new Users(version + 1, byName, libraries, next);
+        return next.equals(settings) ? this : new Users(version + 1, byName, libraries, indexes, next);
     }
 
     /** Leaves out the settings that suit only this cluster's machines. A released {@code kv} could not read them. */
     public Users forBackup() {
         Setting kept = Setting.NOTIFY_KEYSPACE_EVENTS;
-        return new Users(version, byName, libraries, Settings.NONE.with(kept, settings.find(kept)));
+        return new Users(version, byName, libraries, indexes, Settings.NONE.with(kept, settings.find(kept)));
     }
 
     public boolean areKnown() {
@@ -140,7 +156,7 @@ public final class Users {
         if (next.size() > COUNT_MAX) {
             throw new BadRuleException(name, "A cluster has at most " + COUNT_MAX + " users");
         }
-        return new Users(version + 1, next, libraries, settings);
+        return new Users(version + 1, next, libraries, indexes, settings);
     }
 
     private static void requireName(String name) throws BadRuleException {
@@ -160,7 +176,7 @@ public final class Users {
         names.stream().filter(name -> !name.equals(User.DEFAULT)).forEach(next::remove);
         return next.size() == byName.size()
                 ? this
-                : new Users(version + 1, next, libraries, settings);
+                : new Users(version + 1, next, libraries, indexes, settings);
     }
 
     /** Returns the text that servers store and exchange. It includes the password hashes. */
@@ -176,6 +192,7 @@ public final class Users {
                     .append(new String(libraries.encode(), StandardCharsets.US_ASCII))
                     .append('\n');
         }
+        indexes.all().forEach(index -> text.append(INDEX_LINE).append(index.encode()).append('\n'));
         settings.values()
                 .forEach((setting, value) -> text.append(" " + setting + " " + value + "\n"));
         return text.toString().getBytes(StandardCharsets.UTF_8);
@@ -190,7 +207,12 @@ public final class Users {
         Map<String, User> byName = new TreeMap<>();
         Libraries libraries = Libraries.NONE;
         Settings settings = Settings.NONE;
+        List<IndexDefinition> indexes = new ArrayList<>();
         for (int i = 1; i < lines.length - 1; i++) {
+            if (lines[i].startsWith(INDEX_LINE)) {
+                indexes.add(IndexDefinition.decode(lines[i].substring(INDEX_LINE.length())));
+                continue;
+            }
             if (lines[i].startsWith(LIBRARIES_LINE)) {
                 libraries = Libraries.decode(lines[i].substring(LIBRARIES_LINE.length())
                         .getBytes(StandardCharsets.US_ASCII));
@@ -217,7 +239,7 @@ public final class Users {
             throw new IllegalArgumentException("a list of users lacks " + User.DEFAULT);
         }
         return new Users(
-                Long.parseLong(lines[0].substring(HEADER.length())), byName, libraries, settings);
+                Long.parseLong(lines[0].substring(HEADER.length())), byName, libraries, new Indexes(indexes), settings);
     }
 
     @Override

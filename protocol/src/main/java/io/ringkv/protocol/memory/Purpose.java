@@ -23,7 +23,9 @@ public enum Purpose {
     REPLICATION(4, "replication"),
     ROW_CACHE(3, "cached rows"),
     LOG_TAIL(1, "recently changed keys"),
-    DELTAS(1, "page deltas");
+    DELTAS(1, "page deltas"),
+    INDEXES(2, "changes of search indexes"),
+    SEARCHES(4, "searches and their cursors");
 
     private final int eighths;
     private final String description;

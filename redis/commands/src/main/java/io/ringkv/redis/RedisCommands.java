@@ -1,5 +1,7 @@
 package io.ringkv.redis;
 
+import io.ringkv.redis.server.SearchCommands;
+
 import io.ringkv.redis.bits.BitCommands;
 import io.ringkv.redis.bits.BitFields;
 import io.ringkv.redis.bits.HyperLogLogCommands;
@@ -78,6 +80,7 @@ public final class RedisCommands {
                     MemberCommands.ALL,
                     ArrayCommands.ALL,
                     BloomCommands.ALL,
+                    SearchCommands.ALL,
                     SortCommand.ALL,
                     LcsCommand.ALL,
                     KeyCommands.ALL,

@@ -1,5 +1,7 @@
 package io.ringkv.redis;
 
+import io.ringkv.redis.command.CommandGroup;
+
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -23,6 +25,7 @@ import java.util.function.LongConsumer;
  *   one of databases 1-15                  DATABASE       DATABASE
  *   several databases                      TRANSACTIONS   TRANSACTIONS, or ORDERED if it starts in database 0
  *   scan, flush, PUBLISH, users, settings  CLUSTER        CLUSTER
+ *   searches                               SEARCH         SEARCH
  *   anything else, and level one           SLOTS          SLOTS
  * </pre>
  *
@@ -40,7 +43,9 @@ public final class Sequencer {
         /** The transaction manager. */
         TRANSACTIONS,
         /** All primaries, all subscribers or a coordinator. Each verb is a destination of its own. */
-        CLUSTER
+        CLUSTER,
+        /** The search indexes. Each change of their definitions is a destination of its own. */
+        SEARCH
     }
 
     private final PushOrder pushes = new PushOrder();
@@ -53,6 +58,7 @@ public final class Sequencer {
     private int scriptSlot = -1;
 
     private Verb verb = Verb.PING;
+    private boolean changesIndexes;
 
     private @Nullable Request waiting;
 
@@ -78,6 +84,7 @@ public final class Sequencer {
         database = next == Destination.DATABASE ? request.database() : 0;
         scriptSlot = !isStrict && next == Destination.ORDERED ? request.slot() : -1;
         verb = request.verb();
+        changesIndexes = next == Destination.SEARCH && request.writes();
         return true;
     }
 
@@ -117,6 +124,7 @@ public final class Sequencer {
         return next == destination
                 && (next != Destination.DATABASE || request.database() == database)
                 && (next != Destination.CLUSTER || request.verb() == verb)
+                && (next != Destination.SEARCH || !changesIndexes && !request.writes())
                 && !pushes.mustPauseFor(request);
     }
 
@@ -148,6 +156,9 @@ public final class Sequencer {
     private static Destination relaxedDestination(Request request) {
         if (request.has(Option.CROSS_SLOT)) {
             return Destination.TRANSACTIONS;
+        }
+        if (request.invocation() instanceof Args args && args.command().group() == CommandGroup.SEARCH) {
+            return Destination.SEARCH;
         }
         return concernsCluster(request) ? Destination.CLUSTER : Destination.SLOTS;
     }

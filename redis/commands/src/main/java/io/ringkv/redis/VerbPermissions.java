@@ -343,6 +343,8 @@ public final class VerbPermissions {
                     REPLY_CACHE,
                     TRACK,
                     CLIENTS,
+                    INDEXES,
+                    SEARCH,
                     TRANSACTION -> null;
             // This needs the cluster secret too, which the transport checks.
             case RUN_AS -> null;

@@ -1,5 +1,7 @@
 package io.ringkv.simulation.cluster;
 
+import io.ringkv.simulation.world.SimSearch;
+
 import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.cluster.coordinator.Pulse;
@@ -139,6 +141,7 @@ final class SimShard {
                 () -> world.millis() + start.clockAheadMs,
                 world.machines().split(),
                 new SimBackground(world, host),
+                new SimSearch(world, host, disk),
                 start.memory.openAccount(),
                 start.shared,
                 what -> trace.accept(host.name() + ": " + what));

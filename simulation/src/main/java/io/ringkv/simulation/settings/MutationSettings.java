@@ -52,7 +52,11 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
             // Partitions close no client's connection, so every lost job or message counts.
             case K2, K3, K5, P1, P3, P4, X6 -> onThreeNodes(Fault.CUT, Fault.APART);
             // These are races between messages. Faults of nodes would leave fewer of them.
-            case K4, X11 -> onThreeNodes(Fault.LEADER);
+            case K4, N3, X11 -> onThreeNodes(Fault.LEADER);
+            // A restarted primary must still be reconciling its index.
+            case N1 -> overlapping(onThreeNodes(Fault.CRASH));
+            // A replaced primary must still answer for its slots.
+            case N2 -> overlapping(onThreeNodes(Fault.CUT, Fault.APART, Fault.PAUSE));
             // The reply to a committed transaction must be lost.
             case X9 -> overlapping(onThreeNodes(Fault.CONNECTION));
             // The replies to a pipeline must be lost.

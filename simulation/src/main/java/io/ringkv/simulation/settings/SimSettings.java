@@ -187,6 +187,10 @@ public record SimSettings(
                 : hunted == Rule.C1 || hunted == Rule.C2 || hunted == Rule.C3;
     }
 
+    public boolean usesSearch() {
+        return hunted == null ? seed % 4 == 2 : hunted.name().startsWith("N");
+    }
+
     public boolean usesLiveCopy() {
         return hunted == null && seed % 5 >= 3;
     }

@@ -39,6 +39,7 @@ public final class SimDisk implements NodeDisk {
     private final SimHost host;
     private final SimSettings settings;
     private final SimStore store;
+    private final SimIndexes indexes = new SimIndexes();
     private @Nullable View view;
     private @Nullable View delayedView;
     private Users users = Users.UNKNOWN;
@@ -79,6 +80,10 @@ public final class SimDisk implements NodeDisk {
         return StoredRows.scanAll(store(), space);
     }
 
+    public SimIndexes indexes() {
+        return indexes;
+    }
+
     boolean used() {
         return bootedBefore;
     }
@@ -98,6 +103,7 @@ public final class SimDisk implements NodeDisk {
 
     /** Cuts the power. Returns true if written changes were lost. */
     public boolean powerCut() {
+        indexes.loseLastCommits();
         return store.powerCut(world.machines());
     }
 
@@ -135,6 +141,7 @@ public final class SimDisk implements NodeDisk {
     void wipe() {
         store.restore(new MemoryStore());
         view = null;
+        indexes.wipe();
         users = Users.UNKNOWN;
         lastRegistered = 0;
         markedSuspect = false;

@@ -219,6 +219,11 @@ public final class NodeCore implements Actor, DiskEvents {
         shutdown.begin(now, serveNanosMin, onFinished);
     }
 
+    /** Has the search indexes saved. Call this after the last event loop turn. */
+    public void closeIndexes(long now) {
+        parts.searches.indexes().shutDown(now);
+    }
+
     /** Sets the listener that learns whether this node is cut off from most others. Call this before the start. */
     public void onIsolationChange(Consumer<Boolean> listener) {
         parts.isolation.onChange(listener);
@@ -298,6 +303,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.maintenance.tick(now);
         parts.clients.tick(now);
         parts.scans.tick(now);
+        parts.searches.tick(now);
         parts.backups.tick(now);
         parts.backupSchedule.tick(now);
         parts.subscriptions.tick(now);
@@ -316,6 +322,7 @@ public final class NodeCore implements Actor, DiskEvents {
         return parts.clients.hasPendingWork()
                 || parts.transactions.hasPendingWork()
                 || parts.scans.hasPendingWork()
+                || parts.searches.hasPendingWork()
                 || parts.backups.hasPendingWork()
                 || parts.subscriptions.hasPendingWork()
                 || parts.liveCopies.hasPendingWork()
@@ -347,6 +354,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.requests.beginTurnEnd(now);
         parts.clients.beginTurnEnd(now);
         parts.scans.beginTurnEnd(now);
+        parts.searches.beginTurnEnd(now);
         parts.backups.beginTurnEnd(now);
         parts.subscriptions.beginTurnEnd(now);
         parts.liveCopies.beginTurnEnd(now);
@@ -390,6 +398,7 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.clients.endTurn(now);
         parts.transactions.endTurn(now);
         parts.scans.endTurn(now);
+        parts.searches.endTurn(now);
         parts.backups.endTurn(now);
         parts.subscriptions.endTurn(now);
         parts.liveCopies.endTurn(now);

@@ -1,5 +1,8 @@
 package io.ringkv.node.core;
 
+import io.ringkv.node.core.service.search.Searches;
+import io.ringkv.node.core.service.index.StoredDocuments;
+
 import io.ringkv.node.core.cluster.coordinator.CoordinatorLink;
 import io.ringkv.node.core.cluster.coordinator.HeartbeatContent;
 import io.ringkv.node.core.cluster.coordinator.UserSync;
@@ -135,6 +138,7 @@ final class NodeParts {
     final ClientServices clients;
     final Transactions transactions;
     final Scans scans;
+    final Searches searches;
     final SettingChanges settings;
     final Backups backups;
     final ScheduleRequests backupSchedule;
@@ -333,6 +337,8 @@ final class NodeParts {
                 durableEffects,
                 requests,
                 clock);
+        searches = new Searches(
+                config, ports, views, peers, roleTable, clock, requests, scans.readBarrier(), new StoredDocuments(rows, slots));
         transactions = new Transactions(
                 config,
                 ports,
@@ -374,6 +380,7 @@ final class NodeParts {
                         maintenance,
                         clients,
                         transactions,
+                        searches,
                         gossip,
                         memory.budget()::addStats));
         HeartbeatContent heartbeat = new HeartbeatContent(config, views, info::health);
@@ -433,6 +440,7 @@ final class NodeParts {
         views.listen(groupReplica);
         views.listen(suspectSlots);
         views.listen(peers);
+        views.listen((now, before, view) -> searches.indexes().viewAdopted());
         views.listen(primaryRoles);
         views.listen((now, before, view) -> termRecovery.recheck());
         views.listen((now, before, view) -> reports.viewAdopted());
@@ -450,6 +458,7 @@ final class NodeParts {
         settings.apply(changed.settings());
         busyScripts.use(changed.settings());
         clients.usersChanged(changed);
+        searches.indexes().use(changed.indexes());
     }
 
     private NodeConfig.@Nullable Endpoint knownCoordinator() {

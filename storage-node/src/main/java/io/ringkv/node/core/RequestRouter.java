@@ -1,5 +1,7 @@
 package io.ringkv.node.core;
 
+import io.ringkv.node.core.service.search.Searches;
+
 import io.ringkv.node.core.execution.write.BusyScripts;
 import io.ringkv.node.core.execution.write.ScriptKill;
 import io.ringkv.node.core.request.codec.InvalidRequestException;
@@ -83,6 +85,7 @@ final class RequestRouter {
             case SCAN, COUNT, DELETE_ALL, WAIT_SYNC ->
                 scan(now, connection, sequence, ScanRequest.of(request));
             case TRANSACTION -> parts.transactions.request(now, connection, sequence, request);
+            case SEARCH -> searchPart(now, connection, sequence, request);
             case BACKUP -> backup(now, connection, sequence, request);
             case FOLLOW -> parts.subscriptions.request(now, connection, sequence, request);
             case HELLO -> {
@@ -140,6 +143,15 @@ final class RequestRouter {
         }
     }
 
+    private void searchPart(long now, long connection, long sequence, Request request) {
+        Consumer<Reply> respond = reply -> parts.network.sendReply(connection, sequence, reply);
+        if (parts.handshakes.inboundPeer(connection) == null) {
+            respond.accept(NodesOnly.refusal(request.verb()));
+        } else {
+            parts.searches.fromNode(now, request, respond);
+        }
+    }
+
     private void scan(long now, long connection, long sequence, ScanRequest request) {
         if (Flushes.needsTransaction(request, parts.views.view().format())) {
             parts.data.admit(now, connection, sequence, Flushes.transactionOf(request), null);
@@ -166,7 +178,11 @@ final class RequestRouter {
                             "options such as " + forNodes + " are for nodes; nothing was applied"));
         } else if (ClientServices.serves(request, forNodes != null)) {
             parts.data.routeArrivals(now);
-            parts.clients.call(now, connection, sequence, request);
+            if (Searches.serves(request)) {
+                parts.searches.call(now, request, parts.users, reply -> parts.network.sendReply(connection, sequence, reply));
+            } else {
+                parts.clients.call(now, connection, sequence, request);
+            }
         } else {
             admit(now, connection, sequence, request, forNodes != null, isOrdered);
         }

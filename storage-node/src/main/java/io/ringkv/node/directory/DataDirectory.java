@@ -18,7 +18,7 @@ import java.util.Optional;
 /**
  * A node's data directory. It belongs to one process at a time, to one node and to one cluster, and it determines the
  * health of its store. It is opened before the store and closed after it. It holds lock, identity.properties, view,
- * users, ballast, store/ and quarantine/. Any thread may change the identity; one thread saves views.
+ * users, ballast, store/, indexes/ and quarantine/. Any thread may change the identity; one thread saves views.
  */
 public final class DataDirectory implements AutoCloseable {
 
@@ -130,6 +130,11 @@ public final class DataDirectory implements AutoCloseable {
 
     public Path storePath() {
         return store.path();
+    }
+
+    /** Returns the directory of the search indexes, which need not exist. */
+    public Path indexesPath() {
+        return store.path().resolveSibling("indexes");
     }
 
     public DiskSpace disk() {

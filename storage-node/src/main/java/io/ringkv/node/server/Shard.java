@@ -1,5 +1,7 @@
 package io.ringkv.node.server;
 
+import io.ringkv.node.server.search.SearchThreads;
+
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.cluster.coordinator.Pulse;
 import io.ringkv.node.core.config.NodeConfig;
@@ -84,6 +86,7 @@ final class Shard {
     private final NodeConfig config;
     private final FileNodeDisk disk;
     private final BackgroundThreads background;
+    private final SearchThreads search;
     private final DiskWatch diskWatch;
     private volatile boolean isIsolated;
     private volatile boolean hasCoordinator;
@@ -103,6 +106,7 @@ final class Shard {
                 .orElse(View.none());
         disk = new FileNodeDisk(store, loop, saved, onView, opened.onFailure);
         background = new BackgroundThreads(loop);
+        search = new SearchThreads(loop, store.directory().indexesPath(), host.count.configured());
         // Each attempt needs a new configuration. An unreadable store is replaced by an empty one,
         // which has another data id.
         core = store.createCore(opening -> NodeCore.create(
@@ -114,6 +118,7 @@ final class Shard {
                         System::currentTimeMillis,
                         new SplittableRandom(new SecureRandom().nextLong()),
                         background,
+                        search,
                         loop.memory(),
                         host.shared,
                         host.journal)));
@@ -122,10 +127,12 @@ final class Shard {
             core.restore(saved);
         }
         // Releases up to 0.2.0 saved no users file while the cluster had no users.
-        core.restore(store.directory()
+        Users users = store.directory()
                 .savedUsers()
                 .map(Users::decode)
-                .orElse(saved.epoch() > 0 ? Users.NONE : Users.UNKNOWN));
+                .orElse(saved.epoch() > 0 ? Users.NONE : Users.UNKNOWN);
+        search.deleteAllExcept(users.indexes());
+        core.restore(users);
         diskWatch = new DiskWatch(store, loop, disk, opened.guard, settings.storeReserveBytes());
         pulseLoop = ServerLoop.create("pulse", settings.limits(), opened.onFailure);
         loop.useTls(host.tls);
@@ -220,6 +227,9 @@ final class Shard {
         pulseLoop.close();
         loop.close();
         background.close();
+        search.beginClosing();
+        core.closeIndexes(loop.now());
+        search.close();
         disk.close();
         store.closeCleanly();
     }

@@ -44,6 +44,7 @@ final class ShardReplies {
             "clients-max",
             "connections-rejected",
             "cached-scripts",
+            "search-indexes",
             "channels",
             "patterns",
             "shard-channels");
@@ -56,6 +57,7 @@ final class ShardReplies {
             "backup-interval-s",
             "backup-failed",
             "gossip-suspects",
+            "search-building",
             "slot-lock-oldest-ms");
 
     /** A node is in the first of these states that any of its shards is in. */

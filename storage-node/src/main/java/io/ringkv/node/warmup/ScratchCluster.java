@@ -1,5 +1,7 @@
 package io.ringkv.node.warmup;
 
+import io.ringkv.node.port.SearchPort;
+
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.config.NodeConfig;
@@ -178,6 +180,7 @@ final class ScratchCluster implements AutoCloseable {
                         System::currentTimeMillis,
                         new SplittableRandom(),
                         settings.background().apply(loop),
+                        SearchPort.NONE,
                         loop.memory(),
                         new SharedState(settings.memory()),
                         event -> {}));

@@ -1,5 +1,7 @@
 package io.ringkv.node.core;
 
+import io.ringkv.node.port.SearchPort;
+
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeConfig;
@@ -91,6 +93,7 @@ public final class ScriptedNode implements NodeDisk {
                         () -> 1_700_000_000_000L + now / 1_000_000,
                         new SplittableRandom(1),
                         background,
+                        SearchPort.NONE,
                         memory,
                         shared,
                         journal::add));

@@ -1,5 +1,9 @@
 package io.ringkv.coordinator.core.users;
 
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.index.IndexChange;
+import java.util.function.UnaryOperator;
+
 import io.ringkv.coordinator.core.group.FormatUpgrade;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.Colocation;
@@ -24,7 +28,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Changes the users, the function libraries and the settings at the leader. The reply waits until the nodes enforce the change, see {@link UserPropagation}. */
+/** Changes the users, the function libraries, the search indexes and the settings at the leader. The reply waits until the nodes enforce the change, see {@link UserPropagation}. */
 public final class UserChanges {
     /** Earlier formats do not support users. */
     private static final int FORMAT = 2;
@@ -68,16 +72,18 @@ public final class UserChanges {
                 });
     }
 
-    /** Serves {@code LIBRARIES} and {@code SET_CONFIG}. */
+    /** Serves {@code LIBRARIES}, {@code INDEXES} and {@code SET_CONFIG}. */
     public void changeShared(long now, Request request, Consumer<Reply> onReply) {
-        if (!request.changes()) {
+        if (request.verb() == Verb.LIBRARIES && !request.changes()) {
             onReply.accept(Reply.ok().withBlock(metadata.users().libraries().encode()));
             return;
         }
         proposals.submit(
-                () -> request.verb() == Verb.SET_CONFIG
-                        ? decideSetting(request)
-                        : decideLibraries(request),
+                () -> switch (request.verb()) {
+                    case SET_CONFIG -> decideSetting(request);
+                    case INDEXES -> decideIndexes(request);
+                    default -> decideLibraries(request);
+                },
                 reply -> {
                     if (reply.isOk()) {
                         propagation.awaitAllUp(now, reply.longField("users", 0), reply, onReply);
@@ -91,9 +97,20 @@ public final class UserChanges {
         if (metadata.view().format() < FORMAT_OF_LIBRARIES) {
             return upgradePending("functions");
         }
+        return decide(users -> users.with(LibraryChange.apply(users.libraries(), request)));
+    }
+
+    private Decision decideIndexes(Request request) {
+        if (metadata.view().format() < Formats.SEARCH) {
+            return upgradePending("search indexes");
+        }
+        return decide(users -> users.with(IndexChange.of(request).applyTo(users.indexes(), users.version() + 1)));
+    }
+
+    /** @param change throws an IllegalArgumentException with the error for a Redis client */
+    private Decision decide(UnaryOperator<Users> change) {
         try {
-            Users next = metadata.users()
-                    .with(LibraryChange.apply(metadata.users().libraries(), request));
+            Users next = change.apply(metadata.users());
             return new Decision(
                     List.of(new MetadataRecord.UsersChanged(next)),
                     Reply.ok().with("users", next.version()));

@@ -18,6 +18,7 @@ public enum CommandGroup {
     GEO("geo"),
     JSON("json"),
     BLOOM("bloom"),
+    SEARCH("search"),
     GENERIC("keyspace"),
     PUBSUB("pubsub"),
     TRANSACTIONS("transaction"),

@@ -79,6 +79,11 @@ public final class Call {
         return session.isPreparingExec() && transaction().executesReads();
     }
 
+    /** Whether the command is part of a transaction, and a later one changes keys. Those are applied first. */
+    public boolean isFollowedByWriteInTransaction() {
+        return session.isPreparingExec() && transaction().hasWriteAfter(args);
+    }
+
     /** Sends a request to this node. The handler writes the command's reply. */
     public void send(Request.Builder request, ReplyHandler handler) {
         session.send(request.build(), handler);

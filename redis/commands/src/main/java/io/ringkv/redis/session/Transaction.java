@@ -1,5 +1,7 @@
 package io.ringkv.redis.session;
 
+import io.ringkv.redis.command.CommandGroup;
+
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -29,6 +31,9 @@ public final class Transaction {
 
     /** For each watched key, the request that checks that it has not changed. */
     private final List<Request> watches = new ArrayList<>();
+
+    /** The commands that {@code EXEC} is preparing. */
+    private List<Args> executing = List.of();
 
     private int watchedDatabase;
 
@@ -62,6 +67,13 @@ public final class Transaction {
     /** Whether the last {@code EXEC} has commands whose results a client may cache. */
     boolean executesReads() {
         return executesReads;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // The same command may be queued twice.
+    boolean hasWriteAfter(Args command) {
+        return executing.stream()
+                .dropWhile(each -> each != command)
+                .anyMatch(each -> each.writes() && each.command().group() != CommandGroup.SEARCH);
     }
 
     long heldBytes() {
@@ -170,7 +182,9 @@ public final class Transaction {
         Session session = call.session();
         requireSelectsAllowed(commands, session);
         executesReads = commands.stream().anyMatch(Tracking::reads);
+        executing = commands;
         Exec exec = new Exec(session, commands, watched, watchedDatabase);
+        executing = List.of();
         List<Request> requests = exec.firstRequests();
         if (requests.isEmpty()) {
             call.reply(out -> exec.accept(Reply.ok(), out));

@@ -74,9 +74,9 @@ public final class ServerState {
         return (savedAtMs > 0 ? savedAtMs : startedAtMs) / 1000;
     }
 
-    /** Returns the modules of Redis whose data types are available. */
+    /** Returns the modules of Redis whose commands are available. */
     public List<RedisModule> modules() {
-        return format < Formats.REDIS_8_VALUES ? List.of() : List.of(RedisModule.values());
+        return RedisModule.availableIn(format);
     }
 
     public void useViews(Supplier<View> current) {

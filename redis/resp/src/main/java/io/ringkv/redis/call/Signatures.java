@@ -135,6 +135,21 @@ public final class Signatures {
             fcall_ro -3 keys=3,counted,1
             flushall -1 writes
             flushdb -1 writes
+            ft._list 1
+            ft.aggregate -3
+            ft.aliasadd 3 writes
+            ft.aliasdel 2 writes
+            ft.aliasupdate 3 writes
+            ft.alter -6 writes
+            ft.create -5 writes
+            ft.cursor -2
+            ft.cursor|del 4
+            ft.cursor|help 2
+            ft.cursor|read -4
+            ft.dropindex -2 writes
+            ft.info 2
+            ft.search -3
+            ft.tagvals 3
             function -2
             function|delete 3 writes
             function|dump 2

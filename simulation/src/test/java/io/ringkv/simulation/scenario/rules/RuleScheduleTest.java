@@ -119,6 +119,9 @@ class RuleScheduleTest {
             case X4 -> new TransactionSchedules(fixture.script).allNodesLosePower();
             case X7 -> new TransactionSchedules(fixture.script).aScriptReadsAnUndeclaredKey();
             case X11 -> new TransactionSchedules(fixture.script).aBackupStartsDuringTransactions();
+            case N1 -> new SearchSchedules(fixture).anIndexIsSearchedWhileItIsBuilt();
+            case N2 -> new SearchSchedules(fixture).anIndexHasAWriteThatIsLost();
+            case N3 -> new SearchSchedules(fixture).aHitChangesDuringTheSearch();
             case S1 -> new GroupSchedules(fixture.script).theReplicasRefuseHalfOfATransaction();
             case S2 ->
                 new GroupSchedules(fixture.script).theReplicasRefuseTheFirstWriteOfAPipeline();

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.config;
 
+import io.ringkv.node.port.SearchPort;
+
 import io.ringkv.node.port.Background;
 import io.ringkv.node.port.Journal;
 import io.ringkv.node.port.KeyValueStore;
@@ -19,6 +21,7 @@ public record NodePorts(
         WallClock clock,
         RandomGenerator random,
         Background background,
+        SearchPort search,
         MemoryAccount memory,
         SharedState shared,
         Journal journal) {}

@@ -76,6 +76,9 @@ public enum Rule {
     X11(
             "a primary that has paused writes for a backup takes no intent, and waits for those that it has"),
 
+    N1("a search waits until its index has every earlier write"),
+    N2("a majority confirms a search, and commits the writes that its index has"),
+    N3("a hit whose key has changed since the search is matched again"),
     DOUBT("a store that may lack its newest writes is excluded from quorums until it is in sync");
 
     private final String meaning;

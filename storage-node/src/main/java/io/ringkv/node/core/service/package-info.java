@@ -3,6 +3,8 @@
  *
  * <ol>
  *   <li>{@code scan}: lists, counts and deletes keys
+ *   <li>{@code index}: keeps the search indexes up to date
+ *   <li>{@code search}: the search commands
  *   <li>{@code transaction}: cross-slot transactions
  *   <li>{@code blocking}: blocked clients, and the wait queues of primaries
  *   <li>{@code clients}: the pub/sub and {@code CLIENT} commands, and tracked keys

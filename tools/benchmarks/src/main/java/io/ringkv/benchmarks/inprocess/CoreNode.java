@@ -1,5 +1,7 @@
 package io.ringkv.benchmarks.inprocess;
 
+import io.ringkv.node.port.SearchPort;
+
 import io.netty.buffer.ByteBuf;
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.config.Durability;
@@ -61,6 +63,7 @@ final class CoreNode implements Network, NodeDisk {
                         () -> START_MS + cluster.now() / 1_000_000,
                         new SplittableRandom(number),
                         new NoBackground(),
+                        SearchPort.NONE,
                         memory.openAccount(),
                         new SharedState(memory),
                         what -> {}));

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.execution.serving;
 
+import java.util.function.Predicate;
+
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
@@ -296,6 +298,11 @@ public final class DataRequests implements LongOperations.Listener {
     public void resumeWrites(long now) {
         executor.holdWrites(false);
         retryWaiting(now);
+    }
+
+    /** Holds back the writes for which the condition is true; none for null. Call {@link #retryWaiting} after relaxing it. */
+    public void throttleWrites(@Nullable Predicate<Operation> mustWait) {
+        executor.throttleWrites(mustWait);
     }
 
     public boolean writesHeld() {

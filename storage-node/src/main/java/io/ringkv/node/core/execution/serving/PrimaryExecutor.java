@@ -1,5 +1,7 @@
 package io.ringkv.node.core.execution.serving;
 
+import java.util.function.Predicate;
+
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -28,6 +30,7 @@ final class PrimaryExecutor {
     private final AttemptGate gate;
     private final PropagatedTerms propagatedTerms = new PropagatedTerms();
     private boolean writesHeld;
+    private @Nullable Predicate<Operation> throttle;
 
     PrimaryExecutor(
             Rows rows,
@@ -52,6 +55,10 @@ final class PrimaryExecutor {
         writesHeld = isHeld;
     }
 
+    void throttleWrites(@Nullable Predicate<Operation> mustWait) {
+        throttle = mustWait;
+    }
+
     boolean writesHeld() {
         return writesHeld;
     }
@@ -74,6 +81,7 @@ final class PrimaryExecutor {
                 || AttemptGate.mustAwaitActiveTerm(operation, role)
                 || operation.isWrite()
                         && (writesHeld
+                                || throttle != null && throttle.test(operation)
                                 || awaitsReplicas(now, operation, role)
                                 || awaitsLastReplicas(now, operation, role));
     }

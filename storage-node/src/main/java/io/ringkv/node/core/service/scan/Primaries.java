@@ -72,7 +72,7 @@ public final class Primaries {
         return all;
     }
 
-    List<String> ofDatabase0() {
+    public List<String> ofDatabase0() {
         return all().isEmpty() ? List.of() : ofDatabase0;
     }
 

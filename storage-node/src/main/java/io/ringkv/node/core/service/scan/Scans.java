@@ -102,6 +102,10 @@ public final class Scans {
                 (now, part, onReply) -> local.request(now, ScanRequest.of(part), onReply));
     }
 
+    public MultiSlotReadBarrier readBarrier() {
+        return readBarrier;
+    }
+
     /** @param onFlushed runs once a client's {@code DELETE_ALL} has emptied a database */
     public void request(
             long now, long connection, long sequence, ScanRequest request, Runnable onFlushed) {

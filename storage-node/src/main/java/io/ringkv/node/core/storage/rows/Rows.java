@@ -1,5 +1,7 @@
 package io.ringkv.node.core.storage.rows;
 
+import java.util.function.ObjIntConsumer;
+
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.storage.rows.HotRows.HotPage;
 import io.ringkv.node.port.KeyCursor;
@@ -84,6 +86,7 @@ public final class Rows {
     private Consumer<StoreBatch> beforeWriting = batch -> {};
 
     private IntFunction<Version> flushMarks = slot -> Version.NONE;
+    private @Nullable ObjIntConsumer<Key> keyWatcher;
     private long batches;
     private long storeReads;
     private boolean isAtomic;
@@ -122,6 +125,17 @@ public final class Rows {
      */
     public long bytesLeft() {
         return store.bytesLeft() - 2 * batch.bytes();
+    }
+
+    /** @param watcher gets each key whose row changes in any way, with its slot. It must not read rows. */
+    public void watchKeys(@Nullable ObjIntConsumer<Key> watcher) {
+        keyWatcher = watcher;
+    }
+
+    private void changed(int slot, Key key) {
+        if (keyWatcher != null) {
+            keyWatcher.accept(key, slot);
+        }
     }
 
     /** @param marks returns the flush mark of a slot */
@@ -320,6 +334,7 @@ public final class Rows {
             writtenThisTurn.add(key, row);
             bytesOfChangedRows += row.length();
             ticksSinceDelta = 0;
+            changed(slot, key);
         } else {
             write(slot, key, row);
         }
@@ -344,6 +359,7 @@ public final class Rows {
         deltas.endChain(batch(slot), slot, key);
         batch(slot).put(RowSpace.DATA, slot, key.bytes(), row.bytes());
         writtenThisTurn.add(key, row);
+        changed(slot, key);
     }
 
     /** Adds the key to the store's ordered key list, or removes it. */
@@ -424,6 +440,7 @@ public final class Rows {
         cache.remove(key);
         hot.remove(slot, key);
         onlyInBatch.add(key);
+        changed(slot, key);
     }
 
     public void dropSlotMetadata(int slot) {

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.storage.slot;
 
+import java.util.function.IntConsumer;
+
 import io.ringkv.protocol.view.SlotSet;
 
 import java.util.Arrays;
@@ -14,6 +16,7 @@ public final class DirtySlots {
     private final int[] unsavedList = new int[SlotSet.SLOTS];
 
     private int count;
+    private IntConsumer flushWatcher = slot -> {};
 
     /** Records that the slot's metadata (synced term, position and watermarks) has changed. */
     void metadataChanged(int slot) {
@@ -29,8 +32,13 @@ public final class DirtySlots {
         }
     }
 
-    void flushed(int slot) {
+    void watchFlushMarks(IntConsumer watcher) {
+        flushWatcher = watcher;
+    }
+
+    void flushMarkChanged(int slot) {
         flushed.set(slot);
+        flushWatcher.accept(slot);
     }
 
     boolean wasFlushed(int slot) {

@@ -175,7 +175,7 @@ public final class Slot {
         hasRefusedWrites = false;
         changeBytes(-bytes);
         counts(new SlotCounts());
-        watermarks = SlotWatermarks.NONE;
+        watermarks(SlotWatermarks.NONE);
         sessions = null;
         digest = SlotDigest.of(watermarks);
         changes.metadataChanged(number);
@@ -356,10 +356,10 @@ public final class Slot {
     }
 
     public void watermarks(SlotWatermarks newMarks) {
-        watermarks = newMarks;
-        if (newMarks.hasFlushMark()) {
-            changes.flushed(number);
+        if (!newMarks.flushed().equals(watermarks.flushed())) {
+            changes.flushMarkChanged(number);
         }
+        watermarks = newMarks;
     }
 
     /** @param keysBelow the number of stored keys with a lower version */

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.storage.slot;
 
+import java.util.function.IntConsumer;
+
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.KeyListCheck;
 import io.ringkv.node.core.storage.rows.Rows;
@@ -128,6 +130,11 @@ public final class SlotTable {
     /** A read needs nothing else of its slot, so this avoids the cache misses for a slot that was never flushed. */
     public Version flushMark(int slot) {
         return changes.wasFlushed(slot) ? slots[slot].watermarks().flushed() : Version.NONE;
+    }
+
+    /** @param watcher gets each slot whose flush mark changes, and with it the keys that exist */
+    public void watchFlushMarks(IntConsumer watcher) {
+        changes.watchFlushMarks(watcher);
     }
 
     public Slot[] all() {

@@ -1,0 +1,179 @@
+package io.ringkv.simulation.search;
+
+import java.util.ArrayList;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.ringkv.redis.wire.RespValue;
+import io.ringkv.simulation.check.SafetyViolation;
+import io.ringkv.simulation.cluster.SimCluster;
+import io.ringkv.simulation.world.SimHost;
+import io.ringkv.simulation.world.SimNetwork;
+import io.ringkv.simulation.client.SimRedisConnection;
+import io.ringkv.hashing.Slots;
+import java.util.SplittableRandom;
+import java.nio.charset.StandardCharsets;
+import io.ringkv.simulation.world.World;
+
+/**
+ * Searches while other clients write, and takes each result as a read of every key: none may be missing, repeated or stale. Now
+ * and then it alters the index, or damages a node's copy. After the faults, one more search must succeed.
+ */
+public final class SimSearcher {
+    private static final long PAUSE_NANOS_MAX = 300_000_000L;
+    private static final int WRITERS = 4;
+    private static final int ALL = 10_000;
+    private static final int RARE = 60;
+    private static final List<String> TRANSIENT_ERRORS =
+            List.of("TRYAGAIN ", "CLUSTERDOWN ", "UNKNOWN ", "LOADING ", "Timeout limit", "docs: no such index", "Unknown index name");
+
+    /** @param floors those of the documents when the search began */
+    private record Search(@Nullable String color, int limit, List<Integer> floors) {}
+
+    private final World world;
+    private final SimCluster cluster;
+    private final SplittableRandom random;
+    private final SimRedisConnection connection;
+    private final List<DocumentHistory> documents = new ArrayList<>();
+    private final List<DocumentWriter> writers = new ArrayList<>();
+    private @Nullable Consumer<RespValue> onReply;
+    private boolean hasIndex;
+    private boolean isDone;
+    private int names;
+
+    public SimSearcher(World world, SimNetwork network, SimCluster cluster) {
+        this.world = world;
+        this.cluster = cluster;
+        this.random = world.stream("searcher");
+        this.connection = new SimRedisConnection(world, network, "searcher", this::received, () -> onReply = null);
+        for (int i = 0; i < WRITERS; i++) {
+            writers.add(new DocumentWriter(world, network, cluster, "author" + i, this::newDocument, newName("beside:")));
+        }
+    }
+
+    private String newName(String prefix) {
+        String name;
+        do {
+            name = prefix + names++;
+        } while (!cluster.coordinators().slots().contains(Slots.of(name.getBytes(StandardCharsets.UTF_8))));
+        return name;
+    }
+
+    private DocumentHistory newDocument() {
+        documents.add(new DocumentHistory(newName("doc:")));
+        return documents.get(documents.size() - 1);
+    }
+
+    public int keysMax() {
+        return documents.size();
+    }
+
+    public void runUntil(long end) {
+        writers.forEach(writer -> writer.runUntil(end));
+        continueUntil(end);
+    }
+
+    private void continueUntil(long end) {
+        if (onReply == null && !isDone) {
+            send(world.now() >= end);
+        }
+        if (!isDone) {
+            world.after(random.nextLong(PAUSE_NANOS_MAX), () -> continueUntil(end));
+        }
+    }
+
+    public boolean idle() {
+        return isDone && writers.stream().allMatch(DocumentWriter::idle);
+    }
+
+    private void send(boolean isLast) {
+        SimHost node = cluster.nodes().get(random.nextInt(cluster.nodes().size()));
+        if (!connection.isOpen()) {
+            connection.open(node);
+        }
+        int choice = isLast ? RARE : random.nextInt(RARE);
+        if (!hasIndex) {
+            onReply = value -> hasIndex = true;
+            connection.send("FT.CREATE docs PREFIX 1 doc: SCHEMA color TAG rank NUMERIC body TEXT");
+        } else if (choice == 0) {
+            onReply = value -> {};
+            connection.send("FT.ALTER docs SCHEMA ADD " + newName("field") + " TAG");
+        } else if (choice == 1) {
+            cluster.disks().of(node).indexes().damage();
+        } else {
+            search(isLast);
+        }
+    }
+
+    private void search(boolean isLast) {
+        Search search = new Search(
+                random.nextBoolean() ? null : DocumentHistory.color(random.nextInt(4)),
+                random.nextBoolean() ? ALL : 1 + random.nextInt(2),
+                documents.stream().map(DocumentHistory::floor).toList());
+        onReply = value -> {
+            check(search, value.elements());
+            isDone = isLast;
+        };
+        connection.send("FT.SEARCH docs " + (search.color == null ? "words" : "@color:{" + search.color + "}")
+                + " SORTBY rank RETURN 1 state TIMEOUT 3000 LIMIT 0 " + search.limit);
+    }
+
+    private void received(RespValue value) {
+        Consumer<RespValue> handler = Objects.requireNonNull(onReply);
+        onReply = null;
+        if (value.type() != RespValue.Type.ERROR || value.text().equals("Index already exists")) {
+            handler.accept(value);
+        } else if (TRANSIENT_ERRORS.stream().anyMatch(value.text()::startsWith) && !value.text().contains("has failed")) {
+            connection.close();
+        } else {
+            throw new SafetyViolation("a search command has failed: " + value.text());
+        }
+    }
+
+    private void check(Search search, List<RespValue> reply) {
+        Map<String, Integer> states = new LinkedHashMap<>();
+        String lastKey = "";
+        int lastRank = -1;
+        for (int i = 1; i < reply.size(); i += 2) {
+            String key = reply.get(i).text();
+            int state = Integer.parseInt(reply.get(i + 1).elements().get(1).text());
+            if (states.put(key, state) != null || !follows(state, key, lastRank, lastKey)) {
+                throw new SafetyViolation("a search has returned " + key + " twice, or out of order");
+            }
+            lastKey = key;
+            lastRank = DocumentHistory.rank(state);
+        }
+        if (search.limit == ALL && Integer.parseInt(reply.get(0).text()) != states.size()) {
+            throw new SafetyViolation("a search has counted " + reply.get(0).text() + " hits, and returned " + states.size());
+        }
+        checkDocuments(search, states, states.size() == search.limit ? lastRank : Integer.MAX_VALUE, lastKey);
+    }
+
+    /** @param lastRank with the last key, where the page ends */
+    private void checkDocuments(Search search, Map<String, Integer> states, int lastRank, String lastKey) {
+        IntPredicate matches = state ->
+                DocumentHistory.exists(state) && (search.color == null || search.color.equals(DocumentHistory.color(state)));
+        for (int i = 0; i < documents.size(); i++) {
+            DocumentHistory document = documents.get(i);
+            int from = i < search.floors.size() ? search.floors.get(i) : 0;
+            Integer found = states.remove(document.key());
+            if (found == null) {
+                document.seen(from, matches.negate().or(state -> follows(state, document.key(), lastRank, lastKey)), "has missed a key");
+            } else {
+                document.seen(from, matches.and(state -> state == found), "for " + search.color + " has returned the state " + found);
+            }
+        }
+        if (!states.isEmpty()) {
+            throw new SafetyViolation("a search has returned keys that nobody wrote: " + states.keySet());
+        }
+    }
+
+    private static boolean follows(int state, String key, int otherRank, String otherKey) {
+        int rank = DocumentHistory.rank(state);
+        return rank > otherRank || rank == otherRank && key.compareTo(otherKey) > 0;
+    }
+}

@@ -1,0 +1,53 @@
+package io.ringkv.node.core.service.index;
+
+import io.ringkv.node.core.cluster.peer.ClusterClock;
+import io.ringkv.node.port.Journal;
+import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.port.SearchPort;
+import io.ringkv.protocol.view.SlotSet;
+
+/** What all indexes of a shard share. */
+final class IndexContext {
+    final SearchPort port;
+    final StoredDocuments documents;
+    final MemoryAccount memory;
+    final ClusterClock clock;
+    final Journal journal;
+    private SlotSet ownSlots = SlotSet.NONE;
+    private long indexed;
+    private long rebuilds;
+
+    IndexContext(NodePorts ports, StoredDocuments documents, ClusterClock clock) {
+        this.port = ports.search();
+        this.documents = documents;
+        this.memory = ports.memory();
+        this.clock = clock;
+        this.journal = ports.journal();
+    }
+
+    /** Returns the slots of database 0 whose primary this shard is in its view. */
+    SlotSet ownSlots() {
+        return ownSlots;
+    }
+
+    void ownSlots(SlotSet slots) {
+        ownSlots = slots;
+    }
+
+    void countIndexed(int keys) {
+        indexed += keys;
+    }
+
+    long indexed() {
+        return indexed;
+    }
+
+    void countRebuild() {
+        rebuilds++;
+    }
+
+    long rebuilds() {
+        return rebuilds;
+    }
+}

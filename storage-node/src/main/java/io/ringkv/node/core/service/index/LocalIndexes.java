@@ -1,0 +1,170 @@
+package io.ringkv.node.core.service.index;
+
+import io.ringkv.node.core.cluster.peer.ClusterClock;
+import io.ringkv.node.core.execution.serving.DataRequests;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.protocol.index.IndexDefinition;
+import io.ringkv.search.index.IndexStore;
+import io.ringkv.protocol.index.Indexes;
+import io.ringkv.node.core.storage.rows.Key;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
+import org.jspecify.annotations.Nullable;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.node.core.service.scan.Primaries;
+import io.ringkv.protocol.Reply;
+import java.util.Set;
+import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.config.StatsSource;
+import java.util.TreeMap;
+
+/** The search indexes of this shard, one for each definition. Without any, a write costs one more comparison. */
+public final class LocalIndexes implements StatsSource {
+    /** After a crash, the documents of this time are indexed again. */
+    private static final long COMMIT_INTERVAL_NANOS = 5_000_000_000L;
+
+    private static final int STEPS_PER_TURN = 4;
+
+    private final String self;
+    private final IndexContext context;
+    private final DurableView views;
+    private final DataRequests data;
+    private final Map<Long, LocalIndex> byRevision = new TreeMap<>();
+    private final Set<LocalIndex> withWork = new LinkedHashSet<>();
+    private final Set<LocalIndex> lagging = new LinkedHashSet<>();
+    private List<LocalIndex> all = List.of();
+    private long commitAt;
+
+    public LocalIndexes(
+            NodeConfig config, NodePorts ports, StoredDocuments documents, DurableView views, ClusterClock clock, DataRequests data) {
+        this.self = config.id();
+        this.context = new IndexContext(ports, documents, clock);
+        this.views = views;
+        this.data = data;
+    }
+
+    public @Nullable LocalIndex find(long revision) {
+        return byRevision.get(revision);
+    }
+
+    /** Returns the slots of database 0 whose primary this shard is in its view. */
+    public SlotSet ownSlots() {
+        return context.ownSlots();
+    }
+
+    public void use(Indexes definitions) {
+        if (definitions.isEmpty() && all.isEmpty()) {
+            return;
+        }
+        Map<Long, IndexDefinition> added = new TreeMap<>();
+        definitions.all().forEach(definition -> added.put(definition.revision(), definition));
+        for (LocalIndex index : all) {
+            long revision = index.definition().revision();
+            if (added.remove(revision) == null) {
+                byRevision.remove(revision);
+                index.drop();
+            }
+        }
+        long checkpoint = added.isEmpty() ? IndexStore.NO_CHECKPOINT : context.documents.checkpoint();
+        added.forEach((revision, definition) -> byRevision.put(revision, new LocalIndex(definition, context, checkpoint, withWork::add)));
+        all = List.copyOf(byRevision.values());
+        context.documents.rows().watchKeys(all.isEmpty() ? null : this::changed);
+        context.documents.slots().watchFlushMarks(this::flushed);
+        viewAdopted();
+    }
+
+    private void changed(Key key, int slot) {
+        if (slot >= Slots.COUNT || PageKeys.isReserved(key.bytes())) {
+            return;
+        }
+        for (int i = 0; i < all.size(); i++) {
+            if (all.get(i).schema().covers(key.bytes())) {
+                all.get(i).changed(slot, key);
+            }
+        }
+    }
+
+    private void flushed(int slot) {
+        if (slot < Slots.COUNT) {
+            all.forEach(index -> index.flushed(slot));
+        }
+    }
+
+    public void viewAdopted() {
+        if (all.isEmpty()) {
+            return;
+        }
+        SlotSet own = Primaries.slotsByPrimary(views.view(), SlotSet.HASH_SLOTS).getOrDefault(self, SlotSet.NONE);
+        if (!own.equals(context.ownSlots())) {
+            context.ownSlots(own);
+            all.forEach(LocalIndex::ownSlotsChanged);
+        }
+    }
+
+    private boolean mustWait(Operation write) {
+        return write.slot() < Slots.COUNT
+                && write.action().keys().stream()
+                        .anyMatch(key -> lagging.stream().anyMatch(index -> index.schema().covers(key)));
+    }
+
+    public boolean hasPendingWork() {
+        return !withWork.isEmpty();
+    }
+
+    /** The indexes take turns. */
+    public void beginTurnEnd(long now) {
+        for (int steps = Math.min(STEPS_PER_TURN, withWork.size()); steps > 0; steps--) {
+            LocalIndex index = withWork.iterator().next();
+            withWork.remove(index);
+            if (index.step(now)) {
+                withWork.add(index);
+            }
+            throttle(now, index);
+        }
+    }
+
+    private void throttle(long now, LocalIndex index) {
+        boolean wasLagging = lagging.contains(index);
+        if (index.isLagging(now, wasLagging) == wasLagging) {
+            return;
+        }
+        if (!lagging.remove(index)) {
+            lagging.add(index);
+        }
+        data.throttleWrites(lagging.isEmpty() ? null : this::mustWait);
+        if (wasLagging) {
+            data.retryWaiting(now);
+        }
+    }
+
+    public void tick(long now) {
+        List.copyOf(lagging).forEach(index -> throttle(now, index));
+        if (now >= commitAt && !all.isEmpty()) {
+            commitAt = now + COMMIT_INTERVAL_NANOS;
+            long checkpoint = context.documents.checkpoint();
+            all.forEach(index -> index.commit(checkpoint));
+        }
+        all.forEach(index -> index.tick(now));
+    }
+
+    /** Commits and closes all indexes, once the rows no longer change. */
+    public void shutDown(long now) {
+        long checkpoint = all.isEmpty() ? IndexStore.NO_CHECKPOINT : context.documents.checkpoint();
+        all.forEach(index -> index.shutDown(now, checkpoint));
+    }
+
+    @Override
+    public Reply addStats(Reply stats) {
+        return stats.withItem(StatsSource.count("search-indexes", all.size()))
+                .withItem(StatsSource.count("search-building", all.stream().filter(LocalIndex::isBuilding).count()))
+                .withItem(StatsSource.count("search-backlog", all.stream().mapToLong(LocalIndex::backlog).sum()))
+                .withItem(StatsSource.count("search-indexed", context.indexed()))
+                .withItem(StatsSource.count("search-rebuilds", context.rebuilds()))
+                .withItem(StatsSource.count("search-disk-bytes", all.stream().mapToLong(LocalIndex::diskBytes).sum()));
+    }
+}

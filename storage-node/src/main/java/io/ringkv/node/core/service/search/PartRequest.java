@@ -1,0 +1,81 @@
+package io.ringkv.node.core.service.search;
+
+import io.ringkv.search.command.AggregateCommand;
+import io.netty.buffer.ByteBuf;
+import io.ringkv.search.ranking.Hit;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import io.ringkv.search.command.Plan;
+import io.ringkv.protocol.Request;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.search.schema.Schema;
+import io.ringkv.search.command.SearchCommand;
+import io.ringkv.search.query.Statistics;
+import io.ringkv.protocol.Verb;
+
+/**
+ * What the client's node asks of each primary. The primary parses the command's arguments again.
+ *
+ * @param arguments those after the name of the index
+ * @param limit how many hits to return
+ * @param readsKeys whether they need their values
+ * @param statistics those of all primaries; null if the primary uses its own
+ * @param after the hit that precedes the wanted ones
+ */
+record PartRequest(
+        Kind kind,
+        boolean isAggregation,
+        List<byte[]> arguments,
+        int limit,
+        boolean readsKeys,
+        @Nullable Statistics statistics,
+        @Nullable Hit after) {
+
+    static final String NAME = "PART";
+
+    enum Kind {
+        STATISTICS,
+        HITS,
+        STATE,
+        TAGS
+    }
+
+    /** @param epoch both nodes must have this view. Otherwise a slot might be covered by no primary, or by two. */
+    record Header(long revision, long epoch, long timeoutNanos) {
+        static Header read(ByteBuf in) {
+            return new Header(in.readLong(), in.readLong(), in.readLong());
+        }
+    }
+
+    static PartRequest of(Kind kind, List<byte[]> arguments) {
+        return new PartRequest(kind, false, arguments, 0, false, null, null);
+    }
+
+    Request toRequest(Header header) {
+        byte[] block = Wire.encode(out -> {
+            out.writeLong(header.revision).writeLong(header.epoch).writeLong(header.timeoutNanos);
+            out.writeByte(kind.ordinal()).writeBoolean(isAggregation);
+            Wire.writeList(arguments, Wire::writeBytes, out);
+            out.writeInt(limit).writeBoolean(readsKeys);
+            Wire.writeOptional(statistics, Wire::writeStatistics, out);
+            Wire.writeOptional(after, Wire::writeHit, out);
+        });
+        return Request.builder(Verb.SEARCH).argument(NAME).value(block).build();
+    }
+
+    /** Reads what follows the header. */
+    static PartRequest read(ByteBuf in) {
+        return new PartRequest(
+                Kind.values()[in.readByte()],
+                in.readBoolean(),
+                Wire.readList(in, Wire::readBytes),
+                in.readInt(),
+                in.readBoolean(),
+                Wire.readOptional(in, Wire::readStatistics),
+                Wire.readOptional(in, Wire::readHit));
+    }
+
+    Plan plan(Schema schema) throws RespException {
+        return isAggregation ? new AggregateCommand(schema, arguments).plan() : new SearchCommand(schema, arguments).plan();
+    }
+}

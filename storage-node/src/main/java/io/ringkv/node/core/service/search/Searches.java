@@ -1,0 +1,251 @@
+package io.ringkv.node.core.service.search;
+
+import io.ringkv.redis.command.Args;
+import java.util.ArrayList;
+import io.netty.buffer.ByteBuf;
+import io.ringkv.node.core.cluster.peer.ClusterClock;
+import io.ringkv.redis.command.CommandGroup;
+import java.util.function.Consumer;
+import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.index.IndexChange;
+import io.ringkv.protocol.index.IndexDefinition;
+import io.ringkv.protocol.index.Indexes;
+import java.util.List;
+import io.ringkv.node.core.service.index.LocalIndex;
+import io.ringkv.node.core.service.index.LocalIndexes;
+import io.ringkv.node.core.service.scan.MultiSlotReadBarrier;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
+import java.util.Objects;
+import io.ringkv.protocol.Option;
+import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.service.scan.Primaries;
+import io.ringkv.protocol.Reply;
+import io.ringkv.redis.session.ReplyHandlers;
+import io.ringkv.protocol.Request;
+import io.ringkv.node.core.execution.serving.RequestPath;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.service.index.StoredDocuments;
+import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.cluster.coordinator.UserSync;
+import io.ringkv.search.schema.Words;
+
+/** Dispatches the search commands of this shard's clients, and the requests of other nodes for them. */
+public final class Searches implements StatsSource {
+    static final Reply TOO_MANY = Reply.error(ErrorCode.OVERLOADED, "too many searches are running on this node; try again later")
+            .with("retry-after", "50ms");
+
+    private static final int COMMANDS_MAX = 4_096;
+
+    private static final List<String> INDEX_IS_SECOND = List.of("ft.aliasadd", "ft.aliasupdate", "ft.cursor|read", "ft.cursor|del");
+
+    private final SearchContext context;
+    private final SearchParts parts;
+    private final Cursors cursors;
+    private final Primaries primaries;
+    private final List<ClientCommand> commands = new ArrayList<>();
+    private final List<KeyDeletion> deletions = new ArrayList<>();
+    private long queries;
+
+    public Searches(
+            NodeConfig config,
+            NodePorts ports,
+            DurableView views,
+            Peers peers,
+            RoleTable roles,
+            ClusterClock clock,
+            RequestPath requests,
+            MultiSlotReadBarrier barrier,
+            StoredDocuments documents) {
+        LocalIndexes indexes = new LocalIndexes(config, ports, documents, views, clock, requests.data);
+        context = new SearchContext(
+                config, ports, views, peers, roles, clock, requests, barrier, documents, indexes, new Workers(ports.search()));
+        parts = new SearchParts(context);
+        cursors = new Cursors(context);
+        primaries = new Primaries(config, views, peers, this::fromNode);
+    }
+
+    public LocalIndexes indexes() {
+        return context.indexes();
+    }
+
+    /** Whether {@link #call} executes a request. A flush arrives here too, because it drops all indexes. */
+    public static boolean serves(Request request) {
+        return request.invocation() instanceof Args args
+                && (args.command().group() == CommandGroup.SEARCH || isFlush(args));
+    }
+
+    private static boolean isFlush(Args args) {
+        return !args.command().isData() && args.name().startsWith("flush");
+    }
+
+    /** Executes a client's command. */
+    public void call(long now, Request call, UserSync users, Consumer<Reply> respond) {
+        Args args = Args.of(call);
+        try {
+            if (isFlush(args)) {
+                IndexChanges.submit(users, IndexChange.dropAll(), call, respond);
+            } else if (args.name().equals("ft.create")) {
+                create(call, users, respond);
+            } else if (args.name().equals("ft._list")) {
+                List<IndexDefinition> all = users.users().indexes().all();
+                respond.accept(ReplyHandlers.encode(call, out -> {
+                    out.set(all.size());
+                    all.forEach(index -> out.bulk(index.name()));
+                }));
+            } else {
+                execute(now, call, resolve(call, users), users, respond);
+            }
+        } catch (RespException e) {
+            respond.accept(ReplyHandlers.encode(call, out -> out.error(e.error())));
+        }
+    }
+
+    private void create(Request call, UserSync users, Consumer<Reply> respond) throws RespException {
+        IndexChange change = IndexChanges.create(Args.of(call), call.database());
+        Reply formatError = context.requests().formatError(call);
+        if (formatError == null) {
+            IndexChanges.submit(users, change, call, respond);
+        } else {
+            respond.accept(formatError);
+        }
+    }
+
+    /** Client libraries look for the texts of these errors. */
+    private static IndexDefinition resolve(Request call, UserSync users) throws RespException {
+        Args args = Args.of(call);
+        boolean isSecond = INDEX_IS_SECOND.contains(args.name());
+        String name = args.text(isSecond ? 2 : 1);
+        IndexDefinition index = users.users().indexes().find(name);
+        if (index != null && call.longOption(Option.INDEX, index.id()) == index.id()) {
+            return index;
+        }
+        if (index != null || !users.isCurrent()) {
+            throw new RespException("TRYAGAIN this node may not have the newest indexes yet; nothing was applied");
+        }
+        throw new RespException(switch (args.name()) {
+            case "ft.search", "ft.aggregate" -> name + ": no such index";
+            case "ft.aliasdel" -> "Alias does not exist";
+            default -> Indexes.UNKNOWN_NAME;
+        });
+    }
+
+    private void execute(long now, Request call, IndexDefinition index, UserSync users, Consumer<Reply> respond) throws RespException {
+        Args args = Args.of(call);
+        Consumer<IndexChange> change = next -> IndexChanges.submit(users, next, call, respond);
+        switch (args.name()) {
+            case "ft.alter" -> change.accept(IndexChanges.alter(args, index));
+            case "ft.aliasadd" -> change.accept(IndexChanges.alias(IndexChange.Kind.ADD_ALIAS, args, index));
+            case "ft.aliasupdate" -> change.accept(IndexChanges.alias(IndexChange.Kind.MOVE_ALIAS, args, index));
+            case "ft.aliasdel" -> change.accept(IndexChanges.alias(IndexChange.Kind.DELETE_ALIAS, args, index));
+            case "ft.cursor|read", "ft.cursor|del" -> cursors.forward(now, call, index, primaries, respond);
+            default -> {
+                if (args.name().equals("ft.dropindex") && args.count() == 2) {
+                    change.accept(IndexChange.drop(index));
+                } else if (commands.size() >= COMMANDS_MAX) {
+                    respond.accept(TOO_MANY);
+                } else {
+                    start(now, call, index, users, respond);
+                }
+            }
+        }
+    }
+
+    /** Starts a command that asks the primaries. */
+    private void start(long now, Request call, IndexDefinition definition, UserSync users, Consumer<Reply> respond) throws RespException {
+        Args args = Args.of(call);
+        boolean deletes = args.name().equals("ft.dropindex");
+        if (deletes && (args.count() > 3 || !args.is(2, "dd", 0))) {
+            throw new RespException("Unknown argument " + Words.quoted(args.text(args.count() - 1)));
+        }
+        LocalIndex index = Objects.requireNonNull(context.indexes().find(definition.revision()));
+        Consumer<Reply> onEnd = !deletes ? respond : reply -> {
+            if (reply.isError()) {
+                respond.accept(KeyDeletion.partlyApplied(reply));
+            } else {
+                IndexChanges.submit(users, IndexChange.drop(definition), call, dropped ->
+                        respond.accept(dropped.isError() ? KeyDeletion.partlyApplied(dropped) : dropped));
+            }
+        };
+        ClientCommand command = new ClientCommand(context, primaries, call, index, onEnd, at -> call(at, call, users, respond));
+        command.setTimeout(now, 0);
+        switch (args.name()) {
+            case "ft.search" -> Queries.search(now, command);
+            case "ft.aggregate" -> Queries.aggregate(now, command, cursors);
+            case "ft.info" -> IndexReports.info(now, command);
+            case "ft.tagvals" -> IndexReports.tags(now, command);
+            default -> {
+                KeyDeletion deletion = new KeyDeletion(command, context.requests().data);
+                deletions.add(deletion);
+                deletion.findKeys(now);
+            }
+        }
+        queries++;
+        commands.add(command);
+    }
+
+    /** Executes the verb {@code SEARCH}. */
+    public void fromNode(long now, Request request, Consumer<Reply> respond) {
+        ByteBuf in = Unpooled.wrappedBuffer(request.requiredValue());
+        Runnable execution;
+        try {
+            if (request.argument(0).equals(Cursors.NAME)) {
+                Cursors.Read read = Cursors.Read.of(in);
+                execution = () -> cursors.read(now, read, respond);
+            } else {
+                PartRequest.Header header = PartRequest.Header.read(in);
+                PartRequest part = PartRequest.read(in);
+                execution = () -> parts.request(now, header, part, respond);
+            }
+        } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
+            execution = () -> respond.accept(Reply.error(ErrorCode.BAD_ARGUMENT, "the block is malformed"));
+        }
+        execution.run();
+    }
+
+    public void tick(long now) {
+        context.indexes().tick(now);
+        commands.forEach(command -> command.tick(now));
+        cursors.tick(now);
+    }
+
+    public boolean hasPendingWork() {
+        return context.indexes().hasPendingWork()
+                || parts.hasPendingWork()
+                || !deletions.isEmpty() && deletions.stream().anyMatch(KeyDeletion::hasPendingWork);
+    }
+
+    public void beginTurnEnd(long now) {
+        if (!deletions.isEmpty()) {
+            deletions.removeIf(KeyDeletion::hasEnded);
+            deletions.forEach(deletion -> deletion.step(now));
+        }
+        context.indexes().beginTurnEnd(now);
+        parts.beginTurnEnd(now);
+    }
+
+    /** Call this after the read barrier's. */
+    public void endTurn(long now) {
+        parts.endTurn(now);
+        if (!commands.isEmpty()) {
+            // A reply may start another command.
+            for (ClientCommand command : List.copyOf(commands)) {
+                if (!command.hasEnded()) {
+                    command.advance(now);
+                }
+            }
+            commands.removeIf(ClientCommand::hasEnded);
+        }
+    }
+
+    @Override
+    public Reply addStats(Reply stats) {
+        return context.indexes()
+                .addStats(stats)
+                .withItem(StatsSource.count("search-queries", queries))
+                .withItem(StatsSource.count("search-cursors", cursors.count()));
+    }
+}

@@ -1,0 +1,62 @@
+package io.ringkv.node.core.service.search;
+
+import io.netty.buffer.ByteBuf;
+import io.ringkv.search.ranking.Census;
+import java.util.List;
+import java.util.function.ObjLongConsumer;
+import io.ringkv.node.core.service.index.Outcome;
+import io.ringkv.search.ranking.Scope;
+import io.netty.buffer.Unpooled;
+
+/** A primary's part of {@code FT.INFO}. It reports the progress of an index that takes long to build, instead of waiting. */
+final class StatePart extends SearchPart {
+    private static final long WAIT_NANOS = 1_000_000_000L;
+
+    /** @param progress from 0 to 1 */
+    record State(Census census, boolean isBuilding, double progress, long diskBytes) {
+        byte[] encode() {
+            return Wire.encode(out -> {
+                out.writeLong(census.documents()).writeLong(census.failures());
+                Wire.writeText(census.lastError(), out);
+                Wire.writeBytes(census.lastErrorKey(), out);
+                out.writeBoolean(isBuilding).writeDouble(progress).writeLong(diskBytes);
+            });
+        }
+
+        static State decode(byte[] bytes) {
+            ByteBuf in = Unpooled.wrappedBuffer(bytes);
+            Census census = new Census(in.readLong(), in.readLong(), Wire.readText(in), Wire.readBytes(in));
+            return new State(census, in.readBoolean(), in.readDouble(), in.readLong());
+        }
+
+        State plus(State other) {
+            return new State(
+                    census.plus(other.census), isBuilding || other.isBuilding, Math.min(progress, other.progress), diskBytes + other.diskBytes);
+        }
+    }
+
+    private final long waitsUntil;
+
+    StatePart(Setup setup, long now) {
+        super(setup);
+        this.waitsUntil = now + WAIT_NANOS;
+    }
+
+    @Override
+    boolean beginsEarly(long now) {
+        return now >= waitsUntil && index.isBuilding();
+    }
+
+    @Override
+    void begin(long now, Scope scope) {
+        boolean isBuilding = index.isBuilding();
+        double progress = index.progress();
+        ObjLongConsumer<Census> onCounted =
+                (census, at) -> complete(new State(census, isBuilding, progress, index.diskBytes()).encode(), List.of());
+        if (index.isOpen()) {
+            work.read(index, snapshot -> Census.of(snapshot, scope, work), Outcome.of(onCounted, this::failed));
+        } else {
+            onCounted.accept(Census.EMPTY, now);
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.ringkv.node.core.service.search;
+
+import io.ringkv.search.document.Budget;
+import io.netty.buffer.ByteBuf;
+import java.util.List;
+import io.ringkv.search.ranking.Scope;
+import io.ringkv.search.index.Snapshot;
+
+/** A part that the snapshot alone answers. */
+final class SummaryPart extends SearchPart {
+    @FunctionalInterface
+    interface Summary {
+        void write(Snapshot snapshot, Scope scope, Budget budget, ByteBuf out);
+    }
+
+    private final Summary summary;
+
+    SummaryPart(Setup setup, Summary summary) {
+        super(setup);
+        this.summary = summary;
+    }
+
+    @Override
+    void begin(long now, Scope scope) {
+        read(
+                scope,
+                snapshot -> Wire.encode(out -> summary.write(snapshot, scope, work, out)),
+                (encoded, at) -> complete(encoded, List.of()));
+    }
+}

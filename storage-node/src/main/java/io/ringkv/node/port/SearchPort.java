@@ -1,0 +1,72 @@
+package io.ringkv.node.port;
+
+import io.ringkv.protocol.index.IndexDefinition;
+import io.ringkv.search.index.IndexStore;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+import io.ringkv.search.schema.Schema;
+import io.ringkv.search.document.Stemmers;
+import java.util.function.Supplier;
+
+/**
+ * The threads and the files of a shard's search indexes. Work runs outside the event loop, and may use only its own data. A
+ * node without an index calls none of these methods.
+ */
+public interface SearchPort {
+    /** For a node that never has an index. */
+    SearchPort NONE = new SearchPort() {
+        @Override
+        public Stemmers stemmers() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public IndexStore openStore(IndexDefinition definition, Schema schema) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void deleteStore(IndexDefinition definition) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Lane newLane() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void run(Runnable work) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void runOnLoop(LongConsumer action) {
+            throw new UnsupportedOperationException();
+        }
+    };
+
+    /** Runs its tasks one at a time, in order. */
+    @FunctionalInterface
+    interface Lane {
+        /** @param task returns its rest, which runs beside the later tasks; null if it has none */
+        void submit(Supplier<@Nullable Runnable> task);
+    }
+
+    /** Only for work. */
+    Stemmers stemmers();
+
+    /** Only for work. Throws an unchecked exception if the files are damaged. */
+    IndexStore openStore(IndexDefinition definition, Schema schema);
+
+    /** Only for work. */
+    void deleteStore(IndexDefinition definition);
+
+    Lane newLane();
+
+    /** Runs work beside all other work. */
+    void run(Runnable work);
+
+    /** Lets work pass its result to the core. The action gets the current time, and is dropped if the loop has stopped. */
+    void runOnLoop(LongConsumer action);
+}

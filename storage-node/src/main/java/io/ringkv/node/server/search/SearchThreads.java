@@ -1,0 +1,162 @@
+package io.ringkv.node.server.search;
+
+import java.util.Comparator;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.nio.file.Files;
+import java.io.IOException;
+import io.ringkv.protocol.index.IndexDefinition;
+import io.ringkv.search.index.IndexStore;
+import io.ringkv.protocol.index.Indexes;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.function.LongConsumer;
+import io.ringkv.search.lucene.LuceneIndex;
+import java.nio.file.Path;
+import java.util.concurrent.Phaser;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.search.schema.Schema;
+import io.ringkv.node.port.SearchPort;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.search.lucene.SnowballStemmers;
+import io.ringkv.search.document.Stemmers;
+import java.util.stream.Stream;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.io.UncheckedIOException;
+
+/** Runs a shard's search work on threads that exist only while they are needed. Each index has a directory named by its revision. */
+public final class SearchThreads implements SearchPort, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SearchThreads.class);
+    private static final long CLOSE_TIMEOUT_SECONDS = 20;
+
+    private final ServerLoop loop;
+    private final Path directory;
+    private final int shards;
+    private final Phaser running = new Phaser(1);
+    private volatile boolean isClosing;
+
+    /** Its threads are never interrupted, because that would close the files that they are reading. */
+    private final ExecutorService threads = Executors.newCachedThreadPool(work -> {
+        Thread thread = new Thread(work, "search");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    public SearchThreads(ServerLoop loop, Path directory, int shards) {
+        this.loop = loop;
+        this.directory = directory;
+        this.shards = shards;
+    }
+
+    /** Deletes the indexes that were dropped just before the last stop. Call it before any index is opened. */
+    public void deleteAllExcept(Indexes current) {
+        if (!Files.isDirectory(directory)) {
+            return;
+        }
+        List<Path> kept = current.all().stream().map(this::directoryOf).toList();
+        try (Stream<Path> all = Files.list(directory)) {
+            all.filter(path -> !kept.contains(path)).forEach(SearchThreads::deleteTree);
+        } catch (IOException | UncheckedIOException e) {
+            LOG.warn("the dropped search indexes in {} could not be deleted: {}", directory, e.toString());
+        }
+    }
+
+    private Path directoryOf(IndexDefinition definition) {
+        return directory.resolve(Long.toString(definition.revision()));
+    }
+
+    @Override
+    public Stemmers stemmers() {
+        return LuceneStores.STEMMERS;
+    }
+
+    @Override
+    public IndexStore openStore(IndexDefinition definition, Schema schema) {
+        long heapBytes = loop.memory().budget().limitAlone(Purpose.INDEXES) / shards;
+        return LuceneStores.open(directoryOf(definition), schema, definition.schemaText(), heapBytes);
+    }
+
+    /** Keeps the classes of Lucene from being loaded together with this one. */
+    private static final class LuceneStores {
+        static final Stemmers STEMMERS = new SnowballStemmers();
+
+        static IndexStore open(Path directory, Schema schema, String definition, long heapBytes) {
+            return LuceneIndex.open(directory, schema, definition, heapBytes);
+        }
+    }
+
+    @Override
+    public void deleteStore(IndexDefinition definition) {
+        deleteTree(directoryOf(definition));
+    }
+
+    private static void deleteTree(Path root) {
+        if (!Files.exists(root)) {
+            return;
+        }
+        try (Stream<Path> entries = Files.walk(root)) {
+            for (Path entry : entries.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(entry);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public Lane newLane() {
+        return new OrderedTasks(this::run);
+    }
+
+    @Override
+    public void run(Runnable work) {
+        running.register();
+        threads.execute(() -> {
+            try {
+                work.run();
+            } catch (RuntimeException | Error failure) {
+                fail(failure);
+            } finally {
+                running.arriveAndDeregister();
+            }
+        });
+    }
+
+    /** The core handles the failures of its work, except at the shutdown. */
+    private void fail(Throwable failure) {
+        if (isClosing) {
+            LOG.warn("a search index could not be saved, and is checked at the next start: {}", failure.toString());
+        } else {
+            loop.execute(actor -> {
+                throw new IllegalStateException("search work failed", failure);
+            });
+        }
+    }
+
+    @Override
+    public void runOnLoop(LongConsumer action) {
+        if (!isClosing) {
+            loop.execute(actor -> action.accept(loop.now()));
+        }
+    }
+
+    /** Call this once the event loop has stopped, and before the core submits its last work. */
+    public void beginClosing() {
+        isClosing = true;
+    }
+
+    /** Waits for the last commits. */
+    @Override
+    public void close() {
+        try {
+            running.awaitAdvanceInterruptibly(running.arrive(), CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+            LOG.warn("the search indexes were not saved in time, and are checked at the next start");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        threads.shutdown();
+    }
+}

@@ -1,0 +1,5 @@
+/** The threads and directories of search indexes. */
+@NullMarked
+package io.ringkv.node.server.search;
+
+import org.jspecify.annotations.NullMarked;
