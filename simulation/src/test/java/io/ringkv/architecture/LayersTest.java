@@ -24,6 +24,7 @@ class LayersTest {
                     io.ringkv.protocol.Trespasser.class,
                     io.ringkv.redis.wire.Trespasser.class,
                     io.ringkv.script.Trespasser.class,
+                    io.ringkv.search.schema.Trespasser.class,
                     io.ringkv.transport.Trespasser.class,
                     io.ringkv.runtime.Trespasser.class,
                     io.ringkv.http.Trespasser.class,

@@ -73,7 +73,7 @@ public record IndexChange(Kind kind, IndexDefinition index) {
     public Indexes applyTo(Indexes before, long number) {
         return switch (kind) {
             case CREATE -> {
-                require(before.find(index.name()) == null, "Index already exists");
+                require(before.find(index.name()) == null, Indexes.NAME_IN_USE);
                 yield before.with(new IndexDefinition(index.name(), number, number, List.of(), index.prefixes(), index.arguments()));
             }
             case ALTER -> {

@@ -15,8 +15,10 @@ public final class Indexes {
     /** All definitions are one entry of the coordinators' log. */
     public static final int BYTES_MAX = 512 << 10;
 
-    /** Client libraries look for this text. */
+    /** Client libraries look for these two texts. */
     public static final String UNKNOWN_NAME = "Unknown index name";
+
+    public static final String NAME_IN_USE = "Index already exists";
 
     private final List<IndexDefinition> all;
     private final Map<String, IndexDefinition> byNameOrAlias = new TreeMap<>();

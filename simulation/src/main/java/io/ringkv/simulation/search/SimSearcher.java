@@ -1,5 +1,7 @@
 package io.ringkv.simulation.search;
 
+import io.ringkv.protocol.index.Indexes;
+
 import java.util.ArrayList;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
@@ -125,7 +127,7 @@ public final class SimSearcher {
     private void received(RespValue value) {
         Consumer<RespValue> handler = Objects.requireNonNull(onReply);
         onReply = null;
-        if (value.type() != RespValue.Type.ERROR || value.text().equals("Index already exists")) {
+        if (value.type() != RespValue.Type.ERROR || value.text().equals(Indexes.NAME_IN_USE)) {
             handler.accept(value);
         } else if (TRANSIENT_ERRORS.stream().anyMatch(value.text()::startsWith) && !value.text().contains("has failed")) {
             connection.close();

@@ -7,6 +7,10 @@ public interface Trespasser {
 
     void sees(io.ringkv.transport.Trespasser transport);
 
+    void sees(io.ringkv.search.vector.Metric unexported);
+
+    void sees(org.apache.lucene.store.Directory directory);
+
     void sees(org.jline.terminal.Terminal terminal);
 
     void sees(software.amazon.awssdk.services.s3.S3Client client);

@@ -2,6 +2,7 @@
 import { showActivity } from './activity.js';
 import { readCluster } from './cluster.js';
 import { showBanner, showHealth } from './health.js';
+import { openIndexes } from './indexes.js';
 import { openKeys } from './keys.js';
 import { byId } from './page.js';
 import './prompt.js';
@@ -9,13 +10,14 @@ import { showRing } from './ring.js';
 import { showServers } from './servers.js';
 import { showTotals } from './totals.js';
 
-const PAGES = ['overview', 'keys', 'commands'];
+const PAGES = ['overview', 'keys', 'indexes', 'commands'];
 
 function showPage() {
   const page = PAGES.find(one => location.hash === `#${one}`) ?? 'overview';
   for (const one of PAGES) byId(`${one}-page`).hidden = one !== page;
   for (const link of document.querySelectorAll('nav a')) link.ariaCurrent = link.hash === `#${page}` ? 'page' : null;
   if (page === 'keys') openKeys();
+  if (page === 'indexes') openIndexes();
 }
 
 async function poll() {

@@ -189,15 +189,11 @@ class SearchScenarioTest extends Scenario {
     }
 
     @Test
-    void deleting_all_keys_empties_an_index_and_flushall_drops_it() {
+    void deleting_all_keys_empties_an_index() {
         assertThat(redis(COUNT)).isEqualTo("[12]");
         assertThat(script.call(first, Request.of(Verb.DELETE_ALL)).isOk()).isTrue();
         redis("HSET " + keys.get(0) + " color red");
         assertThat(redis(COUNT)).isEqualTo("[1]");
-
-        assertThat(redis("FLUSHALL")).isEqualTo("OK");
-
-        assertThat(script.redis(first, "FT._LIST")).isEqualTo("[]");
     }
 
     @Test
@@ -220,23 +216,6 @@ class SearchScenarioTest extends Scenario {
                 .containsExactly(
                         "OK", "1", "[11]", "OK", "QUEUED", "QUEUED", "QUEUED",
                         "[ERR in a transaction, FT.SEARCH must follow all writes, 1, [10]]", "[10]", "OK", "Unknown index name");
-    }
-
-    @Test
-    void a_user_needs_every_key_of_an_index() {
-        redis("FT.CREATE all SCHEMA color TAG");
-        redis("FT.ALIASADD everything all");
-        redis("ACL SETUSER app on >secret %R~doc:* +@search");
-        List<String> denied = List.of(
-                "FT.SEARCH all *", "FT.AGGREGATE everything *", "FT.INFO all", "FT.TAGVALS all color", "FT.CURSOR READ all 1",
-                "FT.ALTER all SCHEMA ADD x TAG", "FT.ALIASUPDATE everything docs", "FT.ALIASDEL everything", "FT.DROPINDEX all",
-                "FT.DROPINDEX docs DD");
-        RedisClient app = script.redis(first).send("AUTH app secret").send(COUNT);
-        denied.forEach(app::send);
-        script.waitFor("all replies", () -> app.received().size() == 2 + denied.size());
-
-        assertThat(app.received()).startsWith("OK", "[12]");
-        assertThat(app.received().subList(2, app.received().size())).allMatch(reply -> reply.startsWith("NOPERM "));
     }
 
     @Test

@@ -131,6 +131,22 @@ class DashboardTest {
 
     @Test
     @Order(1)
+    void the_console_lists_the_search_indexes_and_runs_a_query() throws IOException {
+        assertThat(commands("FT.CREATE people PREFIX 1 user: SCHEMA name TEXT")).doesNotContain("ERR");
+        browse(node, """
+                size 1280 600
+                open URL/#indexes
+                until /people\\sHASH user:\\*\\sname TEXT\\s1\\s.*ready/.test(text('indexes'))
+                run click('people')
+                until text('query-status') === '1 keys match' && /user:1[^]*name Ada/.test(text('hits'))
+                screenshot TARGET/console-indexes.png
+                run $('query').value = '@age:[1 2]'; click('Run query')
+                until text('query-status').includes('Unknown field')
+                """);
+    }
+
+    @Test
+    @Order(1)
     void another_site_cannot_run_commands() throws IOException {
         browse(node, """
                 open URL/livez

@@ -382,7 +382,7 @@ public final class BackupCommand extends InspectCommand {
             EpochBump.raiseEpoch(cluster, manifest.epoch(), options().requestTimeout());
         }
         // FLUSHALL leaves the libraries, so the cluster's own backup would conflict with them.
-        restorer.setLibrariesAndSettings(cluster, replace || isOwn);
+        restorer.setMetadata(cluster, replace || isOwn);
         CrossSlotAdvice.forBackup(options(), cluster, manifest.crossSlot());
         long refused = restorer.write(cluster);
         boolean isEqual = restorer.matches(this::write);

@@ -1,5 +1,13 @@
 package io.ringkv.client.command.backup;
 
+import java.util.ArrayList;
+import io.ringkv.redis.call.ClientCall;
+import io.ringkv.protocol.index.IndexDefinition;
+import io.ringkv.protocol.index.Indexes;
+import io.ringkv.client.command.content.KeyCalls;
+import io.ringkv.protocol.Option;
+import io.ringkv.redis.wire.RespValue;
+
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.content.ContentDigest;
@@ -113,8 +121,8 @@ final class Restorer {
         return allMatch;
     }
 
-    /** Restores the backup's function libraries and settings, which are in the file of its users. */
-    void setLibrariesAndSettings(Cluster cluster, boolean replace) {
+    /** Restores the backup's function libraries, search indexes and settings, which are in the file of its users. */
+    void setMetadata(Cluster cluster, boolean replace) {
         byte[] file = usersFile();
         if (file == null) {
             return;
@@ -134,6 +142,31 @@ final class Restorer {
                     replace ? Libraries.Policy.REPLACE : Libraries.Policy.APPEND));
             options.printMessage("restored " + libraries.all().size() + " function libraries");
         }
+        saved.indexes().all().forEach(index -> create(cluster, index));
+    }
+
+    /** An index that exists is kept, because its searches would otherwise wait for a rebuild. */
+    private void create(Cluster cluster, IndexDefinition index) {
+        List<byte[]> create = new ArrayList<>(KeyCalls.words("FT.CREATE", index.name()));
+        create.addAll(index.arguments());
+        String error = errorOf(cluster, create);
+        if (Indexes.NAME_IN_USE.equals(error)) {
+            options.printMessage("kept the existing search index " + index.name());
+            return;
+        }
+        for (int i = 0; i < index.aliases().size() && error == null; i++) {
+            error = errorOf(cluster, KeyCalls.words("FT.ALIASUPDATE", index.aliases().get(i), index.name()));
+        }
+        if (error != null) {
+            throw new CommandException(
+                    ExitCode.REJECTED, "the search index " + index.name() + " was not restored: " + error + "; no key was written");
+        }
+        options.printMessage("restored the search index " + index.name());
+    }
+
+    private static @Nullable String errorOf(Cluster cluster, List<byte[]> command) {
+        Request call = ClientCall.request(command).toBuilder().option(Option.DB, 0).build();
+        return RespValue.errorIn(cluster.sendChecked(call).block());
     }
 
     /** Restores the backup's users, {@code default} last, since this command may be running as that user. */

@@ -1,5 +1,7 @@
 package io.ringkv.client.command.redis;
 
+import io.ringkv.client.command.redis.copy.SearchIndexes;
+
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
@@ -262,6 +264,9 @@ final class RedisLoad {
 
     /** Runs the final passes. A pass that writes nothing has verified every key. */
     private int finish(Predicate<byte[]> isSuspect) {
+        if (database == 0) {
+            SearchIndexes.copy(redis, target.commands(), new LeftOut(options::printMessage, redisOptions.partial()));
+        }
         int maxPasses = passes + Math.max(2, redisOptions.passes());
         CopyPass pass = pass(false);
         while (pass.written() > 0 && passes < maxPasses) {
