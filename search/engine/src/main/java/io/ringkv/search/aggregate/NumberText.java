@@ -1,9 +1,9 @@
 package io.ringkv.search.aggregate;
 
 import java.math.BigDecimal;
-import java.util.Locale;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.Locale;
 
 /** Prints numbers as the query engine of Redis does. */
 public final class NumberText {

@@ -1,8 +1,9 @@
 package io.ringkv.search.command;
 
-import java.util.function.Consumer;
-import java.util.List;
 import io.ringkv.redis.wire.RespWriter;
+
+import java.util.List;
+import java.util.function.Consumer;
 
 /** The map in which RESP3 returns the results of a search or an aggregation. */
 final class Results {

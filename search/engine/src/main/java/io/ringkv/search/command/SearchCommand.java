@@ -1,33 +1,35 @@
 package io.ringkv.search.command;
 
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import java.util.Collections;
+import io.ringkv.redis.geo.Position;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.wire.RespWriter;
+import io.ringkv.search.aggregate.NumberText;
+import io.ringkv.search.document.NamedValue;
+import io.ringkv.search.document.NumberColumn;
+import io.ringkv.search.document.Projection;
+import io.ringkv.search.query.Filters;
+import io.ringkv.search.query.ParsedQuery;
+import io.ringkv.search.query.Query;
+import io.ringkv.search.query.QueryParser;
+import io.ringkv.search.query.VectorClause;
+import io.ringkv.search.ranking.Hit;
+import io.ringkv.search.ranking.Order;
+import io.ringkv.search.ranking.Ranking;
 import io.ringkv.search.schema.Field;
 import io.ringkv.search.schema.FieldFlag;
 import io.ringkv.search.schema.FieldType;
-import io.ringkv.search.query.Filters;
-import io.ringkv.search.ranking.Hit;
+import io.ringkv.search.schema.Schema;
+import io.ringkv.search.schema.Words;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.ringkv.search.document.NamedValue;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.search.document.NumberColumn;
-import io.ringkv.search.aggregate.NumberText;
-import io.ringkv.search.ranking.Order;
-import io.ringkv.search.query.ParsedQuery;
-import io.ringkv.redis.geo.Position;
-import io.ringkv.search.document.Projection;
-import io.ringkv.search.query.Query;
-import io.ringkv.search.query.QueryParser;
-import io.ringkv.search.ranking.Ranking;
-import io.ringkv.redis.wire.RespException;
-import io.ringkv.redis.wire.RespWriter;
-import io.ringkv.search.schema.Schema;
-import java.nio.charset.StandardCharsets;
-import io.ringkv.search.query.VectorClause;
-import io.ringkv.search.schema.Words;
 
 /** One {@code FT.SEARCH}: its options, and its reply. */
 public final class SearchCommand {
@@ -70,7 +72,11 @@ public final class SearchCommand {
             case "RETURN" -> parseReturned(new Words(words.nextList(option)));
             case "LIMIT" -> parseLimit(words);
             case "INKEYS" -> addCondition(Filters.keys(words.nextList(option)));
-            case "FILTER" -> addCondition(Filters.range(field(words, option, FieldType.NUMERIC), bound(words, true), bound(words, false)));
+            case "FILTER" ->
+                addCondition(Filters.range(
+                        field(words, option, FieldType.NUMERIC),
+                        bound(words, true),
+                        bound(words, false)));
             case "GEOFILTER" ->
                 addCondition(Filters.near(
                         field(words, option, FieldType.GEO),
@@ -109,7 +115,8 @@ public final class SearchCommand {
         long first = words.nextNumber("LIMIT", 0, Long.MAX_VALUE);
         long wanted = words.nextNumber("LIMIT", 0, Long.MAX_VALUE);
         if (first > Plan.HITS_MAX || wanted > Plan.HITS_MAX) {
-            throw new RespException((first > Plan.HITS_MAX ? "OFFSET" : "LIMIT") + " exceeds maximum of " + Plan.HITS_MAX);
+            throw new RespException((first > Plan.HITS_MAX ? "OFFSET" : "LIMIT")
+                    + " exceeds maximum of " + Plan.HITS_MAX);
         }
         offset = (int) first;
         count = (int) wanted;
@@ -119,14 +126,16 @@ public final class SearchCommand {
         String name = words.nextText(option);
         Field field = schema.field(name);
         if (field == null || field.type() != type || field.has(FieldFlag.NOINDEX)) {
-            throw Words.badArguments(option, Words.quoted(name) + " is not an indexed " + type + " field");
+            throw Words.badArguments(
+                    option, Words.quoted(name) + " is not an indexed " + type + " field");
         }
         return field;
     }
 
     private static double bound(Words words, boolean isLower) throws RespException {
         String text = words.nextText("FILTER");
-        return Filters.bound(text.substring(text.startsWith("(") ? 1 : 0), text.startsWith("("), isLower);
+        return Filters.bound(
+                text.substring(text.startsWith("(") ? 1 : 0), text.startsWith("("), isLower);
     }
 
     private Plan plan(ParsedQuery query) throws RespException {
@@ -137,21 +146,35 @@ public final class SearchCommand {
             int distance = query.distanceNamed(name);
             sortField = distance < 0 ? schema.field(name) : null;
             if (distance < 0 && sortField == null) {
-                throw new RespException("Property " + Words.quoted(name) + " not loaded nor in schema");
+                throw new RespException(
+                        "Property " + Words.quoted(name) + " not loaded nor in schema");
             }
-            order = new Order(distance < 0 ? Order.Kind.FIELD : Order.Kind.DISTANCE, distance, isDescending);
+            order = new Order(
+                    distance < 0 ? Order.Kind.FIELD : Order.Kind.DISTANCE, distance, isDescending);
         } else if (nearest != null) {
             order = Order.NEAREST_FIRST;
         }
-        boolean needsScores = count > 0 && !query.texts().isEmpty() && (hasScores || order.equals(Order.BY_SCORE));
+        boolean needsScores = count > 0
+                && !query.texts().isEmpty()
+                && (hasScores || order.equals(Order.BY_SCORE));
+        if (needsScores || hasScores) {
+            shared.requireKnownScorer();
+        }
         return new Plan(
-                new Ranking(schema, query, shared.language(), nearest == null ? order : Order.NEAREST_FIRST, sortField, needsScores),
+                new Ranking(
+                        schema,
+                        query,
+                        shared.language(),
+                        nearest == null ? order : Order.NEAREST_FIRST,
+                        sortField,
+                        needsScores),
                 projection(query, sortField),
                 nearest != null ? nearest.count() : count == 0 ? 0 : offset + count,
                 shared.timeoutNanos());
     }
 
-    private Projection projection(ParsedQuery query, @Nullable Field sortField) throws RespException {
+    private Projection projection(ParsedQuery query, @Nullable Field sortField)
+            throws RespException {
         boolean readsKeys = hasContent && count > 0;
         Map<String, String> sources = returned == null ? new LinkedHashMap<>() : returned;
         if (returned == null && sortField != null) {
@@ -189,9 +212,18 @@ public final class SearchCommand {
      * @param skipped how many of the hits before the page are not among them
      */
     public void write(long total, List<Hit> hits, int skipped, RespWriter out) {
-        List<Hit> page = hits.stream().sorted(order).skip(offset - (long) skipped).limit(count).toList();
+        List<Hit> page = hits.stream()
+                .sorted(order)
+                .skip(offset - (long) skipped)
+                .limit(count)
+                .toList();
         if (!out.isResp3()) {
-            out.array(1 + page.size() * (1L + (hasScores ? 1 : 0) + (hasSortKeys ? 1 : 0) + (hasContent ? 1 : 0)));
+            out.array(1
+                    + page.size()
+                            * (1L
+                                    + (hasScores ? 1 : 0)
+                                    + (hasSortKeys ? 1 : 0)
+                                    + (hasContent ? 1 : 0)));
             out.integer(total);
             page.forEach(hit -> writeHit(hit, out));
             return;
@@ -242,7 +274,10 @@ public final class SearchCommand {
         }
         return field.type() == FieldType.NUMERIC && column.length > 0
                 ? ascii("#" + NumberText.of(NumberColumn.get(ByteBuffer.wrap(column), 0)))
-                : ByteBuffer.allocate(1 + column.length).put((byte) '$').put(column).array();
+                : ByteBuffer.allocate(1 + column.length)
+                        .put((byte) '$')
+                        .put(column)
+                        .array();
     }
 
     private List<NamedValue> withDistances(Hit hit) {
@@ -257,11 +292,12 @@ public final class SearchCommand {
                 continue;
             }
             byte[] text = ascii(NumberText.of(hit.distances()[i]));
-            (returned == null ? Collections.singletonMap(source, source) : returned).forEach((name, each) -> {
-                if (each.equals(source)) {
-                    values.put(name, new NamedValue(name, text, true));
-                }
-            });
+            (returned == null ? Collections.singletonMap(source, source) : returned)
+                    .forEach((name, each) -> {
+                        if (each.equals(source)) {
+                            values.put(name, new NamedValue(name, text, true));
+                        }
+                    });
         }
         hit.values().forEach(value -> values.putIfAbsent(value.name(), value));
         return List.copyOf(values.values());

@@ -1,19 +1,21 @@
 package io.ringkv.search.command;
 
-import io.ringkv.search.schema.Field;
-import io.ringkv.search.schema.FieldType;
-import io.ringkv.search.schema.Language;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import io.ringkv.redis.wire.RespException;
 import io.ringkv.search.query.ParsedQuery;
 import io.ringkv.search.query.Proximity;
 import io.ringkv.search.query.QueryOptions;
 import io.ringkv.search.query.QueryParser;
-import io.ringkv.redis.wire.RespException;
+import io.ringkv.search.schema.Field;
+import io.ringkv.search.schema.FieldType;
+import io.ringkv.search.schema.Language;
 import io.ringkv.search.schema.Schema;
 import io.ringkv.search.schema.Words;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 /** Parses the options that {@code FT.SEARCH} and {@code FT.AGGREGATE} have in common. */
 final class SharedOptions {
@@ -24,6 +26,7 @@ final class SharedOptions {
     private final Map<String, byte[]> parameters = new LinkedHashMap<>();
     private List<Field> textFields;
     private Language language;
+    private String scorer = "BM25STD";
     private int dialect = 1;
     private boolean isVerbatim;
     private boolean keepsStopWords;
@@ -34,7 +37,9 @@ final class SharedOptions {
     SharedOptions(Schema schema) {
         this.schema = schema;
         this.language = schema.language();
-        this.textFields = schema.fields().stream().filter(field -> field.type() == FieldType.TEXT).toList();
+        this.textFields = schema.fields().stream()
+                .filter(field -> field.type() == FieldType.TEXT)
+                .toList();
     }
 
     /** Reads the arguments of an option, given in upper case. Throws if the option is unknown. */
@@ -42,18 +47,27 @@ final class SharedOptions {
         switch (option) {
             case "DIALECT" -> dialect = (int) words.nextNumber(option, 1, DIALECT_MAX);
             case "PARAMS" -> parseParameters(words.nextList(option));
-            case "TIMEOUT" -> timeoutNanos = NANOS_PER_MILLI * Math.min(Integer.MAX_VALUE, words.nextNumber(option, 0, Long.MAX_VALUE));
+            case "TIMEOUT" ->
+                timeoutNanos = NANOS_PER_MILLI
+                        * Math.min(Integer.MAX_VALUE, words.nextNumber(option, 0, Long.MAX_VALUE));
             case "VERBATIM" -> isVerbatim = true;
             case "NOSTOPWORDS" -> keepsStopWords = true;
             case "SLOP" -> slop = parseSlop(words);
             case "INORDER" -> isInOrder = true;
             case "LANGUAGE" -> language = words.nextOf(option, Language.class);
-            case "INFIELDS" -> restrictTo(words.nextList(option).stream().map(Words::text).toList());
-            case "SCORER" -> requireBm25(words.nextKeyword(option));
+            case "INFIELDS" ->
+                restrictTo(words.nextList(option).stream().map(Words::text).toList());
+            case "SCORER" -> scorer = words.nextKeyword(option);
             // The total is always exact.
             case "WITHCOUNT", "WITHOUTCOUNT" -> {}
-            case "SUMMARIZE", "HIGHLIGHT", "WITHPAYLOADS", "PAYLOAD", "EXPANDER", "EXPLAINSCORE", "FORMAT", "BM25STD_TANH_FACTOR" ->
-                throw Words.unsupported(option);
+            case "SUMMARIZE",
+                    "HIGHLIGHT",
+                    "WITHPAYLOADS",
+                    "PAYLOAD",
+                    "EXPANDER",
+                    "EXPLAINSCORE",
+                    "FORMAT",
+                    "BM25STD_TANH_FACTOR" -> throw Words.unsupported(option);
             default -> throw new RespException("Unknown argument " + Words.quoted(option));
         }
     }
@@ -76,10 +90,13 @@ final class SharedOptions {
     }
 
     private void restrictTo(List<String> names) {
-        textFields = textFields.stream().filter(field -> names.isEmpty() || names.contains(field.name())).toList();
+        textFields = textFields.stream()
+                .filter(field -> names.isEmpty() || names.contains(field.name()))
+                .toList();
     }
 
-    private static void requireBm25(String scorer) throws RespException {
+    /** Only for a command that uses scores, since redis-py names a scorer in every aggregation. */
+    void requireKnownScorer() throws RespException {
         if (!scorer.equals("BM25STD") && !scorer.equals("BM25")) {
             throw Words.unsupported("the scorer " + Words.quoted(scorer) + ", only BM25STD");
         }
@@ -88,7 +105,14 @@ final class SharedOptions {
     ParsedQuery query(byte[] text) throws RespException {
         return QueryParser.parse(
                 text,
-                new QueryOptions(schema, dialect, parameters, textFields, isVerbatim, keepsStopWords, new Proximity(slop, isInOrder)));
+                new QueryOptions(
+                        schema,
+                        dialect,
+                        parameters,
+                        textFields,
+                        isVerbatim,
+                        keepsStopWords,
+                        new Proximity(slop, isInOrder)));
     }
 
     Language language() {

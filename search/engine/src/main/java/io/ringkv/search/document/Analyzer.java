@@ -1,21 +1,23 @@
 package io.ringkv.search.document;
 
-import java.util.Arrays;
-import java.util.Collections;
+import io.ringkv.redis.geo.Position;
 import io.ringkv.redis.wire.Doubles;
 import io.ringkv.search.schema.Field;
 import io.ringkv.search.schema.FieldFlag;
 import io.ringkv.search.schema.FieldType;
+import io.ringkv.search.schema.Schema;
+import io.ringkv.search.schema.Words;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.redis.geo.Position;
-import io.ringkv.search.schema.Schema;
-import java.nio.charset.StandardCharsets;
 import java.util.function.UnaryOperator;
-import io.ringkv.search.schema.Words;
 
 /** Turns sources into documents, on one thread at a time. As in Redis, one invalid value excludes its whole document. */
 public final class Analyzer {
@@ -54,20 +56,27 @@ public final class Analyzer {
     public Document analyze(Source source) {
         position = 0;
         length = 0;
-        bytes = DOCUMENT_BYTES + source.id().key().length;
+        bytes = (long) DOCUMENT_BYTES + source.id().key().length;
         @Nullable IndexedValue[] fields = new IndexedValue[schema.fields().size()];
         String error = source.error();
         for (int i = 0; i < fields.length && error == null; i++) {
             Field field = schema.fields().get(i);
             try {
-                fields[i] = analyze(field, new FieldValues(source.values().get(i), schema.isJson()));
+                fields[i] =
+                        analyze(field, new FieldValues(source.values().get(i), schema.isJson()));
             } catch (InvalidValueException e) {
                 error = e.getMessage() + " in field " + Words.quoted(field.name());
                 Arrays.fill(fields, null);
             }
         }
         return new Document(
-                source.id(), source.expiresAtMs(), source.changesAtMs(), error == null ? length : 0, fields, error, bytes);
+                source.id(),
+                source.expiresAtMs(),
+                source.changesAtMs(),
+                error == null ? length : 0,
+                fields,
+                error,
+                bytes);
     }
 
     private @Nullable IndexedValue analyze(Field field, FieldValues values) {
@@ -79,9 +88,15 @@ public final class Analyzer {
             case TAG -> tags(field, values.strings(true));
             case NUMERIC -> numbers(values.numbers());
             case GEO -> points(values.strings(false));
-            case VECTOR -> new IndexedValue(Collections.emptyMap(), NO_NUMBERS, NO_BYTES, values.vector(field.vector()));
+            case VECTOR ->
+                new IndexedValue(
+                        Collections.emptyMap(),
+                        NO_NUMBERS,
+                        NO_BYTES,
+                        values.vector(field.vector()));
         };
-        addBytes(FIELD_BYTES + 2L * value.column().length
+        addBytes(FIELD_BYTES
+                + 2L * value.column().length
                 + (value.vector() == null ? 0L : (long) Float.BYTES * value.vector().length));
         return field.has(FieldFlag.NOINDEX)
                 ? new IndexedValue(Collections.emptyMap(), NO_NUMBERS, value.column(), null)
@@ -143,16 +158,21 @@ public final class Analyzer {
 
     private static byte[] sortKey(Field field, List<String> values) {
         boolean isSortable = field.has(FieldFlag.SORTABLE);
-        int bytesMax = field.type() == FieldType.TEXT && !isSortable ? UNSORTABLE_TEXT_BYTES_MAX : SORTED_BYTES_MAX;
+        int bytesMax = field.type() == FieldType.TEXT && !isSortable
+                ? UNSORTABLE_TEXT_BYTES_MAX
+                : SORTED_BYTES_MAX;
         String first = values.isEmpty() ? "" : values.get(0);
         String start = first.substring(0, Math.min(first.length(), bytesMax));
-        boolean ignoresCase = isSortable && !field.has(FieldFlag.UNF) && !field.has(FieldFlag.CASESENSITIVE);
-        byte[] key = (ignoresCase ? start.toLowerCase(Locale.ROOT) : start).getBytes(StandardCharsets.UTF_8);
+        boolean ignoresCase =
+                isSortable && !field.has(FieldFlag.UNF) && !field.has(FieldFlag.CASESENSITIVE);
+        byte[] key = (ignoresCase ? start.toLowerCase(Locale.ROOT) : start)
+                .getBytes(StandardCharsets.UTF_8);
         return key.length > bytesMax ? Arrays.copyOf(key, bytesMax) : key;
     }
 
     private static IndexedValue numbers(double[] numbers) {
-        return new IndexedValue(Collections.emptyMap(), numbers, NumberColumn.encode(numbers), null);
+        return new IndexedValue(
+                Collections.emptyMap(), numbers, NumberColumn.encode(numbers), null);
     }
 
     /** The column has the longitude and the latitude of each point. */
@@ -168,7 +188,8 @@ public final class Analyzer {
             pairs[2 * i] = point.longitude();
             pairs[2 * i + 1] = point.latitude();
         }
-        return new IndexedValue(Collections.emptyMap(), latitudes, NumberColumn.encode(pairs), null);
+        return new IndexedValue(
+                Collections.emptyMap(), latitudes, NumberColumn.encode(pairs), null);
     }
 
     /** Parses a longitude and a latitude, separated by a comma or a space. Returns null if they are invalid. */

@@ -1,12 +1,13 @@
 package io.ringkv.search.document;
 
-import java.util.ArrayList;
-import io.ringkv.redis.wire.Doubles;
-import io.ringkv.redis.json.JsonSelector;
 import io.ringkv.redis.collection.JsonText;
-import java.util.List;
-import java.nio.charset.StandardCharsets;
+import io.ringkv.redis.json.JsonSelector;
+import io.ringkv.redis.wire.Doubles;
 import io.ringkv.search.schema.VectorOptions;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Converts the values of one field of a {@link Source} to the field's type. A JSON array counts as its elements, and null as nothing. */
 final class FieldValues {
@@ -42,7 +43,8 @@ final class FieldValues {
         List<String> strings = new ArrayList<>(values.size());
         for (JsonText value : values) {
             if (!isJson || allowsBooleans && (value.first() == 't' || value.first() == 'f')) {
-                strings.add(new String(value.bytes(), value.from(), value.length(), StandardCharsets.UTF_8));
+                strings.add(new String(
+                        value.bytes(), value.from(), value.length(), StandardCharsets.UTF_8));
             } else if (value.first() == '"') {
                 strings.add(JsonSelector.stringOf(value));
             } else {
@@ -56,7 +58,10 @@ final class FieldValues {
         double[] numbers = new double[values.size()];
         for (int i = 0; i < numbers.length; i++) {
             // Adding zero turns a negative zero into the one that ranges compare with.
-            numbers[i] = 0.0 + (isJson ? JsonSelector.numberOf(values.get(i)) : Doubles.parse(values.get(i).bytes()));
+            numbers[i] = 0.0
+                    + (isJson
+                            ? JsonSelector.numberOf(values.get(i))
+                            : Doubles.parse(values.get(i).bytes()));
             if (Double.isNaN(numbers[i])) {
                 throw new InvalidValueException("Invalid numeric value");
             }
@@ -68,10 +73,12 @@ final class FieldValues {
         int size = isJson ? values.size() : values.get(0).length();
         int expected = isJson ? options.dimensions() : options.blobBytes();
         if (size != expected) {
-            throw new InvalidValueException(
-                    "Invalid vector of " + size + (isJson ? " elements" : " bytes") + " instead of " + expected);
+            throw new InvalidValueException("Invalid vector of " + size
+                    + (isJson ? " elements" : " bytes") + " instead of " + expected);
         }
-        float[] vector = isJson ? toFloats(numbers()) : options.type().decode(values.get(0).bytes());
+        float[] vector = isJson
+                ? toFloats(numbers())
+                : options.type().decode(values.get(0).bytes());
         if (!options.metric().prepare(vector)) {
             throw new InvalidValueException("Invalid vector without a finite length");
         }

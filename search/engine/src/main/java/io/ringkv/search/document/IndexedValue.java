@@ -1,7 +1,8 @@
 package io.ringkv.search.document;
 
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
+
+import java.util.Map;
 
 /**
  * The value of one field of a {@link Document}.
@@ -11,4 +12,5 @@ import org.jspecify.annotations.Nullable;
  * @param column what sorting and filters read: the start of a text, or {@linkplain NumberColumn all numbers}
  * @param vector in the form that its metric takes
  */
-public record IndexedValue(Map<String, Positions> terms, double[] numbers, byte[] column, float @Nullable [] vector) {}
+public record IndexedValue(
+        Map<String, Positions> terms, double[] numbers, byte[] column, float @Nullable [] vector) {}

@@ -1,7 +1,7 @@
 package io.ringkv.search.document;
 
-import java.util.Arrays;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * A value of a key as a client gets it.
@@ -18,7 +18,8 @@ public record NamedValue(String name, byte[] text, boolean isNumber) {
     /** Returns the name of a hash field, from which {@link #nameBytes} gets any bytes back. */
     public static String nameOf(byte[] field) {
         String text = new String(field, StandardCharsets.UTF_8);
-        return text.indexOf('\ufffd') < 0 || Arrays.equals(field, text.getBytes(StandardCharsets.UTF_8))
+        return text.indexOf('\ufffd') < 0
+                        || Arrays.equals(field, text.getBytes(StandardCharsets.UTF_8))
                 ? text
                 : BINARY + new String(field, StandardCharsets.ISO_8859_1);
     }

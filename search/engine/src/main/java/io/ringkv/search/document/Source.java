@@ -1,7 +1,8 @@
 package io.ringkv.search.document;
 
-import java.util.List;
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /**
  * The values of a key that its index needs, copied from the store so that another thread can analyze them.
@@ -12,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param error why the values cannot be read; null if they can
  */
 public record Source(
-        KeyVersion id, long expiresAtMs, long changesAtMs, List<List<byte[]>> values, @Nullable String error) {
+        KeyVersion id,
+        long expiresAtMs,
+        long changesAtMs,
+        List<List<byte[]>> values,
+        @Nullable String error) {
 
     private static final int VALUE_BYTES = 48;
 

@@ -1,6 +1,7 @@
 package io.ringkv.search.document;
 
 import io.ringkv.search.schema.Language;
+
 import java.util.function.UnaryOperator;
 
 /** Provides the functions that reduce words to their stems. */

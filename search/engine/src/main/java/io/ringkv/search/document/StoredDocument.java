@@ -1,26 +1,28 @@
 package io.ringkv.search.document;
 
-import java.util.ArrayList;
+import io.ringkv.protocol.record.FieldExpiry;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.collection.HashValue;
+import io.ringkv.redis.collection.JsonValue;
+import io.ringkv.redis.json.JsonSelector;
 import io.ringkv.redis.tree.DamagedCollectionException;
 import io.ringkv.redis.tree.Entry;
-import io.ringkv.search.schema.Field;
-import io.ringkv.protocol.record.FieldExpiry;
-import io.ringkv.redis.collection.HashValue;
 import io.ringkv.redis.tree.Head;
-import io.ringkv.redis.json.JsonSelector;
-import io.ringkv.redis.collection.JsonValue;
-import java.util.List;
-import io.ringkv.search.schema.Location;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.redis.tree.PageReader;
 import io.ringkv.redis.wire.RespException;
-import io.ringkv.protocol.record.Row;
+import io.ringkv.search.schema.Field;
+import io.ringkv.search.schema.Location;
 import io.ringkv.search.schema.Schema;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
-import io.ringkv.protocol.record.ValueType;
-import io.ringkv.protocol.record.Version;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 
 /** A hash or a JSON document in the store. It reads only the pages that it needs, and is valid until the next write. */
 public final class StoredDocument {
@@ -36,16 +38,20 @@ public final class StoredDocument {
         this.budget = budget;
         PageBuffer buffer = new PageBuffer(pages);
         this.hash = schema.isJson() ? null : new HashValue(new Head(buffer, row), nowMs);
-        this.json = schema.isJson() ? new JsonSelector.Root(new JsonValue(buffer, row), budget::spend) : null;
+        this.json = schema.isJson()
+                ? new JsonSelector.Root(new JsonValue(buffer, row), budget::spend)
+                : null;
     }
 
     /** Whether an index with this schema has a document for the row. */
     public static boolean isIndexed(Schema schema, Row row) {
-        return !row.isFlushed() && row.type() == (schema.isJson() ? ValueType.JSON : ValueType.HASH);
+        return !row.isFlushed()
+                && row.type() == (schema.isJson() ? ValueType.JSON : ValueType.HASH);
     }
 
     /** @param row must be {@linkplain #isIndexed indexed} */
-    public static StoredDocument open(Schema schema, Row row, PageReader pages, long nowMs, Budget budget) {
+    public static StoredDocument open(
+            Schema schema, Row row, PageReader pages, long nowMs, Budget budget) {
         return new StoredDocument(schema, row, pages, nowMs, budget);
     }
 
@@ -89,7 +95,9 @@ public final class StoredDocument {
     public Source toSource(byte[] key, int slot) {
         KeyVersion id = new KeyVersion(key, slot, row.version());
         FieldExpiry fieldExpiry = row.fieldExpiry();
-        long expiresAtMs = fieldExpiry == null ? row.expiryMs() : earlier(row.expiryMs(), fieldExpiry.lastMs());
+        long expiresAtMs = fieldExpiry == null
+                ? row.expiryMs()
+                : earlier(row.expiryMs(), fieldExpiry.lastMs());
         long changesAtMs = Row.NEVER;
         List<List<byte[]>> values = new ArrayList<>(schema.fields().size());
         try {
@@ -103,7 +111,8 @@ public final class StoredDocument {
         } catch (RespException e) {
             return new Source(id, expiresAtMs, Row.NEVER, List.of(), e.error());
         } catch (DamagedCollectionException e) {
-            return new Source(id, expiresAtMs, Row.NEVER, List.of(), "The key has lost some of its data");
+            return new Source(
+                    id, expiresAtMs, Row.NEVER, List.of(), "The key has lost some of its data");
         }
         return new Source(id, expiresAtMs, changesAtMs, values, null);
     }

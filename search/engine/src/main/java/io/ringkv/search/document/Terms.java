@@ -1,10 +1,12 @@
 package io.ringkv.search.document;
 
-import java.util.function.Consumer;
+import com.dynatrace.hash4j.hashing.Hashing;
+
 import io.ringkv.search.schema.Field;
 import io.ringkv.search.schema.FieldFlag;
-import com.dynatrace.hash4j.hashing.Hashing;
+
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** The rules by which both documents and queries turn text into terms. */
@@ -60,7 +62,9 @@ public final class Terms {
         if (term.length() <= CHARACTERS_MAX) {
             return term;
         }
-        int end = Character.isLowSurrogate(term.charAt(CHARACTERS_MAX)) ? CHARACTERS_MAX - 1 : CHARACTERS_MAX;
+        int end = Character.isLowSurrogate(term.charAt(CHARACTERS_MAX))
+                ? CHARACTERS_MAX - 1
+                : CHARACTERS_MAX;
         return term.substring(0, end) + Hashing.xxh3_64().hashCharsToLong(term);
     }
 }

@@ -1,11 +1,12 @@
 package io.ringkv.search.index;
 
-import java.util.Arrays;
-import java.util.function.Consumer;
 import io.ringkv.search.document.Document;
+
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** An index in the heap that scans its documents: the simulator's index, and the reference in tests. */
 public final class ScanIndex implements IndexStore {

@@ -1,23 +1,25 @@
 package io.ringkv.search.index;
 
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.search.document.Document;
+import io.ringkv.search.document.IndexedValue;
+import io.ringkv.search.document.KeyVersion;
+import io.ringkv.search.document.Positions;
+import io.ringkv.search.schema.Field;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Collections;
-import io.ringkv.search.document.Document;
-import io.ringkv.search.schema.Field;
-import io.ringkv.search.document.IndexedValue;
-import java.util.function.IntPredicate;
 import java.util.Iterator;
-import io.ringkv.search.document.KeyVersion;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.ringkv.search.document.Positions;
-import io.ringkv.protocol.record.Row;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
-import io.ringkv.protocol.record.Version;
 
 /** A segment that answers everything by looking at each of its documents. */
 public final class ScanSegment implements Segment {

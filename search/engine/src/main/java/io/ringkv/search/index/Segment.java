@@ -1,14 +1,16 @@
 package io.ringkv.search.index;
 
-import java.util.Arrays;
-import java.nio.ByteBuffer;
-import io.ringkv.search.schema.Field;
-import java.util.function.IntPredicate;
-import java.util.Iterator;
-import io.ringkv.search.document.KeyVersion;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.search.document.KeyVersion;
+import io.ringkv.search.schema.Field;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 
 /**
  * Some documents of a snapshot, numbered from 0, for one thread. They can be read in any order, but ascending order is
@@ -19,7 +21,8 @@ public interface Segment {
     @FunctionalInterface
     interface Column {
         /** Returns a part of an array that is valid until the next call; null if the document lacks the field. */
-        @Nullable ByteBuffer get(int document);
+        @Nullable
+        ByteBuffer get(int document);
     }
 
     @FunctionalInterface
@@ -59,7 +62,8 @@ public interface Segment {
     /** See {@link Document#length}. */
     int length(int document);
 
-    @Nullable String error(int document);
+    @Nullable
+    String error(int document);
 
     /** Returns the live documents from this key on, in the order of their keys. */
     Iterator<KeyVersion> keysFrom(byte[] from);
@@ -68,7 +72,8 @@ public interface Segment {
     Cursor outdatedAt(long nowMs);
 
     /** Returns null if no document has the term. */
-    @Nullable Postings postings(Field field, String term, boolean needsPositions);
+    @Nullable
+    Postings postings(Field field, String term, boolean needsPositions);
 
     void forEachTerm(Field field, String prefix, TermVisitor visitor);
 
@@ -80,11 +85,17 @@ public interface Segment {
     VectorColumn vectors(Field field);
 
     /** Returns null if the vectors can only be scanned. */
-    @Nullable VectorGraph graph(Field field);
+    @Nullable
+    VectorGraph graph(Field field);
 
     default KeyVersion id(int document) {
         ByteBuffer key = key(document);
         return new KeyVersion(
-                Arrays.copyOfRange(key.array(), key.position(), key.limit()), slot(document), version(document));
+                Arrays.copyOfRange(
+                        key.array(),
+                        key.arrayOffset() + key.position(),
+                        key.arrayOffset() + key.limit()),
+                slot(document),
+                version(document));
     }
 }

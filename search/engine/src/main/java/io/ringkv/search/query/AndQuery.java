@@ -1,11 +1,12 @@
 package io.ringkv.search.query;
 
+import io.ringkv.search.document.Budget;
+import io.ringkv.search.document.Positions;
+
 import java.util.ArrayList;
 import java.util.Arrays;
-import io.ringkv.search.document.Budget;
 import java.util.Comparator;
 import java.util.List;
-import io.ringkv.search.document.Positions;
 
 /** All of several conditions. The proximity applies to those that are words. */
 public record AndQuery(List<Query> parts, Proximity proximity) implements Query {
@@ -74,7 +75,9 @@ public record AndQuery(List<Query> parts, Proximity proximity) implements Query 
                 positions[i].sort();
                 budget.spend(positions[i].size());
             }
-            return positions.length < 2 || proximity.equals(Proximity.ANY) || proximity.holdsFor(positions);
+            return positions.length < 2
+                    || proximity.equals(Proximity.ANY)
+                    || proximity.holdsFor(positions);
         }
 
         @Override

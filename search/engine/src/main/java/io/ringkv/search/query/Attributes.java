@@ -1,13 +1,15 @@
 package io.ringkv.search.query;
 
 import io.ringkv.redis.wire.Doubles;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.search.schema.Words;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.redis.wire.RespException;
-import java.nio.charset.StandardCharsets;
-import io.ringkv.search.schema.Words;
 
 /** The options of one clause, as in {@code =>{$weight: 2; $slop: 1}}. Their names are in lower case. */
 final class Attributes {
@@ -38,13 +40,15 @@ final class Attributes {
         return values.isEmpty();
     }
 
-    @Nullable String take(String name) {
+    @Nullable
+    String take(String name) {
         return values.remove(name);
     }
 
     double takeDecimal(String name, double otherwise) throws RespException {
         String text = take(name);
-        double number = text == null ? otherwise : Doubles.parse(text.getBytes(StandardCharsets.UTF_8));
+        double number =
+                text == null ? otherwise : Doubles.parse(text.getBytes(StandardCharsets.UTF_8));
         if (!(number >= 0 && number <= Float.MAX_VALUE)) {
             throw invalid(name, String.valueOf(text));
         }
@@ -57,20 +61,23 @@ final class Attributes {
 
     boolean takeFlag(String name) throws RespException {
         String text = take(name);
-        return text != null && switch (text.toLowerCase(Locale.ROOT)) {
-            case "true", "1" -> true;
-            case "false", "0" -> false;
-            default -> throw invalid(name, text);
-        };
+        return text != null
+                && switch (text.toLowerCase(Locale.ROOT)) {
+                    case "true", "1" -> true;
+                    case "false", "0" -> false;
+                    default -> throw invalid(name, text);
+                };
     }
 
     private static RespException invalid(String name, String value) {
-        return new RespException("Syntax error: invalid value " + Words.quoted(value) + " for " + Words.quoted(name));
+        return new RespException("Syntax error: invalid value " + Words.quoted(value) + " for "
+                + Words.quoted(name));
     }
 
     void requireNoOthers() throws RespException {
         if (!isEmpty()) {
-            throw new RespException("Syntax error: invalid attribute " + Words.quoted(values.keySet().iterator().next()));
+            throw new RespException("Syntax error: invalid attribute "
+                    + Words.quoted(values.keySet().iterator().next()));
         }
     }
 }

@@ -1,9 +1,11 @@
 package io.ringkv.search.query;
 
-import java.util.BitSet;
 import io.ringkv.search.document.Budget;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.search.index.Segment;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.BitSet;
 import java.util.function.UnaryOperator;
 
 /**
@@ -30,6 +32,8 @@ public record Evaluation(
     }
 
     double score(int clause, double frequency, int document) {
-        return statistics == null ? 0 : statistics.score(clause, frequency, segment.length(document));
+        return statistics == null
+                ? 0
+                : statistics.score(clause, frequency, segment.length(document));
     }
 }

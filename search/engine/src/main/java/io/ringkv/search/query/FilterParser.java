@@ -1,17 +1,18 @@
 package io.ringkv.search.query;
 
-import java.util.ArrayList;
+import io.ringkv.redis.geo.Position;
 import io.ringkv.redis.wire.Doubles;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.search.document.Terms;
 import io.ringkv.search.schema.Field;
 import io.ringkv.search.schema.FieldFlag;
 import io.ringkv.search.schema.FieldType;
+import io.ringkv.search.schema.Words;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import io.ringkv.redis.geo.Position;
-import io.ringkv.redis.wire.RespException;
-import java.nio.charset.StandardCharsets;
-import io.ringkv.search.document.Terms;
-import io.ringkv.search.schema.Words;
 
 /** Parses what follows the name of a field that holds tags, numbers, points or vectors. */
 final class FilterParser {
@@ -92,7 +93,8 @@ final class FilterParser {
         if (bounds.size() > 2) {
             throw in.syntaxError();
         }
-        return Filters.range(field, bound(bounds.get(0), true), bound(bounds.get(bounds.size() - 1), false));
+        return Filters.range(
+                field, bound(bounds.get(0), true), bound(bounds.get(bounds.size() - 1), false));
     }
 
     private double bound(String argument, boolean isLower) throws RespException {
@@ -134,8 +136,12 @@ final class FilterParser {
         boolean isExclusive = operator.length() == 1;
         Query range = Filters.range(
                 field,
-                operator.startsWith("<") ? Double.NEGATIVE_INFINITY : Filters.bound(number, isExclusive, true),
-                operator.startsWith(">") ? Double.POSITIVE_INFINITY : Filters.bound(number, isExclusive, false));
+                operator.startsWith("<")
+                        ? Double.NEGATIVE_INFINITY
+                        : Filters.bound(number, isExclusive, true),
+                operator.startsWith(">")
+                        ? Double.POSITIVE_INFINITY
+                        : Filters.bound(number, isExclusive, false));
         return operator.equals("!=") ? new NotQuery(range) : range;
     }
 
@@ -178,7 +184,8 @@ final class FilterParser {
         return new TagQuery(field, tags, patterns);
     }
 
-    private void addBareTag(Field field, String text, List<String> tags, List<TermPattern> patterns) throws RespException {
+    private void addBareTag(Field field, String text, List<String> tags, List<TermPattern> patterns)
+            throws RespException {
         int end = text.length();
         while (end > 0 && text.charAt(end - 1) <= ' ' && !isEscaped(text, end - 1)) {
             end--;
@@ -190,7 +197,13 @@ final class FilterParser {
         if (tag.isEmpty()) {
             throw in.syntaxError();
         }
-        addTag(field, in.isParameter(tag) ? in.resolve(tag) : QueryText.unescape(tag), isOpenAtStart, isOpenAtEnd, tags, patterns);
+        addTag(
+                field,
+                in.isParameter(tag) ? in.resolve(tag) : QueryText.unescape(tag),
+                isOpenAtStart,
+                isOpenAtEnd,
+                tags,
+                patterns);
     }
 
     private static boolean isEscaped(String text, int at) {
@@ -202,7 +215,12 @@ final class FilterParser {
     }
 
     private static void addTag(
-            Field field, String tag, boolean isOpenAtStart, boolean isOpenAtEnd, List<String> tags, List<TermPattern> patterns) {
+            Field field,
+            String tag,
+            boolean isOpenAtStart,
+            boolean isOpenAtEnd,
+            List<String> tags,
+            List<TermPattern> patterns) {
         if (isOpenAtStart || isOpenAtEnd) {
             patterns.add(TermPattern.affix(Terms.ofTag(field, tag), isOpenAtStart, isOpenAtEnd));
         } else {
@@ -212,7 +230,8 @@ final class FilterParser {
 
     static void requireEmptyValues(List<Field> fields) throws RespException {
         if (fields.stream().noneMatch(field -> field.has(FieldFlag.INDEXEMPTY))) {
-            throw new RespException("Use `INDEXEMPTY` in field creation in order to index and query for empty strings");
+            throw new RespException(
+                    "Use `INDEXEMPTY` in field creation in order to index and query for empty strings");
         }
     }
 }

@@ -1,8 +1,9 @@
 package io.ringkv.search.query;
 
-import io.ringkv.search.index.Cursor;
-import java.util.function.IntPredicate;
 import io.ringkv.search.document.Positions;
+import io.ringkv.search.index.Cursor;
+
+import java.util.function.IntPredicate;
 
 /**
  * The documents of a segment that match a query. They can be iterated over, or tested one by one, which is cheaper if

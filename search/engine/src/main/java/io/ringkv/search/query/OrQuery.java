@@ -1,7 +1,8 @@
 package io.ringkv.search.query;
 
-import java.util.List;
 import io.ringkv.search.document.Positions;
+
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Any of several conditions. */

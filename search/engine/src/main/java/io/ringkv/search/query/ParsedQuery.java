@@ -1,8 +1,9 @@
 package io.ringkv.search.query;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The query string of a command.
@@ -12,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param vectors the clauses whose distances the hits have; with {@code KNN}, that is the first
  * @param nearest null without {@code KNN}
  */
-public record ParsedQuery(Query filter, List<TextQuery> texts, List<VectorClause> vectors, @Nullable Nearest nearest) {
+public record ParsedQuery(
+        Query filter,
+        List<TextQuery> texts,
+        List<VectorClause> vectors,
+        @Nullable Nearest nearest) {
     /** @param candidates how many neighbors a search in a graph follows */
     public record Nearest(int count, int candidates) {}
 

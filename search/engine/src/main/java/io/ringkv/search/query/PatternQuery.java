@@ -1,9 +1,10 @@
 package io.ringkv.search.query;
 
-import java.util.ArrayList;
-import java.util.BitSet;
 import io.ringkv.search.index.Cursor;
 import io.ringkv.search.schema.Field;
+
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /** The words that match a pattern. They count as one occurrence in each field. */

@@ -1,7 +1,8 @@
 package io.ringkv.search.query;
 
-import java.util.BitSet;
 import io.ringkv.search.index.Cursor;
+
+import java.util.BitSet;
 
 /** A condition on documents. Immutable. */
 public interface Query {

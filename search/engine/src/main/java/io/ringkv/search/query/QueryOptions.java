@@ -1,9 +1,10 @@
 package io.ringkv.search.query;
 
 import io.ringkv.search.schema.Field;
+import io.ringkv.search.schema.Schema;
+
 import java.util.List;
 import java.util.Map;
-import io.ringkv.search.schema.Schema;
 
 /**
  * The options of a command that affect the meaning of its query string.

@@ -1,14 +1,16 @@
 package io.ringkv.search.query;
 
-import java.util.ArrayList;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.search.document.Terms;
 import io.ringkv.search.schema.Field;
 import io.ringkv.search.schema.FieldFlag;
 import io.ringkv.search.schema.FieldType;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.redis.wire.RespException;
-import io.ringkv.search.document.Terms;
 import io.ringkv.search.schema.Words;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Parses the structure of a query string. In dialect 2, a union binds weakest, and a sign or a field applies to one element.
@@ -41,7 +43,7 @@ public final class QueryParser {
 
     public static ParsedQuery parse(byte[] query, QueryOptions options) throws RespException {
         if (query.length > BYTES_MAX) {
-            throw new RespException("ERR a query may have at most " + BYTES_MAX + " bytes");
+            throw tooLong();
         }
         return new QueryParser(Words.text(query), options).whole();
     }
@@ -49,16 +51,22 @@ public final class QueryParser {
     private ParsedQuery whole() throws RespException {
         in.skipSeparators();
         Query filter = in.isAtEnd() ? null : group(options.textFields());
-        if (!options.proximity().equals(Proximity.ANY) && filter instanceof AndQuery and
+        if (!options.proximity().equals(Proximity.ANY)
+                && filter instanceof AndQuery and
                 && and.proximity().equals(Proximity.ANY)) {
             filter = texts.near(and, options.proximity());
         }
-        ParsedQuery.Nearest nearest = options.dialect() > 1 && in.take("=>") ? vectors.nearest() : null;
+        ParsedQuery.Nearest nearest =
+                options.dialect() > 1 && in.take("=>") ? vectors.nearest() : null;
         in.skipSeparators();
         if (!in.isAtEnd()) {
             throw in.syntaxError();
         }
-        return new ParsedQuery(filter == null ? Query.NOTHING : filter, texts.clauses(), vectors.clauses(), nearest);
+        return new ParsedQuery(
+                filter == null ? Query.NOTHING : filter,
+                texts.clauses(),
+                vectors.clauses(),
+                nearest);
     }
 
     private boolean isFirstDialect() {
@@ -104,14 +112,17 @@ public final class QueryParser {
     /** All nesting passes through here. */
     private @Nullable Query signed(List<Field> fields) throws RespException {
         if (++depth > DEPTH_MAX) {
-            throw new RespException("Syntax error: a query may be nested at most " + DEPTH_MAX + " levels deep");
+            throw new RespException(
+                    "Syntax error: a query may be nested at most " + DEPTH_MAX + " levels deep");
         }
         in.skipSeparators();
         boolean isNegated = !Character.isDigit(in.peek(1)) && in.takeAdjacent("-");
         Query query;
         if (isNegated || in.takeAdjacent("~")) {
             Query operand = isFirstDialect() ? intersection(fields) : signed(fields);
-            query = operand == null ? null : isNegated ? new NotQuery(operand) : new WeightedQuery(operand, 1, true);
+            query = operand == null
+                    ? null
+                    : isNegated ? new NotQuery(operand) : new WeightedQuery(operand, 1, true);
         } else {
             query = withAttributes(element(fields));
         }
@@ -132,7 +143,10 @@ public final class QueryParser {
         if (!isFirstDialect() && in.takeAdjacent("ismissing(")) {
             return missing();
         }
-        if (in.peek() == '*' && !Terms.isWordCharacter(in.peek(1)) && in.peek(1) != '\\' && in.peek(1) != '$') {
+        if (in.peek() == '*'
+                && !Terms.isWordCharacter(in.peek(1))
+                && in.peek(1) != '\\'
+                && in.peek(1) != '$') {
             in.expect("*");
             filterClauses++;
             return Query.ALL;
@@ -152,6 +166,10 @@ public final class QueryParser {
         if (filterClauses + texts.clauses().size() > CLAUSES_MAX) {
             throw tooManyClauses();
         }
+    }
+
+    static RespException tooLong() {
+        return new RespException("ERR a query may have at most " + BYTES_MAX + " bytes");
     }
 
     public static RespException tooManyClauses() {
@@ -182,14 +200,16 @@ public final class QueryParser {
     }
 
     /** In dialect 1, a condition on an unknown field matches nothing. */
-    private List<Field> fieldsNamed(List<String> names, FieldType type, int offset) throws RespException {
+    private List<Field> fieldsNamed(List<String> names, FieldType type, int offset)
+            throws RespException {
         List<Field> fields = new ArrayList<>();
         for (String name : names) {
             Field field = options.schema().field(name);
             if (field != null && field.type() == type && !field.has(FieldFlag.NOINDEX)) {
                 fields.add(field);
             } else if (!isFirstDialect() && (field == null || field.type() != type)) {
-                throw in.error(field == null ? "Unknown field" : "Expected a " + type + " field", offset);
+                throw in.error(
+                        field == null ? "Unknown field" : "Expected a " + type + " field", offset);
             }
         }
         return fields;
@@ -204,7 +224,8 @@ public final class QueryParser {
             throw in.error("Unknown field", start);
         }
         if (!field.has(FieldFlag.INDEXMISSING)) {
-            throw new RespException("'ismissing' requires field '" + field.name() + "' to be defined with 'INDEXMISSING'");
+            throw new RespException("'ismissing' requires field '" + field.name()
+                    + "' to be defined with 'INDEXMISSING'");
         }
         filterClauses++;
         return Filters.missing(field);
@@ -217,7 +238,8 @@ public final class QueryParser {
         }
         Query result = query;
         Proximity proximity = new Proximity(
-                attributes.takeNumber("slop", Proximity.ANY.slop()), attributes.takeFlag("inorder"));
+                attributes.takeNumber("slop", Proximity.ANY.slop()),
+                attributes.takeFlag("inorder"));
         if (!proximity.equals(Proximity.ANY) && query instanceof AndQuery and) {
             result = texts.near(and, proximity);
         }

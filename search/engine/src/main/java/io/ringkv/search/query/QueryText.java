@@ -1,11 +1,13 @@
 package io.ringkv.search.query;
 
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.search.document.Terms;
 import io.ringkv.search.schema.Words;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A position in a query string, and its smallest elements. As in Redis, punctuation without a meaning counts as white space. */
 final class QueryText {
@@ -17,9 +19,13 @@ final class QueryText {
     private final QueryOptions options;
     private int at;
 
+    /** The length of the query with the parameters so far in place of their names. */
+    private long expandedLength;
+
     QueryText(String text, QueryOptions options) {
         this.text = text;
         this.options = options;
+        this.expandedLength = text.length();
     }
 
     /** Returns the next character; 0 at the end. */
@@ -51,7 +57,11 @@ final class QueryText {
 
     /** Moves to the next word or operator. */
     void skipSeparators() {
-        while (!isAtEnd() && !isAtWord() && OPERATORS.indexOf(peek()) < 0 && !isAt("=>") && !isAtSingleQuotes()) {
+        while (!isAtEnd()
+                && !isAtWord()
+                && OPERATORS.indexOf(peek()) < 0
+                && !isAt("=>")
+                && !isAtSingleQuotes()) {
             at++;
         }
     }
@@ -101,7 +111,8 @@ final class QueryText {
     }
 
     /** Reads a number that has punctuation, which Redis takes for one word. Returns null if there is none. */
-    @Nullable String punctuatedNumber() {
+    @Nullable
+    String punctuatedNumber() {
         if (peek() != '-' && (peek() < '0' || peek() > '9')) {
             return null;
         }
@@ -147,7 +158,17 @@ final class QueryText {
 
     /** Returns the value of a word such as {@code $name}; any other word as it is. */
     String resolve(String word) throws RespException {
-        return isParameter(word) ? Words.text(parameter(word)) : word;
+        return isParameter(word) ? textParameter(word) : word;
+    }
+
+    /** Each use counts toward the length of the query, or a short query could copy a long value without bound. */
+    String textParameter(String word) throws RespException {
+        byte[] value = parameter(word);
+        expandedLength += value.length;
+        if (expandedLength > QueryParser.BYTES_MAX) {
+            throw QueryParser.tooLong();
+        }
+        return Words.text(value);
     }
 
     boolean isParameter(String word) {
@@ -171,7 +192,8 @@ final class QueryText {
         }
         StringBuilder plain = new StringBuilder();
         for (int i = 0; i < escaped.length(); i++) {
-            plain.append(escaped.charAt(escaped.charAt(i) == '\\' && i + 1 < escaped.length() ? ++i : i));
+            plain.append(escaped.charAt(
+                    escaped.charAt(i) == '\\' && i + 1 < escaped.length() ? ++i : i));
         }
         return plain.toString();
     }

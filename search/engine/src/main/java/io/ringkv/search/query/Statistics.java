@@ -20,7 +20,8 @@ public record Statistics(double documents, double words, double[] matches) {
     }
 
     double score(int clause, double frequency, int length) {
-        double rarity = Math.log(1 + (Math.max(0, documents - matches[clause]) + 0.5) / (matches[clause] + 0.5));
+        double rarity = Math.log(
+                1 + (Math.max(0, documents - matches[clause]) + 0.5) / (matches[clause] + 0.5));
         double relativeLength = words == 0 ? 1 : length * documents / words;
         return rarity * frequency * (K1 + 1) / (frequency + K1 * (1 - B + B * relativeLength));
     }

@@ -1,10 +1,11 @@
 package io.ringkv.search.query;
 
-import java.util.BitSet;
 import io.ringkv.search.index.Cursor;
-import io.ringkv.search.schema.Field;
-import java.util.List;
 import io.ringkv.search.index.Postings;
+import io.ringkv.search.schema.Field;
+
+import java.util.BitSet;
+import java.util.List;
 
 /** Any of some tags. */
 record TagQuery(Field field, List<String> tags, List<TermPattern> patterns) implements Query {

@@ -1,12 +1,13 @@
 package io.ringkv.search.query;
 
-import java.util.Arrays;
-import java.util.BitSet;
+import io.ringkv.search.document.Terms;
 import io.ringkv.search.schema.Field;
 import io.ringkv.search.schema.FieldType;
-import java.util.function.Predicate;
-import io.ringkv.search.document.Terms;
 import io.ringkv.search.schema.Words;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.function.Predicate;
 
 /**
  * Stands for many terms.
@@ -39,7 +40,8 @@ record TermPattern(String prefix, Predicate<String> condition) {
         while (fixed < elements.length && elements[fixed] >= 0) {
             fixed++;
         }
-        return new TermPattern(new String(elements, 0, fixed), term -> matchesWildcard(elements, term));
+        return new TermPattern(
+                new String(elements, 0, fixed), term -> matchesWildcard(elements, term));
     }
 
     /** Returns the code points, with those of the wildcards negated. */
@@ -49,7 +51,8 @@ record TermPattern(String prefix, Predicate<String> condition) {
         for (int i = 0; i < characters.length; i++) {
             boolean isEscaped = characters[i] == '\\' && i + 1 < characters.length;
             int character = characters[isEscaped ? ++i : i];
-            characters[count++] = !isEscaped && (character == '*' || character == '?') ? -character : character;
+            characters[count++] =
+                    !isEscaped && (character == '*' || character == '?') ? -character : character;
         }
         return Arrays.copyOf(characters, count);
     }
@@ -64,7 +67,8 @@ record TermPattern(String prefix, Predicate<String> condition) {
             if (element < elements.length && elements[element] == -'*') {
                 afterStar = ++element;
                 starEnd = at;
-            } else if (element < elements.length && (elements[element] == character || elements[element] == -'?')) {
+            } else if (element < elements.length
+                    && (elements[element] == character || elements[element] == -'?')) {
                 element++;
                 at += Character.charCount(character);
             } else if (afterStar < 0) {
@@ -79,8 +83,10 @@ record TermPattern(String prefix, Predicate<String> condition) {
     }
 
     static TermPattern fuzzy(String word, int editsMax) {
-        return new TermPattern("", term -> Math.abs(term.length() - word.length()) <= editsMax
-                && isWithin(word, 0, term, 0, editsMax));
+        return new TermPattern(
+                "",
+                term -> Math.abs(term.length() - word.length()) <= editsMax
+                        && isWithin(word, 0, term, 0, editsMax));
     }
 
     /** Whether the Levenshtein distance of the two rests is at most this. With three edits, there are at most 27 paths. */
@@ -110,8 +116,9 @@ record TermPattern(String prefix, Predicate<String> condition) {
                 return;
             }
             if (++expansions[0] > EXPANSIONS_MAX) {
-                throw new SearchException("ERR a pattern matches more than " + EXPANSIONS_MAX
-                        + " terms of field " + Words.quoted(field.name()) + "; use a more specific one");
+                throw new SearchException(
+                        "ERR a pattern matches more than " + EXPANSIONS_MAX + " terms of field "
+                                + Words.quoted(field.name()) + "; use a more specific one");
             }
             evaluation.budget().spend(postings.get().addTo(documents));
         });

@@ -1,12 +1,14 @@
 package io.ringkv.search.query;
 
-import java.util.ArrayList;
-import io.ringkv.search.schema.Field;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.search.document.Terms;
+import io.ringkv.search.schema.Field;
 import io.ringkv.search.schema.Words;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /** Parses the words, phrases and patterns of a query. */
 final class TextParser {
@@ -27,7 +29,8 @@ final class TextParser {
     }
 
     /** Returns null for a stop word. */
-    @Nullable Query element(List<Field> fields) throws RespException {
+    @Nullable
+    Query element(List<Field> fields) throws RespException {
         if (in.peek() == '"' || in.isAtSingleQuotes()) {
             return phrase(fields, in.quoted());
         }
@@ -49,13 +52,14 @@ final class TextParser {
 
     static TermPattern wildcard(String pattern) throws RespException {
         if (pattern.length() > PATTERN_CHARACTERS_MAX) {
-            throw new RespException("ERR a wildcard pattern may have at most " + PATTERN_CHARACTERS_MAX + " characters");
+            throw new RespException("ERR a wildcard pattern may have at most "
+                    + PATTERN_CHARACTERS_MAX + " characters");
         }
         return TermPattern.wildcard(pattern);
     }
 
     private String wordOrParameter() throws RespException {
-        return in.takeAdjacent("$") ? Words.text(in.parameter("$" + in.word())) : in.word();
+        return in.takeAdjacent("$") ? in.textParameter("$" + in.word()) : in.word();
     }
 
     private @Nullable Query word(List<Field> fields, String word, boolean isVerbatim) {
@@ -107,7 +111,8 @@ final class TextParser {
     /** Applies {@code SLOP} or {@code INORDER} to an intersection. */
     Query near(AndQuery intersection, Proximity proximity) throws RespException {
         if (intersection.parts().stream().anyMatch(TextParser::hasPattern)) {
-            throw Words.unsupported("SLOP or INORDER together with prefixes, wildcards or fuzzy words");
+            throw Words.unsupported(
+                    "SLOP or INORDER together with prefixes, wildcards or fuzzy words");
         }
         return new AndQuery(intersection.parts(), proximity);
     }
@@ -115,7 +120,9 @@ final class TextParser {
     private static boolean hasPattern(Query query) {
         return query instanceof PatternQuery
                 || query instanceof WeightedQuery weighted && hasPattern(weighted.query())
-                || query instanceof OrQuery union && union.parts().stream().anyMatch(TextParser::hasPattern)
-                || query instanceof AndQuery and && and.parts().stream().anyMatch(TextParser::hasPattern);
+                || query instanceof OrQuery union
+                        && union.parts().stream().anyMatch(TextParser::hasPattern)
+                || query instanceof AndQuery and
+                        && and.parts().stream().anyMatch(TextParser::hasPattern);
     }
 }

@@ -1,10 +1,11 @@
 package io.ringkv.search.query;
 
 import io.ringkv.search.document.Budget;
-import io.ringkv.search.schema.Field;
-import java.util.function.IntToDoubleFunction;
-import io.ringkv.search.vector.Metric;
 import io.ringkv.search.index.Segment;
+import io.ringkv.search.schema.Field;
+import io.ringkv.search.vector.Metric;
+
+import java.util.function.IntToDoubleFunction;
 
 /**
  * A vector with which those of a field are compared.

@@ -1,15 +1,17 @@
 package io.ringkv.search.query;
 
-import java.util.ArrayList;
+import io.ringkv.search.document.Positions;
+import io.ringkv.search.document.Terms;
+import io.ringkv.search.index.Postings;
 import io.ringkv.search.schema.Field;
 import io.ringkv.search.schema.FieldFlag;
+
+import java.util.ArrayList;
 import java.util.List;
-import io.ringkv.search.document.Positions;
-import io.ringkv.search.index.Postings;
-import io.ringkv.search.document.Terms;
 
 /** One word, and unless it is verbatim, the other words with its stem. */
-record WordQuery(int clause, List<Field> fields, String word, boolean isVerbatim) implements TextQuery {
+record WordQuery(int clause, List<Field> fields, String word, boolean isVerbatim)
+        implements TextQuery {
     /** Ranks the very word above its other forms. */
     private static final double SAME_FORM_BONUS = 0.25;
 
@@ -40,7 +42,8 @@ record WordQuery(int clause, List<Field> fields, String word, boolean isVerbatim
         return new FormMatches(evaluation, clause, forms.toArray(new Form[0]));
     }
 
-    private static void add(Evaluation evaluation, Field field, String term, double weight, List<Form> forms) {
+    private static void add(
+            Evaluation evaluation, Field field, String term, double weight, List<Form> forms) {
         evaluation.budget().spend(10);
         Postings postings = evaluation.segment().postings(field, term, evaluation.needsPositions());
         if (postings != null) {

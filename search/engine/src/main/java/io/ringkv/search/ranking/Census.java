@@ -35,6 +35,10 @@ public record Census(long documents, long failures, String lastError, byte[] las
 
     public Census plus(Census other) {
         Census failure = failures > 0 ? this : other;
-        return new Census(documents + other.documents, failures + other.failures, failure.lastError, failure.lastErrorKey);
+        return new Census(
+                documents + other.documents,
+                failures + other.failures,
+                failure.lastError,
+                failure.lastErrorKey);
     }
 }

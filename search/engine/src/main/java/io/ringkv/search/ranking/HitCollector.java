@@ -1,17 +1,19 @@
 package io.ringkv.search.ranking;
 
+import io.ringkv.search.document.Budget;
+import io.ringkv.search.index.Segment;
+import io.ringkv.search.schema.Field;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import io.ringkv.search.document.Budget;
-import java.nio.ByteBuffer;
-import io.ringkv.search.schema.Field;
-import java.util.function.IntToDoubleFunction;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import io.ringkv.search.index.Segment;
+import java.util.function.IntToDoubleFunction;
 
 /** Keeps the best of the documents that it is offered. It reads no more of a document than it takes to reject it. */
 final class HitCollector {
@@ -74,17 +76,24 @@ final class HitCollector {
         if (worstFirst.size() == limit) {
             worstFirst.remove();
         } else {
-            budget.reserve(Hit.BYTES + (long) hit.id().key().length + (hit.sortKey() == null ? 0 : hit.sortKey().length));
+            budget.reserve(Hit.BYTES
+                    + (long) hit.id().key().length
+                    + (hit.sortKey() == null ? 0 : hit.sortKey().length));
         }
         worstFirst.add(hit);
     }
 
     private int compare(int document, double score, Hit other) {
-        int result = Double.compare(order.rank(score, distances), order.rank(other.score(), other.distances()));
+        int result = Double.compare(
+                order.rank(score, distances), order.rank(other.score(), other.distances()));
         if (result == 0 && order.kind() == Order.Kind.FIELD) {
             result = order.compareSortKeys(sortKeys.get(document), other.sortKey());
         }
-        return result != 0 ? result : Order.compare(Objects.requireNonNull(segment).key(document), other.id().key());
+        return result != 0
+                ? result
+                : Order.compare(
+                        Objects.requireNonNull(segment).key(document),
+                        other.id().key());
     }
 
     private Hit toHit(int document, double score) {
@@ -92,7 +101,12 @@ final class HitCollector {
         return new Hit(
                 Objects.requireNonNull(segment).id(document),
                 score,
-                sortKey == null ? null : Arrays.copyOfRange(sortKey.array(), sortKey.position(), sortKey.limit()),
+                sortKey == null
+                        ? null
+                        : Arrays.copyOfRange(
+                                sortKey.array(),
+                                sortKey.arrayOffset() + sortKey.position(),
+                                sortKey.arrayOffset() + sortKey.limit()),
                 distances.clone(),
                 List.of());
     }
@@ -105,6 +119,7 @@ final class HitCollector {
     TopHits finish(long total) {
         List<Hit> hits = new ArrayList<>(worstFirst);
         hits.sort(order);
-        return new TopHits(ranking.query().nearest() == null ? total : hits.size(), hits, isComplete);
+        return new TopHits(
+                ranking.query().nearest() == null ? total : hits.size(), hits, isComplete);
     }
 }

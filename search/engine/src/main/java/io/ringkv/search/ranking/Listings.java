@@ -1,15 +1,16 @@
 package io.ringkv.search.ranking;
 
-import java.util.ArrayList;
 import io.ringkv.search.document.Budget;
-import io.ringkv.search.index.Cursor;
-import io.ringkv.search.schema.Field;
 import io.ringkv.search.document.KeyVersion;
-import java.util.List;
 import io.ringkv.search.document.NamedValue;
+import io.ringkv.search.index.Cursor;
 import io.ringkv.search.index.Segment;
-import java.util.Set;
 import io.ringkv.search.index.Snapshot;
+import io.ringkv.search.schema.Field;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** Lists what a snapshot has in a scope, without a query. */
@@ -21,7 +22,9 @@ public final class Listings {
         List<KeyVersion> outdated = new ArrayList<>(0);
         for (Segment segment : snapshot.segments()) {
             Cursor due = segment.outdatedAt(scope.nowMs());
-            for (int document = due.advance(0); document != Cursor.END && outdated.size() < limit; document = due.advance(document + 1)) {
+            for (int document = due.advance(0);
+                    document != Cursor.END && outdated.size() < limit;
+                    document = due.advance(document + 1)) {
                 if (scope.includes(segment, document)) {
                     outdated.add(segment.id(document));
                 }

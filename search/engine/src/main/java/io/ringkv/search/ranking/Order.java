@@ -1,9 +1,10 @@
 package io.ringkv.search.ranking;
 
-import java.util.Arrays;
-import java.nio.ByteBuffer;
-import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Comparator;
 
 /**
  * An order of hits. Keys break ties, so that pages neither overlap nor skip hits.
@@ -44,16 +45,26 @@ public record Order(Kind kind, int distance, boolean isDescending) implements Co
     }
 
     static int compare(ByteBuffer one, byte[] other) {
-        return Arrays.compareUnsigned(one.array(), one.position(), one.limit(), other, 0, other.length);
+        return Arrays.compareUnsigned(
+                one.array(),
+                one.arrayOffset() + one.position(),
+                one.arrayOffset() + one.limit(),
+                other,
+                0,
+                other.length);
     }
 
     @Override
     public int compare(Hit one, Hit other) {
-        int order = Double.compare(rank(one.score(), one.distances()), rank(other.score(), other.distances()));
+        int order = Double.compare(
+                rank(one.score(), one.distances()), rank(other.score(), other.distances()));
         if (order == 0) {
             byte[] sortKey = one.sortKey();
-            order = compareSortKeys(sortKey == null ? null : ByteBuffer.wrap(sortKey), other.sortKey());
+            order = compareSortKeys(
+                    sortKey == null ? null : ByteBuffer.wrap(sortKey), other.sortKey());
         }
-        return order != 0 ? order : Arrays.compareUnsigned(one.id().key(), other.id().key());
+        return order != 0
+                ? order
+                : Arrays.compareUnsigned(one.id().key(), other.id().key());
     }
 }

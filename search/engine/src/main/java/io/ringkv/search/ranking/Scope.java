@@ -1,7 +1,7 @@
 package io.ringkv.search.ranking;
 
-import io.ringkv.search.index.Segment;
 import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.search.index.Segment;
 
 /** The documents of an index that count: those in the slots of this primary that have not expired. */
 public record Scope(SlotSet slots, long nowMs) {

@@ -1,24 +1,26 @@
 package io.ringkv.search.ranking;
 
+import io.ringkv.search.document.Budget;
+import io.ringkv.search.document.Stemmers;
+import io.ringkv.search.document.Terms;
+import io.ringkv.search.index.Cursor;
+import io.ringkv.search.index.Segment;
+import io.ringkv.search.index.Snapshot;
+import io.ringkv.search.query.Evaluation;
+import io.ringkv.search.query.Matches;
+import io.ringkv.search.query.ParsedQuery;
+import io.ringkv.search.query.Query;
+import io.ringkv.search.query.Statistics;
+import io.ringkv.search.query.TextQuery;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Arrays;
 import java.util.BitSet;
-import io.ringkv.search.document.Budget;
-import io.ringkv.search.index.Cursor;
-import io.ringkv.search.query.Evaluation;
-import java.util.function.IntPredicate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.ringkv.search.query.Matches;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.search.query.ParsedQuery;
-import io.ringkv.search.query.Query;
-import io.ringkv.search.index.Segment;
-import io.ringkv.search.index.Snapshot;
-import io.ringkv.search.query.Statistics;
-import io.ringkv.search.document.Stemmers;
-import io.ringkv.search.document.Terms;
-import io.ringkv.search.query.TextQuery;
+import java.util.function.IntPredicate;
 
 /** Runs one query on the segments of a snapshot, on one thread. */
 public final class Searcher {
@@ -35,7 +37,8 @@ public final class Searcher {
     private final Stemmers stemmers;
     private final Map<String, String> stems = new LinkedHashMap<>();
 
-    public Searcher(Snapshot snapshot, Ranking ranking, Scope scope, Stemmers stemmers, Budget budget) {
+    public Searcher(
+            Snapshot snapshot, Ranking ranking, Scope scope, Stemmers stemmers, Budget budget) {
         this.segments = snapshot.segments();
         this.ranking = ranking;
         this.scope = scope;
@@ -48,7 +51,8 @@ public final class Searcher {
     }
 
     private String stem(String word) {
-        return stems.computeIfAbsent(word, any -> Terms.stem(stemmers.create(ranking.language()), word));
+        return stems.computeIfAbsent(
+                word, any -> Terms.stem(stemmers.create(ranking.language()), word));
     }
 
     /** Counts the documents in scope. Large numbers are estimated from a sample. */
@@ -71,7 +75,8 @@ public final class Searcher {
             }
             for (TextQuery text : texts) {
                 Matches found = text.open(evaluation(segment, null));
-                matches[text.clause()] += found.cost() > SAMPLE_SIZE ? share * found.cost() : count(segment, found);
+                matches[text.clause()] +=
+                        found.cost() > SAMPLE_SIZE ? share * found.cost() : count(segment, found);
             }
         }
         return new Statistics(documents, words, matches);
@@ -79,7 +84,9 @@ public final class Searcher {
 
     private int count(Segment segment, Cursor matches) {
         int count = 0;
-        for (int document = matches.advance(0); document != Cursor.END; document = matches.advance(document + 1)) {
+        for (int document = matches.advance(0);
+                document != Cursor.END;
+                document = matches.advance(document + 1)) {
             count += scope.includes(segment, document) ? 1 : 0;
         }
         return count;
@@ -104,7 +111,9 @@ public final class Searcher {
             collector.markIncomplete();
             Arrays.sort(nearest);
             for (int document : nearest) {
-                collector.offer(document, ranking.needsScores() ? score(matches, matches.advance(document)) : 0);
+                collector.offer(
+                        document,
+                        ranking.needsScores() ? score(matches, matches.advance(document)) : 0);
             }
         }
         return collector.finish(total);
@@ -112,7 +121,9 @@ public final class Searcher {
 
     private int offerAll(Segment segment, Matches matches, HitCollector collector) {
         int count = 0;
-        for (int document = matches.advance(0); document != Cursor.END; document = matches.advance(document + 1)) {
+        for (int document = matches.advance(0);
+                document != Cursor.END;
+                document = matches.advance(document + 1)) {
             budget.spend(1);
             if (scope.includes(segment, document)) {
                 count++;
@@ -131,7 +142,9 @@ public final class Searcher {
         Segment segment = evaluation.segment();
         ParsedQuery query = ranking.query();
         ParsedQuery.Nearest nearest = query.nearest();
-        Segment.VectorGraph graph = nearest == null || limit == 0 ? null : segment.graph(query.vectors().get(0).field());
+        Segment.VectorGraph graph = nearest == null || limit == 0
+                ? null
+                : segment.graph(query.vectors().get(0).field());
         if (nearest == null || graph == null) {
             return null;
         }
@@ -145,8 +158,11 @@ public final class Searcher {
         }
         int candidates = Math.max(limit, nearest.candidates());
         // The graph also visits the documents that the filter rejects.
-        double visits = (double) VISITS_PER_CANDIDATE * candidates * segment.size() / Math.max(1, matching);
-        int[] found = visits > matching ? null : graph.nearest(query.vectors().get(0).vector(), candidates, accepts, matching);
+        double visits =
+                (double) VISITS_PER_CANDIDATE * candidates * segment.size() / Math.max(1, matching);
+        int[] found = visits > matching
+                ? null
+                : graph.nearest(query.vectors().get(0).vector(), candidates, accepts, matching);
         return found == null || found.length < limit ? null : found;
     }
 }

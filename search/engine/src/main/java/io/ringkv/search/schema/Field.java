@@ -1,9 +1,11 @@
 package io.ringkv.search.schema;
 
-import java.util.EnumSet;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.EnumSet;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -41,7 +43,8 @@ public record Field(
         FieldType type = words.nextOf("the type of field " + Words.quoted(name), FieldType.class);
         VectorOptions vector = type == FieldType.VECTOR ? VectorOptions.parse(words) : null;
         if (vector != null && isJson && (identifier.contains("*") || identifier.contains(".."))) {
-            throw Words.unsupported("several vectors in one field, as in " + Words.quoted(identifier));
+            throw Words.unsupported(
+                    "several vectors in one field, as in " + Words.quoted(identifier));
         }
         Set<FieldFlag> flags = EnumSet.noneOf(FieldFlag.class);
         double weight = 1;
@@ -63,7 +66,15 @@ public record Field(
                 }
             }
         }
-        return new Field(number, name, Location.of(identifier, isJson), type, flags, weight, separator, vector);
+        return new Field(
+                number,
+                name,
+                Location.of(identifier, isJson),
+                type,
+                flags,
+                weight,
+                separator,
+                vector);
     }
 
     private static double parseWeight(Words words) throws RespException {
@@ -77,7 +88,8 @@ public record Field(
     private static String parseSeparator(Words words) throws RespException {
         String separator = words.nextText("SEPARATOR");
         if (separator.length() != 1) {
-            throw new RespException("Tag separator must be a single character. Got " + Words.quoted(separator));
+            throw new RespException(
+                    "Tag separator must be a single character. Got " + Words.quoted(separator));
         }
         return separator;
     }

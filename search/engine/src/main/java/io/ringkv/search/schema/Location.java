@@ -1,8 +1,9 @@
 package io.ringkv.search.schema;
 
 import io.ringkv.redis.json.JsonSelector;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a value is in a key.

@@ -1,5 +1,9 @@
 package io.ringkv.search.schema;
 
+import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -7,8 +11,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.redis.wire.RespException;
 import java.util.Set;
 
 /**
@@ -59,16 +61,23 @@ public record Schema(
                 case "LANGUAGE" -> language = words.nextOf(option, Language.class);
                 case "SCORE" -> score = parseScore(words);
                 case "STOPWORDS" -> stopWords = parseStopWords(words);
-                case "MAXTEXTFIELDS", "NOOFFSETS", "NOHL", "NOFIELDS", "NOFREQS" -> options.add(option);
-                case "FILTER", "LANGUAGE_FIELD", "SCORE_FIELD", "PAYLOAD_FIELD", "TEMPORARY", "SKIPINITIALSCAN", "INDEXALL" ->
-                    throw Words.unsupported(option + " in FT.CREATE");
+                case "MAXTEXTFIELDS", "NOOFFSETS", "NOHL", "NOFIELDS", "NOFREQS" ->
+                    options.add(option);
+                case "FILTER",
+                        "LANGUAGE_FIELD",
+                        "SCORE_FIELD",
+                        "PAYLOAD_FIELD",
+                        "TEMPORARY",
+                        "SKIPINITIALSCAN",
+                        "INDEXALL" -> throw Words.unsupported(option + " in FT.CREATE");
                 default -> throw new RespException("Unknown argument " + Words.quoted(option));
             }
         }
         if (prefixes.isEmpty()) {
             prefixes.add(new byte[0]);
         }
-        return new Schema(isJson, prefixes, language, score, stopWords, options, parseFields(words, isJson));
+        return new Schema(
+                isJson, prefixes, language, score, stopWords, options, parseFields(words, isJson));
     }
 
     private static double parseScore(Words words) throws RespException {
@@ -123,14 +132,17 @@ public record Schema(
         if (field != null) {
             return field.location();
         }
-        return isJson && !name.startsWith("$") && !name.startsWith(".") ? null : Location.of(name, isJson);
+        return isJson && !name.startsWith("$") && !name.startsWith(".")
+                ? null
+                : Location.of(name, isJson);
     }
 
     /** Whether the key has one of the prefixes. */
     public boolean covers(byte[] key) {
         for (int i = 0; i < prefixes.size(); i++) {
             byte[] prefix = prefixes.get(i);
-            if (key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length)) {
+            if (key.length >= prefix.length
+                    && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length)) {
                 return true;
             }
         }

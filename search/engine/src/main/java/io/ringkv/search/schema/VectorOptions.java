@@ -1,12 +1,17 @@
 package io.ringkv.search.schema;
 
-import io.ringkv.search.vector.Metric;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.redis.wire.RespException;
+import io.ringkv.search.vector.Metric;
 import io.ringkv.search.vector.VectorType;
 
+import org.jspecify.annotations.Nullable;
+
 /** @param graph null for the algorithm {@code FLAT} */
-public record VectorOptions(VectorType type, int dimensions, Metric metric, @Nullable Graph graph) {
+public record VectorOptions(
+        VectorType type,
+        int dimensions,
+        Metric metric,
+        @Nullable Graph graph) {
     public static final int DIMENSIONS_MAX = 32_768;
     public static final int CANDIDATES_MAX = 100_000;
 
@@ -21,7 +26,8 @@ public record VectorOptions(VectorType type, int dimensions, Metric metric, @Nul
     static VectorOptions parse(Words words) throws RespException {
         String algorithm = words.nextKeyword("the vector algorithm");
         if (!algorithm.equals("FLAT") && !algorithm.equals("HNSW")) {
-            throw Words.unsupported("the vector algorithm " + Words.quoted(algorithm) + ", only FLAT and HNSW");
+            throw Words.unsupported(
+                    "the vector algorithm " + Words.quoted(algorithm) + ", only FLAT and HNSW");
         }
         Words options = new Words(words.nextList(algorithm));
         VectorType type = null;
@@ -37,8 +43,10 @@ public record VectorOptions(VectorType type, int dimensions, Metric metric, @Nul
                 case "DISTANCE_METRIC" -> metric = options.nextOf(name, Metric.class);
                 case "DIM" -> dimensions = (int) options.nextNumber(name, 1, DIMENSIONS_MAX);
                 case "M" -> neighbors = (int) options.nextNumber(name, 2, NEIGHBORS_MAX);
-                case "EF_CONSTRUCTION" -> buildCandidates = (int) options.nextNumber(name, 1, BUILD_CANDIDATES_MAX);
-                case "EF_RUNTIME" -> searchCandidates = (int) options.nextNumber(name, 1, CANDIDATES_MAX);
+                case "EF_CONSTRUCTION" ->
+                    buildCandidates = (int) options.nextNumber(name, 1, BUILD_CANDIDATES_MAX);
+                case "EF_RUNTIME" ->
+                    searchCandidates = (int) options.nextNumber(name, 1, CANDIDATES_MAX);
                 // Hints about allocation, and about range queries, which are exact here.
                 case "INITIAL_CAP", "BLOCK_SIZE", "EPSILON" -> options.nextDecimal(name);
                 default -> throw Words.unsupported("the vector option " + Words.quoted(name));
@@ -49,8 +57,12 @@ public record VectorOptions(VectorType type, int dimensions, Metric metric, @Nul
                     + " index without specifying TYPE, DIM and DISTANCE_METRIC");
         }
         return new VectorOptions(
-                type, dimensions, metric,
-                algorithm.equals("HNSW") ? new Graph(neighbors, buildCandidates, searchCandidates) : null);
+                type,
+                dimensions,
+                metric,
+                algorithm.equals("HNSW")
+                        ? new Graph(neighbors, buildCandidates, searchCandidates)
+                        : null);
     }
 
     public int blobBytes() {

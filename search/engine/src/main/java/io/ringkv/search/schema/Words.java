@@ -1,12 +1,13 @@
 package io.ringkv.search.schema;
 
-import java.util.Arrays;
+import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.wire.Doubles;
+import io.ringkv.redis.wire.RespException;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import io.ringkv.redis.wire.RespException;
-import java.nio.charset.StandardCharsets;
-import io.ringkv.protocol.value.WholeNumber;
 
 /** Reads the options of a command from left to right. */
 public final class Words {
@@ -21,12 +22,17 @@ public final class Words {
 
     /** Returns the error for a feature of Redis that RingKV lacks. */
     public static RespException unsupported(String feature) {
-        return new RespException("ERR RingKV does not support " + feature + "; nothing was applied");
+        return new RespException(
+                "ERR RingKV does not support " + feature + "; nothing was applied");
     }
 
     /** Shortens a word of the client for an error message. */
     public static String quoted(String word) {
-        return "`" + (word.length() > QUOTED_CHARACTERS_MAX ? word.substring(0, QUOTED_CHARACTERS_MAX) + "..." : word) + "`";
+        return "`"
+                + (word.length() > QUOTED_CHARACTERS_MAX
+                        ? word.substring(0, QUOTED_CHARACTERS_MAX) + "..."
+                        : word)
+                + "`";
     }
 
     public static String text(byte[] word) {
@@ -94,14 +100,18 @@ public final class Words {
                 return choice;
             }
         }
-        throw badArguments(option, quoted(word) + " is not one of " + Arrays.toString(choices.getEnumConstants()));
+        throw badArguments(
+                option,
+                quoted(word) + " is not one of " + Arrays.toString(choices.getEnumConstants()));
     }
 
     /** Reads a count, and that many words. */
     public List<byte[]> nextList(String option) throws RespException {
         long count = nextNumber(option, 0, Integer.MAX_VALUE);
         if (count > remaining()) {
-            throw badArguments(option, "Expected " + count + " arguments, but " + remaining() + " were provided");
+            throw badArguments(
+                    option,
+                    "Expected " + count + " arguments, but " + remaining() + " were provided");
         }
         position += (int) count;
         return words.subList(position - (int) count, position);
