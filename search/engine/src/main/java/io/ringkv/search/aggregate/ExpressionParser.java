@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 
 /** Parses an expression by precedence climbing. Operators in a row are evaluated in a loop, so only nesting needs the stack. */
 final class ExpressionParser {
-    static final int BYTES_MAX = 64 << 10;
+
     static final int DEPTH_MAX = 64;
 
     private record Operation(Operator operator, Expression right) {}
@@ -38,9 +38,7 @@ final class ExpressionParser {
             PropertyResolver properties,
             Function<String, byte @Nullable []> parameters)
             throws RespException {
-        if (text.length > BYTES_MAX) {
-            throw new RespException("ERR an expression may have at most " + BYTES_MAX + " bytes");
-        }
+
         ExpressionParser parser = new ExpressionParser(text, properties, parameters);
         Expression expression = parser.operations(0);
         if (parser.in.peek() >= 0) {

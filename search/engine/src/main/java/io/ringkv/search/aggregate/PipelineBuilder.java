@@ -12,6 +12,9 @@ import java.util.function.Function;
 
 /** Takes the steps in their order, resolves the names in them, and finds out how few rows each sort must retain. */
 public final class PipelineBuilder {
+    /** For all expressions together, which take about 40 times as much once they are parsed. */
+    static final int EXPRESSION_BYTES_MAX = 64 << 10;
+
     /** As in Redis, for a final sort without any limit. */
     private static final int DEFAULT_SORTED_ROWS = 10;
 
@@ -21,6 +24,7 @@ public final class PipelineBuilder {
     private Properties properties;
     private boolean isGrouped;
     private int countedSteps;
+    private long expressionBytes;
     private Pipeline.@Nullable FirstHits firstHits;
 
     /** Whether the current rows are all hits, in their order. */
@@ -42,7 +46,7 @@ public final class PipelineBuilder {
     }
 
     private int resolve(String name) throws RespException {
-        if (!isGrouped) {
+        if (!isGrouped && properties.find(name) < 0) {
             loader.loadImplicitly(name);
         }
         int property = properties.find(name);
@@ -73,13 +77,20 @@ public final class PipelineBuilder {
     }
 
     void apply(byte[] expression, String name) throws RespException {
-        steps.add(RowSteps.apply(
-                ExpressionParser.parse(expression, this::resolve, parameters),
-                properties.define(name)));
+        steps.add(RowSteps.apply(parse(expression), properties.define(name)));
     }
 
     void filter(byte[] expression) throws RespException {
-        addCounted(RowSteps.filter(ExpressionParser.parse(expression, this::resolve, parameters)));
+        addCounted(RowSteps.filter(parse(expression)));
+    }
+
+    private Expression parse(byte[] expression) throws RespException {
+        expressionBytes += expression.length;
+        if (expressionBytes > EXPRESSION_BYTES_MAX) {
+            throw new RespException("ERR the expressions of an aggregation may have at most "
+                    + EXPRESSION_BYTES_MAX + " bytes");
+        }
+        return ExpressionParser.parse(expression, this::resolve, parameters);
     }
 
     private void addCounted(Step step) {

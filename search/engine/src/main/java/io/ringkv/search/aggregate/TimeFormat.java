@@ -104,9 +104,11 @@ final class TimeFormat {
     private void number(TemporalField field, int digits, char padding) {
         if (isForParsing) {
             builder.optionalStart().appendLiteral(' ').optionalEnd();
+            builder.appendValue(field, 1, digits, SignStyle.NOT_NEGATIVE);
         } else {
-            builder.padNext(digits, padding);
+            // Without a section of its own, the builder throws if another number follows a padded
+            // one.
+            builder.padNext(digits, padding).optionalStart().appendValue(field).optionalEnd();
         }
-        builder.appendValue(field, 1, digits, SignStyle.NOT_NEGATIVE);
     }
 }

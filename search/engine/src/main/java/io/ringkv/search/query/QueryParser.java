@@ -51,6 +51,7 @@ public final class QueryParser {
     private ParsedQuery whole() throws RespException {
         in.skipSeparators();
         Query filter = in.isAtEnd() ? null : group(options.textFields());
+        requireFewClauses();
         if (!options.proximity().equals(Proximity.ANY)
                 && filter instanceof AndQuery and
                 && and.proximity().equals(Proximity.ANY)) {
