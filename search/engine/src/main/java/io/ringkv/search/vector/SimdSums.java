@@ -1,8 +1,8 @@
 package io.ringkv.search.vector;
 
-import java.lang.reflect.Method;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Method;
 
 /**
  * Sums with the Vector API. It is called through constant method handles, which the JIT compiler inlines, so that any JDK
@@ -26,9 +26,13 @@ final class SimdSums {
             Class<?> operator = api("VectorOperators$Associative");
             Object preferred = floats.getField("SPECIES_PREFERRED").get(null);
             LANES = (Integer) species.getMethod("length").invoke(preferred);
-            LOAD = erased(floats.getMethod("fromArray", species, float[].class, int.class), 0, preferred);
+            LOAD = erased(
+                    floats.getMethod("fromArray", species, float[].class, int.class), 0, preferred);
             ZERO = erased(floats.getMethod("zero", species), 0, preferred);
-            TOTAL = erased(floats.getMethod("reduceLanes", operator), 1, api("VectorOperators").getField("ADD").get(null));
+            TOTAL = erased(
+                    floats.getMethod("reduceLanes", operator),
+                    1,
+                    api("VectorOperators").getField("ADD").get(null));
             ADD = binary(floats, "add");
             MULTIPLY = binary(floats, "mul");
             SUBTRACT = binary(floats, "sub");
@@ -43,14 +47,16 @@ final class SimdSums {
         return Class.forName("jdk.incubator.vector." + name);
     }
 
-    private static MethodHandle binary(Class<?> floats, String name) throws ReflectiveOperationException {
+    private static MethodHandle binary(Class<?> floats, String name)
+            throws ReflectiveOperationException {
         return erased(floats.getMethod(name, api("Vector")), 0);
     }
 
     /** Binds the constant arguments, and replaces the types of the API by Object. */
     private static MethodHandle erased(Method method, int position, Object... constants)
             throws IllegalAccessException {
-        MethodHandle handle = MethodHandles.insertArguments(MethodHandles.lookup().unreflect(method), position, constants);
+        MethodHandle handle = MethodHandles.insertArguments(
+                MethodHandles.lookup().unreflect(method), position, constants);
         return handle.asType(handle.type().erase());
     }
 
@@ -69,7 +75,8 @@ final class SimdSums {
             Object second = ZERO.invokeExact();
             for (int i = 0, end = lengthCovered(a); i < end; i += 2 * LANES) {
                 first = ADD.invokeExact(first, MULTIPLY.invokeExact(load(a, i), load(b, i)));
-                second = ADD.invokeExact(second, MULTIPLY.invokeExact(load(a, i + LANES), load(b, i + LANES)));
+                second = ADD.invokeExact(
+                        second, MULTIPLY.invokeExact(load(a, i + LANES), load(b, i + LANES)));
             }
             return (float) TOTAL.invokeExact(ADD.invokeExact(first, second));
         } catch (Throwable e) {
