@@ -86,7 +86,7 @@ public final class CoordinatorLink {
         this.clock = clock;
         this.throttle = throttle;
         this.journal = journal;
-        this.feed = new ViewFeed(views);
+        this.feed = new ViewFeed(config.id(), views);
         this.addresses = new CoordinatorAddresses(config.coordinators(), views::durableView);
     }
 

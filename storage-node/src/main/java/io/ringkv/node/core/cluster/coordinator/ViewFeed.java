@@ -12,10 +12,12 @@ import org.jspecify.annotations.Nullable;
  * delta is never applied to a view from another source, because that view may have another history.
  */
 final class ViewFeed {
+    private final String self;
     private final DurableView views;
     private View newest = View.none();
 
-    ViewFeed(DurableView views) {
+    ViewFeed(String self, DurableView views) {
+        this.self = self;
         this.views = views;
     }
 
@@ -52,7 +54,7 @@ final class ViewFeed {
     private @Nullable String apply(View view) {
         newest = view;
         if (views.isForeign(view)) {
-            return "this data directory belongs to cluster " + views.clusterId()
+            return "the data directory of " + self + " belongs to cluster " + views.clusterId()
                     + ", and the coordinator serves " + view.clusterId()
                     + "; start the node with a coordinator of its cluster. If that coordinator has lost its data"
                     + " directory, start it in an empty one with --rebuild";
