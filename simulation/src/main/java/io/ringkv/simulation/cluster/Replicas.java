@@ -99,7 +99,10 @@ public final class Replicas {
     public Map<String, SimDisk> disksInSync(int slot) {
         Map<String, SimDisk> disks = new TreeMap<>();
         Assignment assignment = cluster.view().assignment(slot);
-        if (assignment == null) {
+        // A coordinator that replays its log passes through terms that have long ended.
+        boolean isOutdated = cluster.nodes().stream()
+                .anyMatch(node -> node.running() && cluster.core(node).epoch() > cluster.view().epoch());
+        if (assignment == null || isOutdated) {
             return disks;
         }
         for (Disk voter : assignment.voters()) {
