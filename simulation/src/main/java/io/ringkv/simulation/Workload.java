@@ -1,7 +1,5 @@
 package io.ringkv.simulation;
 
-import io.ringkv.simulation.search.SimSearcher;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.hashing.Slots;
@@ -29,6 +27,7 @@ import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.history.Operation;
 import io.ringkv.simulation.messaging.MessagingClients;
 import io.ringkv.simulation.messaging.SimEventOrder;
+import io.ringkv.simulation.search.SimSearcher;
 import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.settings.WorkloadSettings;
 import io.ringkv.simulation.world.SimHost;
@@ -146,7 +145,8 @@ final class Workload {
         flusher = evicts || settings.hunted() != null || world.stream("flushes").nextBoolean()
                 ? null
                 : new SimFlusher(world, network, cluster);
-        searcher = evicts || !settings.usesSearch() ? null : new SimSearcher(world, network, cluster);
+        searcher =
+                evicts || !settings.usesSearch() ? null : new SimSearcher(world, network, cluster);
         SimHost backupHost = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
         backup = new SimBackup(
                 world, network.of(backupHost), cluster.nodes(), keys, counterPair, operations);
@@ -255,8 +255,9 @@ final class Workload {
         if (transactions != null) {
             transactions.runUntil(end);
         }
-        scanner.expectMoreKeys(() -> (pipelines == null ? 0 : pipelines.keysMax() + SimEventOrder.KEYS_MAX)
-                + (searcher == null ? 0 : searcher.keysMax()));
+        scanner.expectMoreKeys(
+                () -> (pipelines == null ? 0 : pipelines.keysMax() + SimEventOrder.KEYS_MAX)
+                        + (searcher == null ? 0 : searcher.keysMax()));
         if (searcher != null) {
             searcher.runUntil(end);
         }
@@ -321,7 +322,8 @@ final class Workload {
             describeWaiting.append("\n    ").append(liveCopy);
         }
         if (searcher != null && !searcher.idle()) {
-            describeWaiting.append("\n    no search succeeds, or a document is still being written");
+            describeWaiting.append(
+                    "\n    no search succeeds, or a document is still being written");
         }
         clients.stream()
                 .filter(client -> !client.idle())

@@ -139,8 +139,24 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "sentinel")),
             new PackageOrder(
                     "io.ringkv.search",
-                    List.of("vector", "schema", "document", "index", "query", "ranking", "aggregate", "command", "lucene"),
-                    List.of("schema", "document", "index", "query", "ranking", "command", "lucene")),
+                    List.of(
+                            "vector",
+                            "schema",
+                            "document",
+                            "index",
+                            "query",
+                            "ranking",
+                            "aggregate",
+                            "command",
+                            "lucene"),
+                    List.of(
+                            "schema",
+                            "document",
+                            "index",
+                            "query",
+                            "ranking",
+                            "command",
+                            "lucene")),
             new PackageOrder(
                     "io.ringkv.simulation",
                     List.of(

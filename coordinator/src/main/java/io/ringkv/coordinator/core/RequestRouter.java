@@ -23,7 +23,9 @@ final class RequestRouter {
         Verb verb = request.verb();
         if (verb.side() != Verb.Side.COORDINATOR && verb != Verb.STATUS) {
             handleLocally(connection, sequence, request);
-        } else if (verb == Verb.INDEXES && parts.handshakes.isNode(connection) && parts.proposals.leading()) {
+        } else if (verb == Verb.INDEXES
+                && parts.handshakes.isNode(connection)
+                && parts.proposals.leading()) {
             handleAsLeader(connection, sequence, request);
         } else if (verb.role() == Verb.Role.NODE) {
             parts.nodeRequests.request(parts.now, connection, sequence, request);

@@ -148,8 +148,8 @@ public record RedisParameter(boolean isAlwaysHarmless, Pattern harmless, String 
         restrict("sentinel", NONE, "start the servers with --sentinel-port");
         restrict(
                 "loadmodule",
-                ".*(rejson|redisbloom|libjson|valkey_bloom)[^/]*\\.so( .*)?",
-                "JSON and Bloom filters are built in, and other modules cannot be loaded");
+                ".*(rejson|redisbloom|redisearch|libjson|libsearch|valkey_bloom)[^/]*\\.so( .*)?",
+                "JSON, search and Bloom filters are built in, and other modules cannot be loaded");
         restrict(
                 "min-replicas-to-write min-slaves-to-write",
                 "0",

@@ -1,12 +1,12 @@
 package io.ringkv.protocol.access;
 
-import java.util.ArrayList;
 import io.ringkv.protocol.index.IndexDefinition;
 import io.ringkv.protocol.index.Indexes;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -61,7 +61,12 @@ public final class Users {
         this(version, byName, Libraries.NONE, Indexes.NONE, Settings.NONE);
     }
 
-    private Users(long version, Map<String, User> byName, Libraries libraries, Indexes indexes, Settings settings) {
+    private Users(
+            long version,
+            Map<String, User> byName,
+            Libraries libraries,
+            Indexes indexes,
+            Settings settings) {
         this.indexes = indexes;
         this.settings = settings;
         this.libraries = libraries;
@@ -99,13 +104,16 @@ public final class Users {
     }
 
     public Users with(Settings next) {
-        return next.equals(settings) ? this : new Users(version + 1, byName, libraries, indexes, next);
+        return next.equals(settings)
+                ? this
+                : new Users(version + 1, byName, libraries, indexes, next);
     }
 
     /** Leaves out the settings that suit only this cluster's machines. A released {@code kv} could not read them. */
     public Users forBackup() {
         Setting kept = Setting.NOTIFY_KEYSPACE_EVENTS;
-        return new Users(version, byName, libraries, indexes, Settings.NONE.with(kept, settings.find(kept)));
+        return new Users(
+                version, byName, libraries, indexes, Settings.NONE.with(kept, settings.find(kept)));
     }
 
     public boolean areKnown() {
@@ -192,7 +200,8 @@ public final class Users {
                     .append(new String(libraries.encode(), StandardCharsets.US_ASCII))
                     .append('\n');
         }
-        indexes.all().forEach(index -> text.append(INDEX_LINE).append(index.encode()).append('\n'));
+        indexes.all()
+                .forEach(index -> text.append(INDEX_LINE).append(index.encode()).append('\n'));
         settings.values()
                 .forEach((setting, value) -> text.append(" " + setting + " " + value + "\n"));
         return text.toString().getBytes(StandardCharsets.UTF_8);
@@ -239,7 +248,11 @@ public final class Users {
             throw new IllegalArgumentException("a list of users lacks " + User.DEFAULT);
         }
         return new Users(
-                Long.parseLong(lines[0].substring(HEADER.length())), byName, libraries, new Indexes(indexes), settings);
+                Long.parseLong(lines[0].substring(HEADER.length())),
+                byName,
+                libraries,
+                new Indexes(indexes),
+                settings);
     }
 
     @Override

@@ -1,10 +1,11 @@
 package io.ringkv.protocol.index;
 
-import java.util.List;
 import io.ringkv.protocol.Request;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 import io.ringkv.protocol.Verb;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The request with which a node has the coordinator change the indexes. Its block is a definition, of which each kind of
@@ -25,12 +26,20 @@ public record IndexChange(Kind kind, IndexDefinition index) {
     }
 
     public static IndexChange create(String name, List<byte[]> prefixes, List<byte[]> arguments) {
-        return new IndexChange(Kind.CREATE, new IndexDefinition(name, 0, 0, List.of(), prefixes, arguments));
+        return new IndexChange(
+                Kind.CREATE, new IndexDefinition(name, 0, 0, List.of(), prefixes, arguments));
     }
 
     public static IndexChange alter(IndexDefinition index, List<byte[]> arguments) {
         return new IndexChange(
-                Kind.ALTER, new IndexDefinition(index.name(), index.id(), index.revision(), List.of(), List.of(), arguments));
+                Kind.ALTER,
+                new IndexDefinition(
+                        index.name(),
+                        index.id(),
+                        index.revision(),
+                        List.of(),
+                        List.of(),
+                        arguments));
     }
 
     public static IndexChange drop(IndexDefinition index) {
@@ -62,7 +71,8 @@ public record IndexChange(Kind kind, IndexDefinition index) {
     public static IndexChange of(Request request) {
         return new IndexChange(
                 Kind.valueOf(request.argument(0)),
-                IndexDefinition.decode(new String(request.requiredValue(), StandardCharsets.US_ASCII)));
+                IndexDefinition.decode(
+                        new String(request.requiredValue(), StandardCharsets.US_ASCII)));
     }
 
     /**
@@ -74,19 +84,35 @@ public record IndexChange(Kind kind, IndexDefinition index) {
         return switch (kind) {
             case CREATE -> {
                 require(before.find(index.name()) == null, Indexes.NAME_IN_USE);
-                yield before.with(new IndexDefinition(index.name(), number, number, List.of(), index.prefixes(), index.arguments()));
+                yield before.with(new IndexDefinition(
+                        index.name(),
+                        number,
+                        number,
+                        List.of(),
+                        index.prefixes(),
+                        index.arguments()));
             }
             case ALTER -> {
                 IndexDefinition old = before.require(index.id());
-                require(old.revision() == index.revision(), "TRYAGAIN another client has just altered the index; nothing was changed");
-                yield before.with(new IndexDefinition(old.name(), old.id(), number, old.aliases(), old.prefixes(), index.arguments()));
+                require(
+                        old.revision() == index.revision(),
+                        "TRYAGAIN another client has just altered the index; nothing was changed");
+                yield before.with(new IndexDefinition(
+                        old.name(),
+                        old.id(),
+                        number,
+                        old.aliases(),
+                        old.prefixes(),
+                        index.arguments()));
             }
             case DROP -> before.without(before.require(index.id()).id());
             case DROP_ALL -> Indexes.NONE;
             case ADD_ALIAS -> withAlias(before);
             case MOVE_ALIAS -> withAlias(withoutAlias(before));
             case DELETE_ALIAS -> {
-                require(before.require(index.id()).aliases().contains(alias()), "Alias does not exist");
+                require(
+                        before.require(index.id()).aliases().contains(alias()),
+                        "Alias does not exist");
                 yield withoutAlias(before);
             }
         };
@@ -100,14 +126,17 @@ public record IndexChange(Kind kind, IndexDefinition index) {
     private Indexes withAlias(Indexes before) {
         IndexDefinition target = before.require(index.id());
         require(before.find(alias()) == null, "Alias already exists");
-        return before.with(target.withAliases(Stream.concat(target.aliases().stream(), Stream.of(alias())).toList()));
+        return before.with(target.withAliases(
+                Stream.concat(target.aliases().stream(), Stream.of(alias())).toList()));
     }
 
     private Indexes withoutAlias(Indexes before) {
         IndexDefinition owner = before.find(alias());
         return owner == null
                 ? before
-                : before.with(owner.withAliases(owner.aliases().stream().filter(each -> !each.equals(alias())).toList()));
+                : before.with(owner.withAliases(owner.aliases().stream()
+                        .filter(each -> !each.equals(alias()))
+                        .toList()));
     }
 
     private static void require(boolean condition, String error) {

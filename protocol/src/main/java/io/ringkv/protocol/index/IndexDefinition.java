@@ -1,8 +1,8 @@
 package io.ringkv.protocol.index;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 
 /**
@@ -14,7 +14,12 @@ import java.util.stream.Stream;
  * @param arguments those of {@code FT.CREATE} after the name
  */
 public record IndexDefinition(
-        String name, long id, long revision, List<String> aliases, List<byte[]> prefixes, List<byte[]> arguments) {
+        String name,
+        long id,
+        long revision,
+        List<String> aliases,
+        List<byte[]> prefixes,
+        List<byte[]> arguments) {
 
     private static final int FIELDS = 6;
 
@@ -55,21 +60,29 @@ public record IndexDefinition(
     }
 
     private static String encodeNames(List<String> names) {
-        return encodeWords(names.stream().map(name -> name.getBytes(StandardCharsets.UTF_8)).toList());
+        return encodeWords(names.stream()
+                .map(name -> name.getBytes(StandardCharsets.UTF_8))
+                .toList());
     }
 
     private static List<String> decodeNames(String text) {
-        return decodeWords(text).stream().map(name -> new String(name, StandardCharsets.UTF_8)).toList();
+        return decodeWords(text).stream()
+                .map(name -> new String(name, StandardCharsets.UTF_8))
+                .toList();
     }
 
     /** A comma precedes each word, so that an empty word differs from none. */
     private static String encodeWords(List<byte[]> words) {
         StringBuilder text = new StringBuilder();
-        words.forEach(word -> text.append(',').append(Base64.getEncoder().withoutPadding().encodeToString(word)));
+        words.forEach(word ->
+                text.append(',').append(Base64.getEncoder().withoutPadding().encodeToString(word)));
         return text.toString();
     }
 
     private static List<byte[]> decodeWords(String text) {
-        return Stream.of(text.split(",", -1)).skip(1).map(Base64.getDecoder()::decode).toList();
+        return Stream.of(text.split(",", -1))
+                .skip(1)
+                .map(Base64.getDecoder()::decode)
+                .toList();
     }
 }

@@ -1,10 +1,11 @@
 package io.ringkv.protocol.index;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.TreeMap;
 
 /** The search indexes of a cluster. Immutable. An invalid change throws an IllegalArgumentException with the error for the client. */
@@ -56,15 +57,17 @@ public final class Indexes {
         List<IndexDefinition> next = new ArrayList<>(without(changed.id()).all);
         next.add(changed);
         next.sort(Comparator.comparingLong(IndexDefinition::id));
-        if (next.size() > COUNT_MAX || next.stream().mapToLong(index -> index.encode().length()).sum() > BYTES_MAX) {
+        if (next.size() > COUNT_MAX
+                || next.stream().mapToLong(index -> index.encode().length()).sum() > BYTES_MAX) {
             throw tooLarge();
         }
         return new Indexes(next);
     }
 
     public static IllegalArgumentException tooLarge() {
-        return new IllegalArgumentException("ERR a cluster may have " + COUNT_MAX + " indexes, whose definitions may total "
-                + (BYTES_MAX >> 10) + " KiB; nothing was changed");
+        return new IllegalArgumentException(
+                "ERR a cluster may have " + COUNT_MAX + " indexes, whose definitions may total "
+                        + (BYTES_MAX >> 10) + " KiB; nothing was changed");
     }
 
     Indexes without(long id) {

@@ -1,7 +1,5 @@
 package io.ringkv.redis;
 
-import io.ringkv.redis.server.SearchCommands;
-
 import io.ringkv.redis.bits.BitCommands;
 import io.ringkv.redis.bits.BitFields;
 import io.ringkv.redis.bits.HyperLogLogCommands;
@@ -25,6 +23,7 @@ import io.ringkv.redis.server.MemoryCommands;
 import io.ringkv.redis.server.PubSubCommands;
 import io.ringkv.redis.server.ScanCommands;
 import io.ringkv.redis.server.ScriptCommands;
+import io.ringkv.redis.server.SearchCommands;
 import io.ringkv.redis.server.ServerCommands;
 import io.ringkv.redis.server.SyncCommands;
 import io.ringkv.redis.session.TransactionCommands;

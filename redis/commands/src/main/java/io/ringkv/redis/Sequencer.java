@@ -1,13 +1,12 @@
 package io.ringkv.redis;
 
-import io.ringkv.redis.command.CommandGroup;
-
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.ScriptKeys;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.CommandGroup;
 
 import org.jspecify.annotations.Nullable;
 
@@ -157,7 +156,8 @@ public final class Sequencer {
         if (request.has(Option.CROSS_SLOT)) {
             return Destination.TRANSACTIONS;
         }
-        if (request.invocation() instanceof Args args && args.command().group() == CommandGroup.SEARCH) {
+        if (request.invocation() instanceof Args args
+                && args.command().group() == CommandGroup.SEARCH) {
             return Destination.SEARCH;
         }
         return concernsCluster(request) ? Destination.CLUSTER : Destination.SLOTS;

@@ -1,7 +1,5 @@
 package io.ringkv.simulation.cluster;
 
-import io.ringkv.simulation.world.SimSearch;
-
 import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.cluster.coordinator.Pulse;
@@ -21,6 +19,7 @@ import io.ringkv.simulation.world.SimDisk;
 import io.ringkv.simulation.world.SimDisks;
 import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimNetwork;
+import io.ringkv.simulation.world.SimSearch;
 import io.ringkv.simulation.world.World;
 
 import org.jspecify.annotations.Nullable;

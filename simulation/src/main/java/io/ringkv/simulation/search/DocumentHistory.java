@@ -1,8 +1,9 @@
 package io.ringkv.simulation.search;
 
+import io.ringkv.simulation.check.SafetyViolation;
+
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import io.ringkv.simulation.check.SafetyViolation;
 
 /**
  * The states of one indexed key, which are numbered and written one at a time. The number decides whether the key exists, and
@@ -65,8 +66,8 @@ final class DocumentHistory {
         int state = IntStream.rangeClosed(from, newest)
                 .filter(isPossible)
                 .findFirst()
-                .orElseThrow(() -> new SafetyViolation(
-                        "a search " + what + ", although " + key + " had only the states " + from + " to " + newest));
+                .orElseThrow(() -> new SafetyViolation("a search " + what + ", although " + key
+                        + " had only the states " + from + " to " + newest));
         floor = Math.max(floor, state);
     }
 }

@@ -1,14 +1,15 @@
 package io.ringkv.simulation.search;
 
-import java.util.List;
 import io.ringkv.redis.wire.RespValue;
+import io.ringkv.simulation.client.SimRedisConnection;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.world.SimNetwork;
-import io.ringkv.simulation.client.SimRedisConnection;
-import java.util.SplittableRandom;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import io.ringkv.simulation.world.World;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Overwrites and deletes one hash. After an unknown outcome it goes on with a new key, because that write may still happen. */
 final class DocumentWriter {
@@ -28,11 +29,18 @@ final class DocumentWriter {
     private DocumentHistory document;
     private boolean inFlight;
 
-    DocumentWriter(World world, SimNetwork network, SimCluster cluster, String name, Supplier<DocumentHistory> newKey, String otherKey) {
+    DocumentWriter(
+            World world,
+            SimNetwork network,
+            SimCluster cluster,
+            String name,
+            Supplier<DocumentHistory> newKey,
+            String otherKey) {
         this.world = world;
         this.cluster = cluster;
         this.random = world.stream(name);
-        this.connection = new SimRedisConnection(world, network, name, this::received, this::closed);
+        this.connection =
+                new SimRedisConnection(world, network, name, this::received, this::closed);
         this.newKey = newKey;
         this.otherKey = otherKey;
         this.document = newKey.get();
@@ -58,13 +66,16 @@ final class DocumentWriter {
         }
         int state = document.beginWrite();
         // A long value moves the hash into pages.
-        String fields = "state " + state + " color " + DocumentHistory.color(state) + " rank " + DocumentHistory.rank(state)
-                + " body " + "word,".repeat(state % 7 == 3 ? 200 : 1);
+        String fields = "state " + state + " color " + DocumentHistory.color(state) + " rank "
+                + DocumentHistory.rank(state) + " body " + "word,".repeat(state % 7 == 3 ? 200 : 1);
         if (!DocumentHistory.exists(state)) {
             connection.send("DEL " + document.key());
         } else if (random.nextInt(8) == 0) {
             String arguments = "2 " + document.key() + " " + otherKey + " " + fields;
-            connection.send("EVAL", Stream.concat(Stream.of(IN_TRANSACTION), Stream.of(arguments.split(" "))).toArray(String[]::new));
+            connection.send(
+                    "EVAL",
+                    Stream.concat(Stream.of(IN_TRANSACTION), Stream.of(arguments.split(" ")))
+                            .toArray(String[]::new));
         } else {
             connection.send("HSET " + document.key() + " " + fields);
         }

@@ -1,25 +1,26 @@
 package io.ringkv.simulation.search;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.index.Indexes;
-
-import java.util.ArrayList;
-import java.util.function.Consumer;
-import java.util.function.IntPredicate;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.simulation.check.SafetyViolation;
+import io.ringkv.simulation.client.SimRedisConnection;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimNetwork;
-import io.ringkv.simulation.client.SimRedisConnection;
-import io.ringkv.hashing.Slots;
-import java.util.SplittableRandom;
-import java.nio.charset.StandardCharsets;
 import io.ringkv.simulation.world.World;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 /**
  * Searches while other clients write, and takes each result as a read of every key: none may be missing, repeated or stale. Now
@@ -30,8 +31,14 @@ public final class SimSearcher {
     private static final int WRITERS = 4;
     private static final int ALL = 10_000;
     private static final int RARE = 60;
-    private static final List<String> TRANSIENT_ERRORS =
-            List.of("TRYAGAIN ", "CLUSTERDOWN ", "UNKNOWN ", "LOADING ", "Timeout limit", "docs: no such index", "Unknown index name");
+    private static final List<String> TRANSIENT_ERRORS = List.of(
+            "TRYAGAIN ",
+            "CLUSTERDOWN ",
+            "UNKNOWN ",
+            "LOADING ",
+            "Timeout limit",
+            "docs: no such index",
+            "Unknown index name");
 
     /** @param floors those of the documents when the search began */
     private record Search(@Nullable String color, int limit, List<Integer> floors) {}
@@ -51,9 +58,11 @@ public final class SimSearcher {
         this.world = world;
         this.cluster = cluster;
         this.random = world.stream("searcher");
-        this.connection = new SimRedisConnection(world, network, "searcher", this::received, () -> onReply = null);
+        this.connection = new SimRedisConnection(
+                world, network, "searcher", this::received, () -> onReply = null);
         for (int i = 0; i < WRITERS; i++) {
-            writers.add(new DocumentWriter(world, network, cluster, "author" + i, this::newDocument, newName("beside:")));
+            writers.add(new DocumentWriter(
+                    world, network, cluster, "author" + i, this::newDocument, newName("beside:")));
         }
     }
 
@@ -61,7 +70,9 @@ public final class SimSearcher {
         String name;
         do {
             name = prefix + names++;
-        } while (!cluster.coordinators().slots().contains(Slots.of(name.getBytes(StandardCharsets.UTF_8))));
+        } while (!cluster.coordinators()
+                .slots()
+                .contains(Slots.of(name.getBytes(StandardCharsets.UTF_8))));
         return name;
     }
 
@@ -120,7 +131,8 @@ public final class SimSearcher {
             check(search, value.elements());
             isDone = isLast;
         };
-        connection.send("FT.SEARCH docs " + (search.color == null ? "words" : "@color:{" + search.color + "}")
+        connection.send("FT.SEARCH docs "
+                + (search.color == null ? "words" : "@color:{" + search.color + "}")
                 + " SORTBY rank RETURN 1 state TIMEOUT 3000 LIMIT 0 " + search.limit);
     }
 
@@ -129,7 +141,8 @@ public final class SimSearcher {
         onReply = null;
         if (value.type() != RespValue.Type.ERROR || value.text().equals(Indexes.NAME_IN_USE)) {
             handler.accept(value);
-        } else if (TRANSIENT_ERRORS.stream().anyMatch(value.text()::startsWith) && !value.text().contains("has failed")) {
+        } else if (TRANSIENT_ERRORS.stream().anyMatch(value.text()::startsWith)
+                && !value.text().contains("has failed")) {
             connection.close();
         } else {
             throw new SafetyViolation("a search command has failed: " + value.text());
@@ -144,33 +157,48 @@ public final class SimSearcher {
             String key = reply.get(i).text();
             int state = Integer.parseInt(reply.get(i + 1).elements().get(1).text());
             if (states.put(key, state) != null || !follows(state, key, lastRank, lastKey)) {
-                throw new SafetyViolation("a search has returned " + key + " twice, or out of order");
+                throw new SafetyViolation(
+                        "a search has returned " + key + " twice, or out of order");
             }
             lastKey = key;
             lastRank = DocumentHistory.rank(state);
         }
         if (search.limit == ALL && Integer.parseInt(reply.get(0).text()) != states.size()) {
-            throw new SafetyViolation("a search has counted " + reply.get(0).text() + " hits, and returned " + states.size());
+            throw new SafetyViolation("a search has counted " + reply.get(0).text()
+                    + " hits, and returned " + states.size());
         }
-        checkDocuments(search, states, states.size() == search.limit ? lastRank : Integer.MAX_VALUE, lastKey);
+        checkDocuments(
+                search,
+                states,
+                states.size() == search.limit ? lastRank : Integer.MAX_VALUE,
+                lastKey);
     }
 
     /** @param lastRank with the last key, where the page ends */
-    private void checkDocuments(Search search, Map<String, Integer> states, int lastRank, String lastKey) {
-        IntPredicate matches = state ->
-                DocumentHistory.exists(state) && (search.color == null || search.color.equals(DocumentHistory.color(state)));
+    private void checkDocuments(
+            Search search, Map<String, Integer> states, int lastRank, String lastKey) {
+        IntPredicate matches = state -> DocumentHistory.exists(state)
+                && (search.color == null || search.color.equals(DocumentHistory.color(state)));
         for (int i = 0; i < documents.size(); i++) {
             DocumentHistory document = documents.get(i);
             int from = i < search.floors.size() ? search.floors.get(i) : 0;
             Integer found = states.remove(document.key());
             if (found == null) {
-                document.seen(from, matches.negate().or(state -> follows(state, document.key(), lastRank, lastKey)), "has missed a key");
+                document.seen(
+                        from,
+                        matches.negate()
+                                .or(state -> follows(state, document.key(), lastRank, lastKey)),
+                        "has missed a key");
             } else {
-                document.seen(from, matches.and(state -> state == found), "for " + search.color + " has returned the state " + found);
+                document.seen(
+                        from,
+                        matches.and(state -> state == found),
+                        "for " + search.color + " has returned the state " + found);
             }
         }
         if (!states.isEmpty()) {
-            throw new SafetyViolation("a search has returned keys that nobody wrote: " + states.keySet());
+            throw new SafetyViolation(
+                    "a search has returned keys that nobody wrote: " + states.keySet());
         }
     }
 

@@ -1,8 +1,9 @@
 package io.ringkv.simulation.world;
 
 import io.ringkv.search.index.IndexStore;
-import java.util.Map;
 import io.ringkv.search.index.ScanIndex;
+
+import java.util.Map;
 import java.util.TreeMap;
 
 /** The search indexes on a simulated disk. Their commits are independent of the rows, so they may be ahead or behind. */

@@ -1,15 +1,17 @@
 package io.ringkv.simulation.world;
 
+import io.ringkv.node.port.SearchPort;
+import io.ringkv.protocol.index.IndexDefinition;
+import io.ringkv.search.document.Stemmers;
+import io.ringkv.search.index.IndexStore;
+import io.ringkv.search.schema.Schema;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayDeque;
 import java.util.Deque;
-import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.search.index.IndexStore;
-import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.search.schema.Schema;
-import io.ringkv.node.port.SearchPort;
 import java.util.SplittableRandom;
-import io.ringkv.search.document.Stemmers;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -68,7 +70,8 @@ public final class SimSearch implements SearchPort {
 
     @Override
     public void run(Runnable work) {
-        long delay = random.nextLong(random.nextInt(LONG_DELAY_ODDS) == 0 ? LONG_DELAY_NANOS : SHORT_DELAY_NANOS);
+        long delay = random.nextLong(
+                random.nextInt(LONG_DELAY_ODDS) == 0 ? LONG_DELAY_NANOS : SHORT_DELAY_NANOS);
         world.after(delay + disk.indexes().delayNanos(), () -> {
             if (host.generation() == generation) {
                 work.run();

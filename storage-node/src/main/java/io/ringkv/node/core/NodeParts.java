@@ -1,8 +1,5 @@
 package io.ringkv.node.core;
 
-import io.ringkv.node.core.service.search.Searches;
-import io.ringkv.node.core.service.index.StoredDocuments;
-
 import io.ringkv.node.core.cluster.coordinator.CoordinatorLink;
 import io.ringkv.node.core.cluster.coordinator.HeartbeatContent;
 import io.ringkv.node.core.cluster.coordinator.UserSync;
@@ -61,7 +58,9 @@ import io.ringkv.node.core.service.clients.Isolation;
 import io.ringkv.node.core.service.copy.CopySources;
 import io.ringkv.node.core.service.copy.LiveCopies;
 import io.ringkv.node.core.service.follow.Subscriptions;
+import io.ringkv.node.core.service.index.StoredDocuments;
 import io.ringkv.node.core.service.scan.Scans;
+import io.ringkv.node.core.service.search.Searches;
 import io.ringkv.node.core.service.transaction.Transactions;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.DurableEffects;
@@ -338,7 +337,15 @@ final class NodeParts {
                 requests,
                 clock);
         searches = new Searches(
-                config, ports, views, peers, roleTable, clock, requests, scans.readBarrier(), new StoredDocuments(rows, slots));
+                config,
+                ports,
+                views,
+                peers,
+                roleTable,
+                clock,
+                requests,
+                scans.readBarrier(),
+                new StoredDocuments(rows, slots));
         transactions = new Transactions(
                 config,
                 ports,

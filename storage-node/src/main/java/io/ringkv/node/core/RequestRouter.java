@@ -1,7 +1,5 @@
 package io.ringkv.node.core;
 
-import io.ringkv.node.core.service.search.Searches;
-
 import io.ringkv.node.core.execution.write.BusyScripts;
 import io.ringkv.node.core.execution.write.ScriptKill;
 import io.ringkv.node.core.request.codec.InvalidRequestException;
@@ -12,6 +10,7 @@ import io.ringkv.node.core.service.backup.ScheduleRequests;
 import io.ringkv.node.core.service.clients.ClientServices;
 import io.ringkv.node.core.service.copy.LiveCopies;
 import io.ringkv.node.core.service.scan.Flushes;
+import io.ringkv.node.core.service.search.Searches;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -179,7 +178,11 @@ final class RequestRouter {
         } else if (ClientServices.serves(request, forNodes != null)) {
             parts.data.routeArrivals(now);
             if (Searches.serves(request)) {
-                parts.searches.call(now, request, parts.users, reply -> parts.network.sendReply(connection, sequence, reply));
+                parts.searches.call(
+                        now,
+                        request,
+                        parts.users,
+                        reply -> parts.network.sendReply(connection, sequence, reply));
             } else {
                 parts.clients.call(now, connection, sequence, request);
             }

@@ -1,11 +1,13 @@
 package io.ringkv.node.port;
 
 import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.search.index.IndexStore;
-import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.search.schema.Schema;
 import io.ringkv.search.document.Stemmers;
+import io.ringkv.search.index.IndexStore;
+import io.ringkv.search.schema.Schema;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**

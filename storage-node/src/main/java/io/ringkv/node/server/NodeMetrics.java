@@ -143,14 +143,43 @@ final class NodeMetrics implements MetricSource {
                     true,
                     "page_deltas",
                     "Changes of pages that were stored as deltas."),
-            new StatMetric("search-indexes", false, "search_indexes", "Search indexes of the cluster."),
-            new StatMetric("search-building", false, "search_indexes_building", "Search indexes for which this node's searches wait, because they are being built or checked."),
-            new StatMetric("search-backlog", false, "search_backlog_keys", "Changed keys that this node has yet to index."),
-            new StatMetric("search-indexed", true, "search_indexed_keys", "Keys that this node has added to a search index, or removed from one."),
-            new StatMetric("search-rebuilds", true, "search_index_failures", "Times that a search index was damaged or could not be written, and was rebuilt."),
-            new StatMetric("search-disk-bytes", false, "search_index_bytes", "Size of the search indexes on the disk."),
-            new StatMetric("search-queries", true, "search_queries", "Search commands of this node's clients that have queried an index."),
-            new StatMetric("search-cursors", false, "search_cursors", "Open cursors of FT.AGGREGATE on this node."));
+            new StatMetric(
+                    "search-indexes", false, "search_indexes", "Search indexes of the cluster."),
+            new StatMetric(
+                    "search-building",
+                    false,
+                    "search_indexes_building",
+                    "Search indexes for which this node's searches wait, because they are being built or checked."),
+            new StatMetric(
+                    "search-backlog",
+                    false,
+                    "search_backlog_keys",
+                    "Changed keys that this node has yet to index."),
+            new StatMetric(
+                    "search-indexed",
+                    true,
+                    "search_indexed_keys",
+                    "Keys that this node has added to a search index, or removed from one."),
+            new StatMetric(
+                    "search-rebuilds",
+                    true,
+                    "search_index_failures",
+                    "Times that a search index was damaged or could not be written, and was rebuilt."),
+            new StatMetric(
+                    "search-disk-bytes",
+                    false,
+                    "search_index_bytes",
+                    "Size of the search indexes on the disk."),
+            new StatMetric(
+                    "search-queries",
+                    true,
+                    "search_queries",
+                    "Search commands of this node's clients that have queried an index."),
+            new StatMetric(
+                    "search-cursors",
+                    false,
+                    "search_cursors",
+                    "Open cursors of FT.AGGREGATE on this node."));
 
     private final ServerLoop loop;
     private final OpenStore store;

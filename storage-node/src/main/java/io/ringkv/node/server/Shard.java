@@ -1,7 +1,5 @@
 package io.ringkv.node.server;
 
-import io.ringkv.node.server.search.SearchThreads;
-
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.cluster.coordinator.Pulse;
 import io.ringkv.node.core.config.NodeConfig;
@@ -14,6 +12,7 @@ import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.directory.SavedView;
 import io.ringkv.node.port.Journal;
 import io.ringkv.node.port.StoreException;
+import io.ringkv.node.server.search.SearchThreads;
 import io.ringkv.node.shared.SharedState;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.Member;

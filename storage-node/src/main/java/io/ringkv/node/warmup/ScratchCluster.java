@@ -1,7 +1,5 @@
 package io.ringkv.node.warmup;
 
-import io.ringkv.node.port.SearchPort;
-
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.config.NodeConfig;
@@ -10,6 +8,7 @@ import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.port.KeyValueStore;
+import io.ringkv.node.port.SearchPort;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.shared.SharedState;
 import io.ringkv.node.store.StoreKind;

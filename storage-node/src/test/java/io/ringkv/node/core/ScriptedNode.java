@@ -1,13 +1,12 @@
 package io.ringkv.node.core;
 
-import io.ringkv.node.port.SearchPort;
-
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.port.NodeDisk;
+import io.ringkv.node.port.SearchPort;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.shared.SharedState;

@@ -1,9 +1,5 @@
 package io.ringkv.coordinator.core.users;
 
-import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.index.IndexChange;
-import java.util.function.UnaryOperator;
-
 import io.ringkv.coordinator.core.group.FormatUpgrade;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.Colocation;
@@ -12,6 +8,7 @@ import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Proposals;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -21,11 +18,13 @@ import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.index.IndexChange;
 import io.ringkv.protocol.view.Member;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Changes the users, the function libraries, the search indexes and the settings at the leader. The reply waits until the nodes enforce the change, see {@link UserPropagation}. */
@@ -104,7 +103,8 @@ public final class UserChanges {
         if (metadata.view().format() < Formats.SEARCH) {
             return upgradePending("search indexes");
         }
-        return decide(users -> users.with(IndexChange.of(request).applyTo(users.indexes(), users.version() + 1)));
+        return decide(users ->
+                users.with(IndexChange.of(request).applyTo(users.indexes(), users.version() + 1)));
     }
 
     /** @param change throws an IllegalArgumentException with the error for a Redis client */

@@ -1,13 +1,15 @@
 package io.ringkv.redis.json;
 
-import java.util.ArrayList;
+import com.fasterxml.jackson.core.io.NumberInput;
+
 import io.ringkv.redis.collection.JsonText;
 import io.ringkv.redis.collection.JsonValue;
+import io.ringkv.redis.wire.RespException;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
-import com.fasterxml.jackson.core.io.NumberInput;
-import io.ringkv.redis.wire.RespException;
-import java.nio.charset.StandardCharsets;
 
 /** A path that selects values from stored documents outside a command, for one thread. */
 public final class JsonSelector {
@@ -36,7 +38,8 @@ public final class JsonSelector {
     }
 
     public static JsonSelector parse(String path) throws RespException {
-        return new JsonSelector(PathParser.parse(path.getBytes(StandardCharsets.UTF_8), new Cost(steps -> {}, bytes -> {})));
+        return new JsonSelector(PathParser.parse(
+                path.getBytes(StandardCharsets.UTF_8), new Cost(steps -> {}, bytes -> {})));
     }
 
     /** Returns the compact text of each selected value. */
@@ -50,13 +53,20 @@ public final class JsonSelector {
 
     /** Decodes a selected string. */
     public static String stringOf(JsonText quoted) {
-        return JsonStrings.unescape(new String(quoted.bytes(), quoted.from() + 1, quoted.length() - 2, StandardCharsets.UTF_8));
+        return JsonStrings.unescape(new String(
+                quoted.bytes(), quoted.from() + 1, quoted.length() - 2, StandardCharsets.UTF_8));
     }
 
     /** Returns NaN if the selected value is not a number. */
     public static double numberOf(JsonText value) {
         return value.first() == '-' || Character.isDigit(value.first())
-                ? NumberInput.parseDouble(new String(value.bytes(), value.from(), value.length(), StandardCharsets.US_ASCII), true)
+                ? NumberInput.parseDouble(
+                        new String(
+                                value.bytes(),
+                                value.from(),
+                                value.length(),
+                                StandardCharsets.US_ASCII),
+                        true)
                 : Double.NaN;
     }
 }

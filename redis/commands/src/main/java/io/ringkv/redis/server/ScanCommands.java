@@ -144,12 +144,15 @@ public final class ScanCommands {
                 request(Verb.DELETE_ALL, Output.PLAIN, call).withTimeout(LONG_TIMEOUT_NANOS);
         boolean isOneDatabase = !allDatabases || call.client().clusterMode();
         if (isOneDatabase || call.client().isInServer()) {
-            Request delete = (isOneDatabase ? flush : flush.with(Scope.ALL_DATABASES)).toBuilder().build();
-            if (call.login().users().indexes().isEmpty() || !allDatabases && call.client().database() != 0) {
+            Request delete = (isOneDatabase ? flush : flush.with(Scope.ALL_DATABASES))
+                    .toBuilder().build();
+            if (call.login().users().indexes().isEmpty()
+                    || !allDatabases && call.client().database() != 0) {
                 call.send(delete.toBuilder(), ReplyHandlers.OK);
                 return;
             }
-            // As in Redis, the indexes go with their keys. The node drops them for the command itself.
+            // As in Redis, the indexes go with their keys. The node drops them for the command
+            // itself.
             List<Request> both = List.of(delete, call.toNode());
             call.sendAndPause(both, call.gather(both, (replies, out) -> out.ok()));
             return;

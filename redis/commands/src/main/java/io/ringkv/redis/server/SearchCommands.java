@@ -1,35 +1,42 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.redis.command.Command;
-import io.ringkv.redis.command.CommandGroup;
-import io.ringkv.protocol.access.Databases;
-import io.ringkv.redis.command.Declaration;
-import io.ringkv.protocol.access.Denial;
-import io.ringkv.redis.command.Flag;
-import io.ringkv.protocol.index.IndexDefinition;
-import java.util.List;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.Option;
-import io.ringkv.redis.session.ReplyHandlers;
-import io.ringkv.protocol.Request;
-import io.ringkv.redis.wire.RespException;
-import io.ringkv.redis.session.SessionHandler;
-
+import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Flag.DANGEROUS;
 import static io.ringkv.redis.command.Flag.DENYOOM;
 import static io.ringkv.redis.command.Flag.NOSCRIPT;
 import static io.ringkv.redis.command.Flag.READONLY;
-import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.session.SessionHandler.session;
+
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.Databases;
+import io.ringkv.protocol.access.Denial;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.index.IndexDefinition;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.command.Declaration;
+import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.session.Call;
+import io.ringkv.redis.session.ReplyHandlers;
+import io.ringkv.redis.session.SessionHandler;
+import io.ringkv.redis.wire.RespException;
+
+import java.util.List;
 
 /** Declares the search commands, and checks their permissions. The client's node executes them. */
 public final class SearchCommands {
     public static final List<Command> ALL = CommandGroup.SEARCH.of(
-            command("FT.CREATE index [ON HASH|JSON] [PREFIX count prefix...] [option...] SCHEMA field [AS name] type [option...]...", -5, SearchCommands::change)
+            command(
+                            "FT.CREATE index [ON HASH|JSON] [PREFIX count prefix...] [option...] SCHEMA field [AS name] type [option...]...",
+                            -5,
+                            SearchCommands::change)
                     .flags(Flag.WRITE, DENYOOM)
                     .summary("Creates a search index of hashes or JSON documents."),
-            command("FT.ALTER index SCHEMA ADD field [AS name] type [option...]...", -6, call -> change(call, 1))
+            command(
+                            "FT.ALTER index SCHEMA ADD field [AS name] type [option...]...",
+                            -6,
+                            call -> change(call, 1))
                     .flags(Flag.WRITE, DENYOOM)
                     .summary("Adds fields to an index."),
             command("FT.DROPINDEX index [DD]", -2, call -> change(call, 1))
@@ -47,31 +54,42 @@ public final class SearchCommands {
             command("FT._LIST", 1, call -> call.send(call.toNode().toBuilder(), ReplyHandlers.RAW))
                     .flags(READONLY)
                     .summary("Lists the search indexes."),
-            read("FT.INFO index", 2, 1).summary("Returns the definition and the state of an index."),
-            read("FT.SEARCH index query [NOCONTENT] [RETURN count name...] [SORTBY name [ASC|DESC]] [LIMIT offset count] [PARAMS count name value...] [DIALECT number] [option...]", -3, 1)
+            read("FT.INFO index", 2, 1)
+                    .summary("Returns the definition and the state of an index."),
+            read(
+                            "FT.SEARCH index query [NOCONTENT] [RETURN count name...] [SORTBY name [ASC|DESC]] [LIMIT offset count] [PARAMS count name value...] [DIALECT number] [option...]",
+                            -3,
+                            1)
                     .summary("Finds the keys that match a query."),
-            read("FT.AGGREGATE index query [LOAD count name...] [GROUPBY count name... [REDUCE function count argument... [AS name]]...] [APPLY expression AS name] [FILTER expression] [SORTBY count name...] [LIMIT offset count] [WITHCURSOR] [option...]", -3, 1)
+            read(
+                            "FT.AGGREGATE index query [LOAD count name...] [GROUPBY count name... [REDUCE function count argument... [AS name]]...] [APPLY expression AS name] [FILTER expression] [SORTBY count name...] [LIMIT offset count] [WITHCURSOR] [option...]",
+                            -3,
+                            1)
                     .summary("Groups and transforms the values of the keys that match a query."),
             read("FT.TAGVALS index field", 3, 1).summary("Returns the distinct tags of a field."),
             container(
                             "FT.CURSOR",
-                            read("READ index cursor [COUNT count]", -4, 2).summary("Returns the next rows of an aggregation."),
-                            read("DEL index cursor", 4, 2).summary("Deletes the cursor of an aggregation."))
+                            read("READ index cursor [COUNT count]", -4, 2)
+                                    .summary("Returns the next rows of an aggregation."),
+                            read("DEL index cursor", 4, 2)
+                                    .summary("Deletes the cursor of an aggregation."))
                     .summary("Continues an FT.AGGREGATE with WITHCURSOR."));
 
     private SearchCommands() {}
 
     /** Indexes cover database 0, whichever is selected. */
     private static Declaration command(String syntax, int arity, SessionHandler handler) {
-        return session(syntax, arity, handler).otherDatabases(args -> Databases.of(0)).flags(NOSCRIPT);
+        return session(syntax, arity, handler)
+                .otherDatabases(args -> Databases.of(0))
+                .flags(NOSCRIPT);
     }
 
     /** @param index the position of the index's name */
     private static Declaration read(String syntax, int arity, int index) {
         return command(syntax, arity, call -> {
                     if (call.isFollowedByWriteInTransaction()) {
-                        throw new RespException(
-                                "ERR in a transaction, " + call.args().command() + " must follow all writes");
+                        throw new RespException("ERR in a transaction, "
+                                + call.args().command() + " must follow all writes");
                     }
                     call.send(authorized(call, index), ReplyHandlers.RAW);
                 })
@@ -98,7 +116,8 @@ public final class SearchCommands {
             IndexDefinition index = login.users().indexes().find(call.text(position));
             if (index != null && !mayUse(call, index.prefixes(), deletes)) {
                 call.client().logDenial(Denial.ofKey(index.prefixes().get(0)), login, false);
-                throw new RespException("NOPERM User does not have the required permissions to query the index");
+                throw new RespException(
+                        "NOPERM User does not have the required permissions to query the index");
             }
             request.option(Option.INDEX, index == null ? 0 : index.id());
         }
@@ -106,8 +125,12 @@ public final class SearchCommands {
     }
 
     private static boolean mayUse(Call call, List<byte[]> prefixes, boolean writes) {
-        return call.login().user().allows(permissions -> permissions.may(call.args().command().acl())
-                && permissions.denialOf(Databases.of(0)) == null
-                && prefixes.stream().allMatch(prefix -> permissions.mayUsePrefix(prefix, true, writes)));
+        return call.login()
+                .user()
+                .allows(permissions -> permissions.may(call.args().command().acl())
+                        && permissions.denialOf(Databases.of(0)) == null
+                        && prefixes.stream()
+                                .allMatch(
+                                        prefix -> permissions.mayUsePrefix(prefix, true, writes)));
     }
 }

@@ -1,7 +1,5 @@
 package io.ringkv.redis.session;
 
-import io.ringkv.redis.command.CommandGroup;
-
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -9,6 +7,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.wire.RespException;
 

@@ -1,7 +1,6 @@
 package io.ringkv.redis.state;
 
 import io.ringkv.protocol.Formats;
-
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -27,7 +26,9 @@ public enum RedisModule {
     }
 
     static List<RedisModule> availableIn(int clusterFormat) {
-        return Stream.of(values()).filter(module -> module.format <= clusterFormat).toList();
+        return Stream.of(values())
+                .filter(module -> module.format <= clusterFormat)
+                .toList();
     }
 
     /** Whether the module with this name, in any case, has the command. */

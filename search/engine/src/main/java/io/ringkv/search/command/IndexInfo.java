@@ -1,18 +1,19 @@
 package io.ringkv.search.command;
 
+import io.ringkv.redis.wire.RespWriter;
 import io.ringkv.search.ranking.Census;
-import java.util.Collection;
 import io.ringkv.search.schema.Field;
 import io.ringkv.search.schema.FieldFlag;
 import io.ringkv.search.schema.Language;
+import io.ringkv.search.schema.Schema;
+import io.ringkv.search.schema.VectorOptions;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import io.ringkv.redis.wire.RespWriter;
-import io.ringkv.search.schema.Schema;
-import java.nio.charset.StandardCharsets;
-import io.ringkv.search.schema.VectorOptions;
 
 /**
  * The reply to {@code FT.INFO}. Client libraries read its first entries by position, and expect the later ones of Redis, so it
@@ -20,7 +21,13 @@ import io.ringkv.search.schema.VectorOptions;
  *
  * @param progress from 0 to 1
  */
-public record IndexInfo(String name, Schema schema, Census census, boolean isBuilding, double progress, long diskBytes) {
+public record IndexInfo(
+        String name,
+        Schema schema,
+        Census census,
+        boolean isBuilding,
+        double progress,
+        long diskBytes) {
     private static final double BYTES_PER_MEGABYTE = 1 << 20;
     private static final String NO_ERROR = "N/A";
 
@@ -35,12 +42,20 @@ public record IndexInfo(String name, Schema schema, Census census, boolean isBui
         });
         entries.put("num_docs", () -> out.integer(census.documents()));
         entries.put("max_doc_id", () -> out.integer(census.documents()));
-        List.of("num_terms", "num_records").forEach(each -> entries.put(each, () -> out.integer(0)));
+        List.of("num_terms", "num_records")
+                .forEach(each -> entries.put(each, () -> out.integer(0)));
         entries.put("inverted_sz_mb", () -> out.decimal(diskBytes / BYTES_PER_MEGABYTE));
         List.of(
-                        "vector_index_sz_mb", "total_inverted_index_blocks", "offset_vectors_sz_mb", "doc_table_size_mb",
-                        "sortable_values_size_mb", "key_table_size_mb", "records_per_doc_avg", "bytes_per_record_avg",
-                        "offsets_per_term_avg", "offset_bits_per_record_avg")
+                        "vector_index_sz_mb",
+                        "total_inverted_index_blocks",
+                        "offset_vectors_sz_mb",
+                        "doc_table_size_mb",
+                        "sortable_values_size_mb",
+                        "key_table_size_mb",
+                        "records_per_doc_avg",
+                        "bytes_per_record_avg",
+                        "offsets_per_term_avg",
+                        "offset_bits_per_record_avg")
                 .forEach(each -> entries.put(each, () -> out.decimal(0)));
         entries.put("hash_indexing_failures", () -> out.integer(census.failures()));
         entries.put("indexing", () -> out.integer(isBuilding));
@@ -75,7 +90,9 @@ public record IndexInfo(String name, Schema schema, Census census, boolean isBui
             schema.prefixes().forEach(out::bulk);
         });
         if (schema.language() != Language.ENGLISH) {
-            entries.put("default_language", () -> out.simple(schema.language().name().toLowerCase(Locale.ROOT)));
+            entries.put(
+                    "default_language",
+                    () -> out.simple(schema.language().name().toLowerCase(Locale.ROOT)));
         }
         entries.put("default_score", () -> out.decimal(schema.score()));
         write(entries, out);
@@ -107,7 +124,8 @@ public record IndexInfo(String name, Schema schema, Census census, boolean isBui
         flags.forEach(out::simple);
     }
 
-    private static void addVectorOptions(VectorOptions options, Map<String, Runnable> entries, RespWriter out) {
+    private static void addVectorOptions(
+            VectorOptions options, Map<String, Runnable> entries, RespWriter out) {
         VectorOptions.Graph graph = options.graph();
         entries.put("algorithm", () -> out.simple(graph == null ? "FLAT" : "HNSW"));
         entries.put("data_type", () -> out.simple(options.type().name()));
@@ -128,6 +146,7 @@ public record IndexInfo(String name, Schema schema, Census census, boolean isBui
         out.simple("last indexing error");
         out.bulk(hasFailures ? census.lastError() : NO_ERROR);
         out.simple("last indexing error key");
-        out.bulk(hasFailures ? census.lastErrorKey() : NO_ERROR.getBytes(StandardCharsets.US_ASCII));
+        out.bulk(
+                hasFailures ? census.lastErrorKey() : NO_ERROR.getBytes(StandardCharsets.US_ASCII));
     }
 }

@@ -1,19 +1,22 @@
 package io.ringkv.simulation.scenario.command;
 
-import org.junit.jupiter.api.BeforeEach;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.index.IndexChange;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.index.IndexChange;
+import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.world.SimHost;
-import io.ringkv.node.port.StoreHealth;
+
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import io.ringkv.protocol.Verb;
-import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.IntStream;
 
 @Tag("thorough")
 class SearchScenarioTest extends Scenario {
@@ -28,7 +31,8 @@ class SearchScenarioTest extends Scenario {
         for (int i = 0; i < keys.size(); i++) {
             redis("HSET " + keys.get(i) + " color red rank " + i + " body words");
         }
-        assertThat(redis("FT.CREATE docs PREFIX 1 doc: SCHEMA color TAG rank NUMERIC body TEXT")).isEqualTo("OK");
+        assertThat(redis("FT.CREATE docs PREFIX 1 doc: SCHEMA color TAG rank NUMERIC body TEXT"))
+                .isEqualTo("OK");
     }
 
     private String redis(String command, String... more) {
@@ -42,7 +46,9 @@ class SearchScenarioTest extends Scenario {
     private void restart(SimHost node) {
         script.cluster().kill(node);
         script.cluster().startNode(node, StoreHealth.INTACT);
-        script.waitFor("the node to take its slots back", () -> script.serves(node) && script.isPrimaryOfAllPreferredSlots(node));
+        script.waitFor(
+                "the node to take its slots back",
+                () -> script.serves(node) && script.isPrimaryOfAllPreferredSlots(node));
     }
 
     @Test
@@ -68,10 +74,14 @@ class SearchScenarioTest extends Scenario {
     void a_restart_indexes_only_what_has_changed() {
         script.seconds(12);
         script.cluster().kill(first);
-        script.waitFor("the failover", () -> redis("HSET " + keys.get(1) + " color blue").equals("0"));
+        script.waitFor(
+                "the failover",
+                () -> redis("HSET " + keys.get(1) + " color blue").equals("0"));
 
         script.cluster().startNode(first, StoreHealth.INTACT);
-        script.waitFor("the node to take its slots back", () -> script.serves(first) && script.isPrimaryOfAllPreferredSlots(first));
+        script.waitFor(
+                "the node to take its slots back",
+                () -> script.serves(first) && script.isPrimaryOfAllPreferredSlots(first));
 
         assertThat(redis(COUNT)).isEqualTo("[11]");
         assertThat(script.stat(first, "search-indexed")).isEqualTo(1);
@@ -106,9 +116,12 @@ class SearchScenarioTest extends Scenario {
         redis("FT.ALTER docs SCHEMA ADD size NUMERIC");
 
         assertThat(redis("FT.INFO docs")).contains("indexing, 1, percent_indexed, 0,");
-        assertThat(redis(COUNT + " TIMEOUT 500")).startsWith("Timeout limit was reached").contains("building");
+        assertThat(redis(COUNT + " TIMEOUT 500"))
+                .startsWith("Timeout limit was reached")
+                .contains("building");
         assertThat(redis(COUNT)).isEqualTo("[12]");
-        assertThat(redis("FT.INFO docs")).contains("num_docs, 12,", "indexing, 0, percent_indexed, 1,");
+        assertThat(redis("FT.INFO docs"))
+                .contains("num_docs, 12,", "indexing, 0, percent_indexed, 1,");
     }
 
     @Test
@@ -120,18 +133,21 @@ class SearchScenarioTest extends Scenario {
         script.seconds(1);
 
         assertThat(redis(COUNT)).isEqualTo("[10]");
-        assertThat(redis("FT.SEARCH docs -@color:{red} NOCONTENT")).isEqualTo("[1, " + keys.get(1) + "]");
+        assertThat(redis("FT.SEARCH docs -@color:{red} NOCONTENT"))
+                .isEqualTo("[1, " + keys.get(1) + "]");
     }
 
     @Test
     void a_page_is_filled_although_its_hits_change_during_the_search() {
-        List<String> ofOneSlot = IntStream.range(0, 30).mapToObj(i -> "doc:{" + KEY + "}" + i).toList();
+        List<String> ofOneSlot =
+                IntStream.range(0, 30).mapToObj(i -> "doc:{" + KEY + "}" + i).toList();
         for (int i = 0; i < ofOneSlot.size(); i++) {
             redis("HSET " + ofOneSlot.get(i) + " color green rank " + i);
         }
         script.seconds(1);
         script.cluster().disks().of(first).indexes().slowDown(1_000_000_000L);
-        RedisClient searcher = script.redis(second).send("FT.SEARCH docs @color:{green} SORTBY rank LIMIT 0 2 RETURN 1 rank");
+        RedisClient searcher = script.redis(second)
+                .send("FT.SEARCH docs @color:{green} SORTBY rank LIMIT 0 2 RETURN 1 rank");
         script.seconds(0.1);
 
         redis("DEL " + String.join(" ", ofOneSlot.subList(0, 20)));
@@ -139,7 +155,8 @@ class SearchScenarioTest extends Scenario {
         script.waitFor("the reply", () -> !searcher.received().isEmpty());
 
         assertThat(searcher.received())
-                .containsExactly("[10, " + ofOneSlot.get(20) + ", [rank, 20], " + ofOneSlot.get(21) + ", [rank, 21]]");
+                .containsExactly("[10, " + ofOneSlot.get(20) + ", [rank, 20], " + ofOneSlot.get(21)
+                        + ", [rank, 21]]");
     }
 
     @Test
@@ -150,24 +167,31 @@ class SearchScenarioTest extends Scenario {
         }
 
         assertThat(redis("FT.SEARCH docs @color:{green} SORTBY rank LIMIT 118 5 RETURN 1 rank"))
-                .isEqualTo("[120, " + many.get(118) + ", [rank, 118], " + many.get(119) + ", [rank, 119]]");
+                .isEqualTo("[120, " + many.get(118) + ", [rank, 118], " + many.get(119)
+                        + ", [rank, 119]]");
         assertThat(redis("FT.SEARCH docs @color:{green} LIMIT 130 5")).isEqualTo("[120]");
     }
 
     @Test
     void equal_documents_have_equal_scores_on_all_primaries() {
-        List<String> reply = List.of(redis("FT.SEARCH docs word WITHSCORES NOCONTENT LIMIT 0 12").replace("]", "").split(", "));
+        List<String> reply = List.of(redis("FT.SEARCH docs word WITHSCORES NOCONTENT LIMIT 0 12")
+                .replace("]", "")
+                .split(", "));
 
-        assertThat(IntStream.rangeClosed(1, 12).mapToObj(i -> reply.get(2 * i)).distinct()).hasSize(1).doesNotContain("0");
+        assertThat(IntStream.rangeClosed(1, 12).mapToObj(i -> reply.get(2 * i)).distinct())
+                .hasSize(1)
+                .doesNotContain("0");
     }
 
     @Test
     void a_cursor_is_read_through_any_node_until_it_is_idle_for_too_long() {
-        String firstRows = redis("FT.AGGREGATE docs * SORTBY 1 @rank LIMIT 0 5 WITHCURSOR COUNT 2 MAXIDLE 2000");
+        String firstRows = redis(
+                "FT.AGGREGATE docs * SORTBY 1 @rank LIMIT 0 5 WITHCURSOR COUNT 2 MAXIDLE 2000");
         String cursor = firstRows.substring(firstRows.lastIndexOf(' ') + 1, firstRows.length() - 1);
 
         assertThat(firstRows).contains("[rank, 0], [rank, 1]]");
-        assertThat(script.redis(first, "FT.CURSOR READ docs " + cursor)).contains("[rank, 2], [rank, 3]]");
+        assertThat(script.redis(first, "FT.CURSOR READ docs " + cursor))
+                .contains("[rank, 2], [rank, 3]]");
         script.seconds(3);
         assertThat(redis("FT.CURSOR READ docs " + cursor)).startsWith("Cursor not found");
         assertThat(sum("search-cursors") + sum("memory-searches")).isZero();
@@ -184,7 +208,8 @@ class SearchScenarioTest extends Scenario {
 
         assertThat(redis("KEYS *")).isEqualTo("[" + other + "]");
         assertThat(redis(COUNT)).isEqualTo("docs: no such index");
-        assertThat(replicas).allMatch(node -> script.cluster().disks().of(node).indexes().count() == 0);
+        assertThat(replicas)
+                .allMatch(node -> script.cluster().disks().of(node).indexes().count() == 0);
         assertThat(sum("memory-indexes") + sum("memory-searches")).isZero();
     }
 
@@ -214,17 +239,29 @@ class SearchScenarioTest extends Scenario {
 
         assertThat(client.received())
                 .containsExactly(
-                        "OK", "1", "[11]", "OK", "QUEUED", "QUEUED", "QUEUED",
-                        "[ERR in a transaction, FT.SEARCH must follow all writes, 1, [10]]", "[10]", "OK", "Unknown index name");
+                        "OK",
+                        "1",
+                        "[11]",
+                        "OK",
+                        "QUEUED",
+                        "QUEUED",
+                        "QUEUED",
+                        "[ERR in a transaction, FT.SEARCH must follow all writes, 1, [10]]",
+                        "[10]",
+                        "OK",
+                        "Unknown index name");
     }
 
     @Test
     void only_nodes_may_send_the_verbs_of_search() {
         Request drop = IndexChange.dropAll().toRequest();
-        Request part = Request.builder(Verb.SEARCH).argument("PART").value(new byte[0]).build();
+        Request part =
+                Request.builder(Verb.SEARCH).argument("PART").value(new byte[0]).build();
 
         assertThat(script.call(first, drop).isError()).isTrue();
-        assertThat(script.call(script.cluster().coordinators().first(), drop).isError(ErrorCode.NOT_AUTHORIZED)).isTrue();
+        assertThat(script.call(script.cluster().coordinators().first(), drop)
+                        .isError(ErrorCode.NOT_AUTHORIZED))
+                .isTrue();
         assertThat(script.call(first, part).isError(ErrorCode.NOT_AUTHORIZED)).isTrue();
         assertThat(redis("FT._LIST")).isEqualTo("[docs]");
     }

@@ -1,10 +1,12 @@
 package io.ringkv.simulation.scenario.rules;
 
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;
 import io.ringkv.simulation.world.SimHost;
-import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
 
 /** The schedules of {@link RuleScheduleTest} for searches. */
 final class SearchSchedules {
@@ -18,7 +20,8 @@ final class SearchSchedules {
     SearchSchedules(RuleFixture fixture) {
         this.fixture = fixture;
         this.script = fixture.script;
-        assertThat(script.redis(fixture.primary, "FT.CREATE docs SCHEMA color TAG")).isEqualTo("OK");
+        assertThat(script.redis(fixture.primary, "FT.CREATE docs SCHEMA color TAG"))
+                .isEqualTo("OK");
         script.seconds(2);
         script.redis(fixture.primary, "HSET " + KEY + " color red");
         script.seconds(2);

@@ -1,12 +1,11 @@
 package io.ringkv.node.core.config;
 
-import io.ringkv.redis.tree.PageReader;
-
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.redis.collection.StringLimits;
+import io.ringkv.redis.tree.PageReader;
 
 /**
  * The limits of single operations and connections. What they take together comes from the {@link MemoryBudget}.

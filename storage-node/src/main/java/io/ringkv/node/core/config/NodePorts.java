@@ -1,11 +1,10 @@
 package io.ringkv.node.core.config;
 
-import io.ringkv.node.port.SearchPort;
-
 import io.ringkv.node.port.Background;
 import io.ringkv.node.port.Journal;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.NodeDisk;
+import io.ringkv.node.port.SearchPort;
 import io.ringkv.node.shared.SharedState;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.WallClock;

@@ -1,10 +1,12 @@
 package io.ringkv.node.server.search;
 
+import io.ringkv.node.port.SearchPort;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.node.port.SearchPort;
 import java.util.function.Supplier;
 
 /** A lane without a thread of its own. The thread that has run a task goes on with its rest, so a search wakes only one. */

@@ -1,30 +1,32 @@
 package io.ringkv.node.server.search;
 
-import java.util.Comparator;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.nio.file.Files;
-import java.io.IOException;
+import io.ringkv.node.port.SearchPort;
 import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.search.index.IndexStore;
 import io.ringkv.protocol.index.Indexes;
-import java.util.List;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.runtime.ServerLoop;
+import io.ringkv.search.document.Stemmers;
+import io.ringkv.search.index.IndexStore;
+import io.ringkv.search.lucene.LuceneIndex;
+import io.ringkv.search.lucene.SnowballStemmers;
+import io.ringkv.search.schema.Schema;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.function.LongConsumer;
-import io.ringkv.search.lucene.LuceneIndex;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Phaser;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.search.schema.Schema;
-import io.ringkv.node.port.SearchPort;
-import io.ringkv.runtime.ServerLoop;
-import io.ringkv.search.lucene.SnowballStemmers;
-import io.ringkv.search.document.Stemmers;
-import java.util.stream.Stream;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.io.UncheckedIOException;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 /** Runs a shard's search work on threads that exist only while they are needed. Each index has a directory named by its revision. */
 public final class SearchThreads implements SearchPort, AutoCloseable {
@@ -59,7 +61,10 @@ public final class SearchThreads implements SearchPort, AutoCloseable {
         try (Stream<Path> all = Files.list(directory)) {
             all.filter(path -> !kept.contains(path)).forEach(SearchThreads::deleteTree);
         } catch (IOException | UncheckedIOException e) {
-            LOG.warn("the dropped search indexes in {} could not be deleted: {}", directory, e.toString());
+            LOG.warn(
+                    "the dropped search indexes in {} could not be deleted: {}",
+                    directory,
+                    e.toString());
         }
     }
 
@@ -75,7 +80,8 @@ public final class SearchThreads implements SearchPort, AutoCloseable {
     @Override
     public IndexStore openStore(IndexDefinition definition, Schema schema) {
         long heapBytes = loop.memory().budget().limitAlone(Purpose.INDEXES) / shards;
-        return LuceneStores.open(directoryOf(definition), schema, definition.schemaText(), heapBytes);
+        return LuceneStores.open(
+                directoryOf(definition), schema, definition.schemaText(), heapBytes);
     }
 
     /** Keeps the classes of Lucene from being loaded together with this one. */
@@ -127,7 +133,9 @@ public final class SearchThreads implements SearchPort, AutoCloseable {
     /** The core handles the failures of its work, except at the shutdown. */
     private void fail(Throwable failure) {
         if (isClosing) {
-            LOG.warn("a search index could not be saved, and is checked at the next start: {}", failure.toString());
+            LOG.warn(
+                    "a search index could not be saved, and is checked at the next start: {}",
+                    failure.toString());
         } else {
             loop.execute(actor -> {
                 throw new IllegalStateException("search work failed", failure);
@@ -151,9 +159,11 @@ public final class SearchThreads implements SearchPort, AutoCloseable {
     @Override
     public void close() {
         try {
-            running.awaitAdvanceInterruptibly(running.arrive(), CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            running.awaitAdvanceInterruptibly(
+                    running.arrive(), CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-            LOG.warn("the search indexes were not saved in time, and are checked at the next start");
+            LOG.warn(
+                    "the search indexes were not saved in time, and are checked at the next start");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

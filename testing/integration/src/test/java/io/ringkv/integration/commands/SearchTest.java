@@ -1,21 +1,23 @@
 package io.ringkv.integration.commands;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ringkv.embedded.RingKvExtension;
+import io.ringkv.integration.harness.RespWire;
+import io.ringkv.integration.harness.Tool;
 import io.ringkv.integration.harness.Wire;
 
 import org.junit.jupiter.api.BeforeEach;
-import java.io.IOException;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import io.ringkv.integration.harness.RespWire;
-import io.ringkv.embedded.RingKvExtension;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
-import io.ringkv.integration.harness.Tool;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 
 /** Search on real indexes, in one server. The simulator's scenarios cover faults and several nodes. */
 @Tag("process")
@@ -31,7 +33,10 @@ class SearchTest {
 
     /** Returns the reply without its framing. */
     private static String call(RespWire wire, String command) throws IOException {
-        return wire.call(command.split(" ")).replaceAll("(?m)^[*$%~]\\d+\r\n", "").replace("\r\n", " ").strip();
+        return wire.call(command.split(" "))
+                .replaceAll("(?m)^[*$%~]\\d+\r\n", "")
+                .replace("\r\n", " ")
+                .strip();
     }
 
     private static String call(String command) throws IOException {
@@ -44,7 +49,8 @@ class SearchTest {
     void createIndex() throws IOException {
         call("FLUSHALL");
         call("HSET doc:1 title running color red");
-        assertThat(call("FT.CREATE docs PREFIX 1 doc: SCHEMA title TEXT color TAG")).isEqualTo("+OK");
+        assertThat(call("FT.CREATE docs PREFIX 1 doc: SCHEMA title TEXT color TAG"))
+                .isEqualTo("+OK");
     }
 
     @Test
@@ -75,7 +81,8 @@ class SearchTest {
     void a_flush_of_database_0_drops_the_indexes() throws IOException {
         try (RespWire wire = connect()) {
             call(wire, "SELECT 1");
-            assertThat(call(wire, "FT.CREATE other SCHEMA title TEXT")).isEqualTo("-Cannot create index on db != 0");
+            assertThat(call(wire, "FT.CREATE other SCHEMA title TEXT"))
+                    .isEqualTo("-Cannot create index on db != 0");
             call(wire, "FLUSHDB");
             assertThat(call(wire, COUNT)).isEqualTo(":1");
         }

@@ -132,7 +132,8 @@ class DashboardTest {
     @Test
     @Order(1)
     void the_console_lists_the_search_indexes_and_runs_a_query() throws IOException {
-        assertThat(commands("FT.CREATE people PREFIX 1 user: SCHEMA name TEXT")).doesNotContain("ERR");
+        assertThat(commands("FT.CREATE people PREFIX 1 user: SCHEMA name TEXT"))
+                .doesNotContain("ERR");
         browse(node, """
                 size 1280 600
                 open URL/#indexes

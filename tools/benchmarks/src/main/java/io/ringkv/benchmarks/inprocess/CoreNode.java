@@ -1,7 +1,5 @@
 package io.ringkv.benchmarks.inprocess;
 
-import io.ringkv.node.port.SearchPort;
-
 import io.netty.buffer.ByteBuf;
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.config.Durability;
@@ -14,6 +12,7 @@ import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.port.Background;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.NodeDisk;
+import io.ringkv.node.port.SearchPort;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.shared.SharedState;

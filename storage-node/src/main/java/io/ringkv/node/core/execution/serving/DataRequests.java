@@ -1,7 +1,5 @@
 package io.ringkv.node.core.execution.serving;
 
-import java.util.function.Predicate;
-
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
@@ -26,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /**
  * Routes data requests. Those of this node's clients go through the {@link Forwarder}, and those that have reached their

@@ -1,7 +1,5 @@
 package io.ringkv.node.core.execution.serving;
 
-import java.util.function.Predicate;
-
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -18,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /** Executes the requests for the slots of which this node is the primary, and says when they must wait instead. */
 final class PrimaryExecutor {

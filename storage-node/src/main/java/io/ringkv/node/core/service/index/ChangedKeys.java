@@ -1,13 +1,14 @@
 package io.ringkv.node.core.service.index;
 
 import io.ringkv.node.core.storage.rows.Key;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import io.ringkv.protocol.memory.MemoryAccount;
-import java.util.function.ObjIntConsumer;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.view.SlotSet;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.ObjIntConsumer;
 
 /** The keys whose documents an index must get again, each once, in the order of their first change. */
 final class ChangedKeys {

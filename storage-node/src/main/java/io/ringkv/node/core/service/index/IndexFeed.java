@@ -1,18 +1,20 @@
 package io.ringkv.node.core.service.index;
 
-import java.util.ArrayList;
-import java.util.BitSet;
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.storage.rows.Key;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.function.ObjLongConsumer;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.record.Row;
-import io.ringkv.search.schema.Schema;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.hashing.Slots;
 import io.ringkv.search.document.Source;
+import io.ringkv.search.schema.Schema;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Brings one open index up to date. A write only records its key. Later, between operations, the feed reads the key's current
@@ -53,7 +55,12 @@ final class IndexFeed {
     private long appliedAt;
 
     /** @param onWork is told when {@link #hasWork} may have become true */
-    IndexFeed(Schema schema, IndexWorker worker, IndexContext context, Runnable onWork, ObjLongConsumer<Throwable> onFailure) {
+    IndexFeed(
+            Schema schema,
+            IndexWorker worker,
+            IndexContext context,
+            Runnable onWork,
+            ObjLongConsumer<Throwable> onFailure) {
         this.schema = schema;
         this.worker = worker;
         this.context = context;
@@ -86,7 +93,9 @@ final class IndexFeed {
     void ownSlotsChanged() {
         SlotSet slots = context.ownSlots();
         replicated.moveTo(own, slots);
-        if (reconciliation != null && !reconciliation.slots().intersects(slots) && awaitsReconciliation(slots)) {
+        if (reconciliation != null
+                && !reconciliation.slots().intersects(slots)
+                && awaitsReconciliation(slots)) {
             reconciliation.slots().addTo(unreconciled);
             reconciliation = null;
             onWork.run();
@@ -119,7 +128,8 @@ final class IndexFeed {
     /** Whether that is true for the slots of this primary. */
     boolean isReconciled() {
         SlotSet slots = context.ownSlots();
-        return !awaitsReconciliation(slots) && (reconciliation == null || !reconciliation.slots().intersects(slots));
+        return !awaitsReconciliation(slots)
+                && (reconciliation == null || !reconciliation.slots().intersects(slots));
     }
 
     private boolean awaitsReconciliation(SlotSet slots) {
@@ -132,7 +142,9 @@ final class IndexFeed {
 
     /** Whether the worker has all changes of all slots. */
     boolean isDrained() {
-        return backlog() + unreadable.size() == 0 && unreconciled.isEmpty() && reconciliation == null;
+        return backlog() + unreadable.size() == 0
+                && unreconciled.isEmpty()
+                && reconciliation == null;
     }
 
     void tick() {
@@ -148,7 +160,8 @@ final class IndexFeed {
     }
 
     boolean hasWork() {
-        boolean reconciles = reconciliation == null ? !unreconciled.isEmpty() : !reconciliation.awaitsPage();
+        boolean reconciles =
+                reconciliation == null ? !unreconciled.isEmpty() : !reconciliation.awaitsPage();
         return keysInFlight < KEYS_IN_FLIGHT_MAX
                 && inFlight.bytes() < BYTES_IN_FLIGHT_MAX
                 && (isUrgent || reconciles || backlog() >= BATCH_KEYS_MIN);
@@ -190,7 +203,8 @@ final class IndexFeed {
     private void continueReconciliation(long nowMs) {
         if (reconciliation == null && !unreconciled.isEmpty()) {
             SlotSet all = SlotSet.of(unreconciled);
-            SlotSet slots = all.intersects(context.ownSlots()) ? all.intersection(context.ownSlots()) : all;
+            SlotSet slots =
+                    all.intersects(context.ownSlots()) ? all.intersection(context.ownSlots()) : all;
             slots.removeFrom(unreconciled);
             reconciliation = new Reconciliation(schema, slots, context.documents);
         }
@@ -210,7 +224,9 @@ final class IndexFeed {
             add(unreadable, slot, key);
             return;
         }
-        Source source = row == null ? null : documents.open(schema, slot, row, nowMs, budget).toSource(key.bytes(), slot);
+        Source source = row == null
+                ? null
+                : documents.open(schema, slot, row, nowMs, budget).toSource(key.bytes(), slot);
         batch.add(new IndexWorker.Change(key.bytes(), source));
         batchBytes += source == null ? key.bytes().length : source.bytes();
     }

@@ -1,23 +1,25 @@
 package io.ringkv.node.core.service.index;
 
-import io.ringkv.search.document.Analyzer;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import io.ringkv.node.port.SearchPort;
 import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.search.index.IndexStore;
-import java.util.List;
-import java.util.function.LongConsumer;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.MemoryBudget;
-import org.jspecify.annotations.Nullable;
-import java.util.function.ObjLongConsumer;
-import java.util.Objects;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.search.schema.Schema;
-import io.ringkv.node.port.SearchPort;
-import io.ringkv.search.index.Snapshot;
+import io.ringkv.search.document.Analyzer;
 import io.ringkv.search.document.Source;
+import io.ringkv.search.index.IndexStore;
+import io.ringkv.search.index.Snapshot;
+import io.ringkv.search.schema.Schema;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
 /** Runs the calls of one {@link IndexStore} outside the event loop, in order, from its opening to its end. */
@@ -171,7 +173,8 @@ final class IndexWorker {
     /** Closes the store, and deletes its files. */
     void delete(Consumer<Throwable> onProblem) {
         isClosed = true;
-        Outcome<Boolean> outcome = Outcome.of((done, now) -> {}, (failure, now) -> onProblem.accept(failure));
+        Outcome<Boolean> outcome =
+                Outcome.of((done, now) -> {}, (failure, now) -> onProblem.accept(failure));
         lane.submit(() -> {
             port.runOnLoop(outcome.of(() -> {
                 try {

@@ -1,19 +1,21 @@
 package io.ringkv.node.core.service.index;
 
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.node.port.SearchPort;
+import io.ringkv.protocol.index.IndexDefinition;
+import io.ringkv.redis.wire.RespException;
 import io.ringkv.search.document.Analyzer;
+import io.ringkv.search.index.IndexStore;
+import io.ringkv.search.index.Snapshot;
+import io.ringkv.search.schema.Schema;
+import io.ringkv.search.schema.Words;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.search.index.IndexStore;
-import io.ringkv.node.core.storage.rows.Key;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.redis.wire.RespException;
-import io.ringkv.search.schema.Schema;
-import io.ringkv.node.port.SearchPort;
-import io.ringkv.hashing.Slots;
-import io.ringkv.search.index.Snapshot;
-import io.ringkv.search.schema.Words;
 
 /** One index on this shard, from its opening to its end. If its store fails, it is deleted and built again from the rows. */
 public final class LocalIndex {
@@ -49,7 +51,11 @@ public final class LocalIndex {
      * @param checkpoint that of the rows now. Every later change must be passed to {@link #changed}.
      * @param onWork is told when {@link #step} may have work
      */
-    LocalIndex(IndexDefinition definition, IndexContext context, long checkpoint, Consumer<LocalIndex> onWork) {
+    LocalIndex(
+            IndexDefinition definition,
+            IndexContext context,
+            long checkpoint,
+            Consumer<LocalIndex> onWork) {
         this.definition = definition;
         this.schema = schemaOf(definition);
         this.context = context;
@@ -63,21 +69,24 @@ public final class LocalIndex {
         try {
             return Schema.parse(definition.arguments());
         } catch (RespException e) {
-            throw new IllegalStateException("a node has accepted the invalid schema of " + definition.name(), e);
+            throw new IllegalStateException(
+                    "a node has accepted the invalid schema of " + definition.name(), e);
         }
     }
 
     private IndexWorker newWorker() {
-        return new IndexWorker(context.port, lane, definition, schema, context.memory, this::failed);
+        return new IndexWorker(
+                context.port, lane, definition, schema, context.memory, this::failed);
     }
 
     private void open(long checkpoint) {
         IndexWorker opening = worker;
-        IndexFeed started = new IndexFeed(schema, opening, context, () -> onWork.accept(this), (failure, now) -> {
-            if (opening.equals(worker)) {
-                failed(failure, now);
-            }
-        });
+        IndexFeed started = new IndexFeed(
+                schema, opening, context, () -> onWork.accept(this), (failure, now) -> {
+                    if (opening.equals(worker)) {
+                        failed(failure, now);
+                    }
+                });
         feed = started;
         opening.open((stored, now) -> {
             isOpen = true;
@@ -92,18 +101,21 @@ public final class LocalIndex {
         if (feed == null) {
             return;
         }
-        context.journal.event("the search index " + Words.quoted(definition.name()) + " has failed, and is rebuilt: " + failure);
+        context.journal.event("the search index " + Words.quoted(definition.name())
+                + " has failed, and is rebuilt: " + failure);
         context.countRebuild();
         delete();
-        retryNanos = now - retryAt > RETRY_NANOS_MAX ? RETRY_NANOS_MIN : Math.min(RETRY_NANOS_MAX, 2 * retryNanos);
+        retryNanos = now - retryAt > RETRY_NANOS_MAX
+                ? RETRY_NANOS_MIN
+                : Math.min(RETRY_NANOS_MAX, 2 * retryNanos);
         retryAt = now + retryNanos;
     }
 
     private void delete() {
         if (feed != null) {
             feed.close();
-            worker.delete(problem -> context.journal.event(
-                    "the files of the search index " + Words.quoted(definition.name()) + " could not be deleted: " + problem));
+            worker.delete(problem -> context.journal.event("the files of the search index "
+                    + Words.quoted(definition.name()) + " could not be deleted: " + problem));
         }
         feed = null;
         isOpen = false;
@@ -232,7 +244,9 @@ public final class LocalIndex {
         IndexFeed open = openFeed();
         if (open != null && !isCommitting) {
             isCommitting = true;
-            worker.commit(open.isDrained() ? checkpoint : IndexStore.NO_CHECKPOINT, now -> isCommitting = false);
+            worker.commit(
+                    open.isDrained() ? checkpoint : IndexStore.NO_CHECKPOINT,
+                    now -> isCommitting = false);
         }
     }
 
@@ -242,7 +256,8 @@ public final class LocalIndex {
             open.drain(now);
         }
         if (feed != null) {
-            worker.shutDown(open != null && open.isDrained() ? checkpoint : IndexStore.NO_CHECKPOINT);
+            worker.shutDown(
+                    open != null && open.isDrained() ? checkpoint : IndexStore.NO_CHECKPOINT);
         }
     }
 }

@@ -1,26 +1,28 @@
 package io.ringkv.node.core.service.index;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
-import io.ringkv.node.core.execution.serving.DataRequests;
 import io.ringkv.node.core.cluster.peer.DurableView;
-import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.search.index.IndexStore;
-import io.ringkv.protocol.index.Indexes;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.execution.serving.DataRequests;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.service.scan.Primaries;
 import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.index.IndexDefinition;
+import io.ringkv.protocol.index.Indexes;
+import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.search.index.IndexStore;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import io.ringkv.node.core.config.NodeConfig;
-import io.ringkv.node.core.config.NodePorts;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.node.core.request.pending.Operation;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.node.core.service.scan.Primaries;
-import io.ringkv.protocol.Reply;
 import java.util.Set;
-import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.hashing.Slots;
-import io.ringkv.node.core.config.StatsSource;
 import java.util.TreeMap;
 
 /** The search indexes of this shard, one for each definition. Without any, a write costs one more comparison. */
@@ -41,7 +43,12 @@ public final class LocalIndexes implements StatsSource {
     private long commitAt;
 
     public LocalIndexes(
-            NodeConfig config, NodePorts ports, StoredDocuments documents, DurableView views, ClusterClock clock, DataRequests data) {
+            NodeConfig config,
+            NodePorts ports,
+            StoredDocuments documents,
+            DurableView views,
+            ClusterClock clock,
+            DataRequests data) {
         this.self = config.id();
         this.context = new IndexContext(ports, documents, clock);
         this.views = views;
@@ -70,8 +77,10 @@ public final class LocalIndexes implements StatsSource {
                 index.drop();
             }
         }
-        long checkpoint = added.isEmpty() ? IndexStore.NO_CHECKPOINT : context.documents.checkpoint();
-        added.forEach((revision, definition) -> byRevision.put(revision, new LocalIndex(definition, context, checkpoint, withWork::add)));
+        long checkpoint =
+                added.isEmpty() ? IndexStore.NO_CHECKPOINT : context.documents.checkpoint();
+        added.forEach((revision, definition) -> byRevision.put(
+                revision, new LocalIndex(definition, context, checkpoint, withWork::add)));
         all = List.copyOf(byRevision.values());
         context.documents.rows().watchKeys(all.isEmpty() ? null : this::changed);
         context.documents.slots().watchFlushMarks(this::flushed);
@@ -99,7 +108,8 @@ public final class LocalIndexes implements StatsSource {
         if (all.isEmpty()) {
             return;
         }
-        SlotSet own = Primaries.slotsByPrimary(views.view(), SlotSet.HASH_SLOTS).getOrDefault(self, SlotSet.NONE);
+        SlotSet own = Primaries.slotsByPrimary(views.view(), SlotSet.HASH_SLOTS)
+                .getOrDefault(self, SlotSet.NONE);
         if (!own.equals(context.ownSlots())) {
             context.ownSlots(own);
             all.forEach(LocalIndex::ownSlotsChanged);
@@ -109,7 +119,8 @@ public final class LocalIndexes implements StatsSource {
     private boolean mustWait(Operation write) {
         return write.slot() < Slots.COUNT
                 && write.action().keys().stream()
-                        .anyMatch(key -> lagging.stream().anyMatch(index -> index.schema().covers(key)));
+                        .anyMatch(key -> lagging.stream()
+                                .anyMatch(index -> index.schema().covers(key)));
     }
 
     public boolean hasPendingWork() {
@@ -161,10 +172,16 @@ public final class LocalIndexes implements StatsSource {
     @Override
     public Reply addStats(Reply stats) {
         return stats.withItem(StatsSource.count("search-indexes", all.size()))
-                .withItem(StatsSource.count("search-building", all.stream().filter(LocalIndex::isBuilding).count()))
-                .withItem(StatsSource.count("search-backlog", all.stream().mapToLong(LocalIndex::backlog).sum()))
+                .withItem(StatsSource.count(
+                        "search-building",
+                        all.stream().filter(LocalIndex::isBuilding).count()))
+                .withItem(StatsSource.count(
+                        "search-backlog",
+                        all.stream().mapToLong(LocalIndex::backlog).sum()))
                 .withItem(StatsSource.count("search-indexed", context.indexed()))
                 .withItem(StatsSource.count("search-rebuilds", context.rebuilds()))
-                .withItem(StatsSource.count("search-disk-bytes", all.stream().mapToLong(LocalIndex::diskBytes).sum()));
+                .withItem(StatsSource.count(
+                        "search-disk-bytes",
+                        all.stream().mapToLong(LocalIndex::diskBytes).sum()));
     }
 }

@@ -1,21 +1,23 @@
 package io.ringkv.node.core.service.index;
 
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.node.port.KeyCursor;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.search.document.KeyVersion;
+import io.ringkv.search.index.Snapshot;
+import io.ringkv.search.schema.Schema;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
-import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.node.port.KeyCursor;
-import io.ringkv.search.document.KeyVersion;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import java.util.function.ObjIntConsumer;
 import java.util.function.ObjLongConsumer;
-import java.util.Objects;
-import io.ringkv.search.schema.Schema;
-import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.search.index.Snapshot;
-import io.ringkv.protocol.record.Version;
 
 /**
  * Finds the keys of some slots whose documents an index lacks, has in another version, or has without a row. It merges the
@@ -43,7 +45,8 @@ final class Reconciliation {
         this.slots = slots;
         this.documents = documents;
         this.keyCount = documents.keyCount();
-        for (byte[] prefix : schema.prefixes().stream().sorted(Arrays::compareUnsigned).toList()) {
+        for (byte[] prefix :
+                schema.prefixes().stream().sorted(Arrays::compareUnsigned).toList()) {
             if (prefixes.isEmpty() || !startsWith(prefix, prefixes.getLast())) {
                 prefixes.add(prefix);
             }
@@ -52,7 +55,8 @@ final class Reconciliation {
     }
 
     private static boolean startsWith(byte[] key, byte[] prefix) {
-        return key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
+        return key.length >= prefix.length
+                && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
     }
 
     SlotSet slots() {
@@ -96,9 +100,13 @@ final class Reconciliation {
         long[] bytes = {0};
         snapshot.forEachKey(start, id -> {
             bytes[0] += id.key().length;
-            return startsWith(id.key(), prefix) && keys.add(id) && keys.size() < KEYS_PER_PAGE && bytes[0] < PAGE_BYTES_MAX;
+            return startsWith(id.key(), prefix)
+                    && keys.add(id)
+                    && keys.size() < KEYS_PER_PAGE
+                    && bytes[0] < PAGE_BYTES_MAX;
         });
-        boolean hasMore = keys.size() > 1 && (keys.size() == KEYS_PER_PAGE || bytes[0] >= PAGE_BYTES_MAX);
+        boolean hasMore =
+                keys.size() > 1 && (keys.size() == KEYS_PER_PAGE || bytes[0] >= PAGE_BYTES_MAX);
         byte[] end = hasMore ? keys.remove(keys.size() - 1).key() : null;
         keys.removeIf(id -> !slots.contains(id.slot()));
         return new IndexedKeys(new ArrayDeque<>(keys), end);
@@ -114,7 +122,9 @@ final class Reconciliation {
             byte[] key = nextKey(listed, indexed);
             while (!budget.isUsedUp()) {
                 KeyVersion known = indexed.keys.peek();
-                int order = key == null ? 1 : known == null ? -1 : Arrays.compareUnsigned(key, known.key());
+                int order = key == null
+                        ? 1
+                        : known == null ? -1 : Arrays.compareUnsigned(key, known.key());
                 if (key == null && known == null) {
                     endPage(indexed);
                     return;
@@ -123,7 +133,11 @@ final class Reconciliation {
                     KeyVersion gone = indexed.keys.remove();
                     onDifference.accept(new Key(gone.slot(), gone.key()), gone.slot());
                 } else {
-                    compare(listed, order == 0 ? indexed.keys.remove().version() : null, budget, onDifference);
+                    compare(
+                            listed,
+                            order == 0 ? indexed.keys.remove().version() : null,
+                            budget,
+                            onDifference);
                     key = nextKey(listed, indexed);
                 }
             }
@@ -137,7 +151,11 @@ final class Reconciliation {
         return isOnPage ? listed.key() : null;
     }
 
-    private void compare(KeyCursor listed, @Nullable Version indexed, TurnBudget budget, ObjIntConsumer<Key> onDifference) {
+    private void compare(
+            KeyCursor listed,
+            @Nullable Version indexed,
+            TurnBudget budget,
+            ObjIntConsumer<Key> onDifference) {
         int slot = listed.slot();
         byte[] bytes = listed.key();
         from = Arrays.copyOf(bytes, bytes.length + 1);

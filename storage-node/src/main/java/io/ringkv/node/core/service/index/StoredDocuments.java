@@ -1,22 +1,24 @@
 package io.ringkv.node.core.service.index;
 
-import io.ringkv.search.document.Budget;
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.execution.buffer.DeferredRows;
-import io.ringkv.search.index.IndexStore;
-import java.util.stream.IntStream;
 import io.ringkv.node.core.storage.rows.Key;
-import org.jspecify.annotations.Nullable;
+import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.Slot;
+import io.ringkv.node.core.storage.slot.SlotTable;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.tree.Page;
 import io.ringkv.redis.tree.PageId;
 import io.ringkv.redis.tree.PageReader;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.node.core.storage.rows.Rows;
-import io.ringkv.search.schema.Schema;
-import io.ringkv.node.core.storage.slot.Slot;
-import io.ringkv.node.core.storage.slot.SlotTable;
-import io.ringkv.hashing.Slots;
+import io.ringkv.search.document.Budget;
 import io.ringkv.search.document.StoredDocument;
-import io.ringkv.protocol.record.Version;
+import io.ringkv.search.index.IndexStore;
+import io.ringkv.search.schema.Schema;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.stream.IntStream;
 
 /** Reads this node's keys as documents, between operations. */
 public record StoredDocuments(Rows rows, SlotTable slots) {
@@ -27,14 +29,17 @@ public record StoredDocuments(Rows rows, SlotTable slots) {
     }
 
     /** Returns null unless the key holds a document of the schema. */
-    @Nullable Version versionOf(Schema schema, int slot, Key key) {
+    @Nullable
+    Version versionOf(Schema schema, int slot, Key key) {
         Row row = rows.peekWithoutValue(slot, key);
         return row != null && StoredDocument.isIndexed(schema, row) ? row.version() : null;
     }
 
     /** Whether the row's pages are those of its version. A transfer or a large operation writes them in another turn than the row. */
     public boolean isReadable(int slot, Row row) {
-        return !row.hasPages() || !slots.get(slot).transferring() && DeferredRows.of(slots.get(slot), rows) == null;
+        return !row.hasPages()
+                || !slots.get(slot).transferring()
+                        && DeferredRows.of(slots.get(slot), rows) == null;
     }
 
     /** @param row must be {@linkplain #isReadable readable} */
@@ -67,6 +72,8 @@ public record StoredDocuments(Rows rows, SlotTable slots) {
     }
 
     long keyCount() {
-        return IntStream.range(0, Slots.COUNT).mapToLong(slot -> slots.get(slot).counts().keys()).sum();
+        return IntStream.range(0, Slots.COUNT)
+                .mapToLong(slot -> slots.get(slot).counts().keys())
+                .sum();
     }
 }

@@ -1,9 +1,11 @@
 package io.ringkv.node.core.service.index;
 
-import io.ringkv.search.document.Budget;
-import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.protocol.record.Row;
+import io.ringkv.search.document.Budget;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.function.LongConsumer;
 
 /** Counts the work of reading documents in one event loop turn. */
 public final class TurnBudget implements Budget {

@@ -1,21 +1,23 @@
 package io.ringkv.node.core.service.search;
 
-import io.ringkv.redis.command.Args;
-import io.ringkv.search.document.Budget;
-import java.util.function.Consumer;
-import java.util.List;
 import io.ringkv.node.core.service.index.LocalIndex;
-import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
-import java.util.function.ObjLongConsumer;
-import io.ringkv.protocol.Option;
 import io.ringkv.node.core.service.index.Outcome;
 import io.ringkv.node.core.service.scan.Primaries;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.protocol.Request;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespWriter;
+import io.ringkv.search.document.Budget;
 import io.ringkv.search.query.SearchException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
 /** A client's command on one index, from its arrival to its reply. It consists of rounds among the primaries, and of work. */
@@ -39,7 +41,12 @@ final class ClientCommand {
 
     /** @param onIndexChanged takes over if the index is altered or dropped while the primaries are asked */
     ClientCommand(
-            SearchContext context, Primaries primaries, Request call, LocalIndex index, Consumer<Reply> respond, LongConsumer onIndexChanged) {
+            SearchContext context,
+            Primaries primaries,
+            Request call,
+            LocalIndex index,
+            Consumer<Reply> respond,
+            LongConsumer onIndexChanged) {
         this.context = context;
         this.primaries = primaries;
         this.call = call;
@@ -72,7 +79,10 @@ final class ClientCommand {
 
     /** @param timeoutNanos 0 for the default */
     void setTimeout(long now, long timeoutNanos) {
-        deadline = now + (timeoutNanos > 0 ? timeoutNanos : call.nanosOption(Option.TIMEOUT, DEFAULT_TIMEOUT_NANOS));
+        deadline = now
+                + (timeoutNanos > 0
+                        ? timeoutNanos
+                        : call.nanosOption(Option.TIMEOUT, DEFAULT_TIMEOUT_NANOS));
     }
 
     boolean hasEnded() {
@@ -84,7 +94,11 @@ final class ClientCommand {
         work.release();
         onParts = action;
         Gather started = new Gather(
-                primaries, request, index.definition().revision(), deadline, context.config().timing().requestTimeoutNanos());
+                primaries,
+                request,
+                index.definition().revision(),
+                deadline,
+                context.config().timing().requestTimeoutNanos());
         gather = started;
         started.start(now);
     }
@@ -112,7 +126,11 @@ final class ClientCommand {
 
     /** @param bytes about the size of the reply */
     void reply(long now, long bytes, Consumer<RespWriter> writer) {
-        work.run(now, bytes, () -> ReplyHandlers.encode(call, writer), Outcome.of((reply, at) -> end(reply), this::failed));
+        work.run(
+                now,
+                bytes,
+                () -> ReplyHandlers.encode(call, writer),
+                Outcome.of((reply, at) -> end(reply), this::failed));
     }
 
     void tick(long now) {

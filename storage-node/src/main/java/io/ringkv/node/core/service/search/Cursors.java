@@ -1,26 +1,27 @@
 package io.ringkv.node.core.service.search;
 
-import io.ringkv.search.command.AggregateCommand;
-import io.ringkv.search.command.AggregateRows;
-import io.ringkv.redis.command.Args;
 import io.netty.buffer.ByteBuf;
-import java.util.function.Consumer;
-import io.ringkv.protocol.ErrorClass;
-import io.ringkv.protocol.index.IndexDefinition;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import io.ringkv.protocol.view.Member;
-import io.ringkv.protocol.value.Murmur64;
-import io.ringkv.protocol.Option;
 import io.ringkv.node.core.service.index.Outcome;
 import io.ringkv.node.core.service.scan.Primaries;
+import io.ringkv.protocol.ErrorClass;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.index.IndexDefinition;
+import io.ringkv.protocol.value.Murmur64;
+import io.ringkv.protocol.view.Member;
+import io.ringkv.redis.command.Args;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
-import java.nio.charset.StandardCharsets;
-import io.ringkv.protocol.Verb;
+import io.ringkv.search.command.AggregateCommand;
+import io.ringkv.search.command.AggregateRows;
 import io.ringkv.search.schema.Words;
+
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * The aggregations that this shard keeps for {@code FT.CURSOR}. A pool of connections may read one through any node, so the
@@ -42,7 +43,8 @@ final class Cursors {
         }
 
         Request toRequest() {
-            byte[] block = Wire.encode(out -> out.writeLong(cursor).writeLong(index).writeInt(count).writeBoolean(isResp3));
+            byte[] block = Wire.encode(out ->
+                    out.writeLong(cursor).writeLong(index).writeInt(count).writeBoolean(isResp3));
             return Request.builder(Verb.SEARCH).argument(NAME).value(block).build();
         }
     }
@@ -54,7 +56,11 @@ final class Cursors {
         final SearchWork work;
         long usedAt;
 
-        OpenCursor(long index, AggregateRows rows, AggregateCommand.CursorOptions options, SearchWork work) {
+        OpenCursor(
+                long index,
+                AggregateRows rows,
+                AggregateCommand.CursorOptions options,
+                SearchWork work) {
             this.index = index;
             this.rows = rows;
             this.options = options;
@@ -77,14 +83,20 @@ final class Cursors {
         return Murmur64.hash(shard.getBytes(StandardCharsets.UTF_8), 0) & SHARD_MASK;
     }
 
-    void open(long now, ClientCommand command, AggregateRows rows, AggregateCommand.CursorOptions options) {
+    void open(
+            long now,
+            ClientCommand command,
+            AggregateRows rows,
+            AggregateCommand.CursorOptions options) {
         if (byId.size() >= COUNT_MAX) {
-            command.end(SearchContext.error("ERR too many cursors are open; read them to their end, or use FT.CURSOR DEL"));
+            command.end(SearchContext.error(
+                    "ERR too many cursors are open; read them to their end, or use FT.CURSOR DEL"));
             return;
         }
         long id;
         do {
-            id = shardBits(context.config().id()) << RANDOM_BITS | context.ports().random().nextLong(1, 1L << RANDOM_BITS);
+            id = shardBits(context.config().id()) << RANDOM_BITS
+                    | context.ports().random().nextLong(1, 1L << RANDOM_BITS);
         } while (byId.containsKey(id));
         long index = command.index().definition().id();
         command.releaseMemory();
@@ -97,28 +109,44 @@ final class Cursors {
     }
 
     /** Sends a client's {@code FT.CURSOR} to the shard that has the cursor. */
-    void forward(long now, Request call, IndexDefinition index, Primaries nodes, Consumer<Reply> respond) throws RespException {
+    void forward(
+            long now, Request call, IndexDefinition index, Primaries nodes, Consumer<Reply> respond)
+            throws RespException {
         Words words = new Words(Args.of(call).from(3));
         long cursor = words.nextNumber("the cursor", Long.MIN_VALUE, Long.MAX_VALUE);
         int count = words.take("COUNT") ? (int) words.nextNumber("COUNT", 0, Integer.MAX_VALUE) : 0;
         if (words.hasNext()) {
             throw RespException.syntax();
         }
-        Read read = new Read(cursor, index.id(), call.name().equals("ft.cursor|del") ? -1 : count, isResp3(call));
+        Read read = new Read(
+                cursor,
+                index.id(),
+                call.name().equals("ft.cursor|del") ? -1 : count,
+                isResp3(call));
         String shard = context.views().view().members().stream()
                 .map(Member::id)
                 .filter(id -> shardBits(id) == cursor >>> RANDOM_BITS)
                 .findFirst()
                 .orElse(context.config().id());
         // A retry could skip the rows of a reply that was lost.
-        nodes.send(now, shard, read.toRequest(), reply -> respond.accept(
-                reply.errorClass() == ErrorClass.RETRY ? SearchContext.error("Cursor not found: its node cannot be reached") : reply));
+        nodes.send(
+                now,
+                shard,
+                read.toRequest(),
+                reply -> respond.accept(
+                        reply.errorClass() == ErrorClass.RETRY
+                                ? SearchContext.error(
+                                        "Cursor not found: its node cannot be reached")
+                                : reply));
     }
 
     void read(long now, Read read, Consumer<Reply> respond) {
         OpenCursor cursor = byId.get(read.cursor);
         if (cursor == null || cursor.index != read.index || cursor.work.isRunning()) {
-            respond.accept(SearchContext.error(read.count < 0 ? "Cursor does not exist" : "Cursor not found, id: " + read.cursor));
+            respond.accept(SearchContext.error(
+                    read.count < 0
+                            ? "Cursor does not exist"
+                            : "Cursor not found, id: " + read.cursor));
             return;
         }
         if (read.count < 0) {
@@ -126,20 +154,25 @@ final class Cursors {
             respond.accept(encode(read, RespWriter::ok));
             return;
         }
-        int count = Math.min(cursor.rows.size(), read.count > 0 ? read.count : cursor.options.count());
+        int count =
+                Math.min(cursor.rows.size(), read.count > 0 ? read.count : cursor.options.count());
         long bytes = cursor.rows.bytes() / Math.max(1, cursor.rows.size()) * count;
         cursor.usedAt = now;
-        cursor.work.run(now, bytes, () -> nextRows(read, cursor, count), Outcome.of(
-                (reply, at) -> {
-                    if (cursor.rows.isEmpty()) {
-                        close(read.cursor, cursor);
-                    }
-                    respond.accept(reply);
-                },
-                (failure, at) -> {
-                    close(read.cursor, cursor);
-                    respond.accept(context.errorFor(failure));
-                }));
+        cursor.work.run(
+                now,
+                bytes,
+                () -> nextRows(read, cursor, count),
+                Outcome.of(
+                        (reply, at) -> {
+                            if (cursor.rows.isEmpty()) {
+                                close(read.cursor, cursor);
+                            }
+                            respond.accept(reply);
+                        },
+                        (failure, at) -> {
+                            close(read.cursor, cursor);
+                            respond.accept(context.errorFor(failure));
+                        }));
     }
 
     private static Reply nextRows(Read read, OpenCursor cursor, int count) {
@@ -153,7 +186,9 @@ final class Cursors {
     }
 
     private static Reply encode(Read read, Consumer<RespWriter> writer) {
-        return Reply.ok().withBlock(Wire.encode(out -> writer.accept(new RespWriter().to(out, read.isResp3))));
+        return Reply.ok()
+                .withBlock(
+                        Wire.encode(out -> writer.accept(new RespWriter().to(out, read.isResp3))));
     }
 
     private void close(long id, OpenCursor cursor) {
@@ -163,7 +198,8 @@ final class Cursors {
 
     void tick(long now) {
         byId.values().removeIf(cursor -> {
-            boolean isIdle = !cursor.work.isRunning() && now - cursor.usedAt > cursor.options.idleNanos();
+            boolean isIdle =
+                    !cursor.work.isRunning() && now - cursor.usedAt > cursor.options.idleNanos();
             if (isIdle) {
                 cursor.work.close();
             }

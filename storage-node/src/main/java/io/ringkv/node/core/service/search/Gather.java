@@ -1,19 +1,22 @@
 package io.ringkv.node.core.service.search;
 
-import java.util.ArrayList;
+import io.ringkv.node.core.service.scan.Primaries;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.ringkv.node.core.service.scan.Primaries;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
 /** Sends one request to all primaries of database 0, and sends it to all again if one of them fails. */
 final class Gather {
-    private static final Reply NO_PRIMARIES =
-            Reply.error(ErrorCode.UNAVAILABLE, "the slots have no primaries yet; see the nodes with: kv status");
+    private static final Reply NO_PRIMARIES = Reply.error(
+            ErrorCode.UNAVAILABLE,
+            "the slots have no primaries yet; see the nodes with: kv status");
 
     /** The primaries' timeouts come first, because they know the reason. */
     private static final long MARGIN_NANOS_MAX = 100_000_000L;
@@ -29,7 +32,12 @@ final class Gather {
     private long availableAt;
 
     /** @param unavailableNanosMax how long the request is repeated while a primary cannot be reached */
-    Gather(Primaries primaries, PartRequest request, long revision, long deadline, long unavailableNanosMax) {
+    Gather(
+            Primaries primaries,
+            PartRequest request,
+            long revision,
+            long deadline,
+            long unavailableNanosMax) {
         this.primaries = primaries;
         this.request = request;
         this.revision = revision;
@@ -44,7 +52,8 @@ final class Gather {
         error = nodes.isEmpty() ? NO_PRIMARIES : null;
         pendingReplies = nodes.size();
         long left = deadline - now;
-        Request part = request.toRequest(new PartRequest.Header(revision, primaries.epoch(), left - Math.min(MARGIN_NANOS_MAX, left / 10)));
+        Request part = request.toRequest(new PartRequest.Header(
+                revision, primaries.epoch(), left - Math.min(MARGIN_NANOS_MAX, left / 10)));
         nodes.forEach(node -> primaries.send(now, node, part, this::onReply));
     }
 
@@ -62,16 +71,19 @@ final class Gather {
     }
 
     /** Returns null until all primaries have replied in one round. */
-    @Nullable List<byte[]> parts() {
+    @Nullable
+    List<byte[]> parts() {
         return pendingReplies == 0 && error == null ? parts : null;
     }
 
     /** Returns the error that ends the command; null if there is none. */
-    @Nullable Reply failure(long now) {
+    @Nullable
+    Reply failure(long now) {
         boolean isFinal = error != null
                 && (!isRetryable(error)
                         || now >= deadline
-                        || error.isError(ErrorCode.UNAVAILABLE) && now - availableAt >= unavailableNanosMax);
+                        || error.isError(ErrorCode.UNAVAILABLE)
+                                && now - availableAt >= unavailableNanosMax);
         return isFinal ? error : null;
     }
 

@@ -1,33 +1,34 @@
 package io.ringkv.node.core.service.search;
 
-import java.util.ArrayList;
-import io.ringkv.search.document.Budget;
-import java.nio.ByteBuffer;
-import io.ringkv.redis.tree.DamagedCollectionException;
-import java.util.function.Function;
-import io.ringkv.search.ranking.Hit;
-import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.keys.KeyText;
-import io.ringkv.search.document.KeyVersion;
-import io.ringkv.protocol.Limits;
-import java.util.LinkedHashMap;
-import java.util.List;
-import io.ringkv.node.core.replication.primary.LogEnd;
-import java.util.Map;
-import io.ringkv.search.document.NamedValue;
-import java.util.Objects;
-import java.util.Optional;
-import io.ringkv.search.command.Plan;
-import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.redis.wire.RespException;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.node.core.config.Rule;
-import io.ringkv.search.schema.Schema;
-import io.ringkv.search.query.SearchException;
+import io.ringkv.node.core.replication.primary.LogEnd;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.service.index.TurnBudget;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.keys.KeyText;
+import io.ringkv.protocol.record.Row;
+import io.ringkv.redis.tree.DamagedCollectionException;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.search.command.Plan;
+import io.ringkv.search.document.Budget;
+import io.ringkv.search.document.KeyVersion;
+import io.ringkv.search.document.NamedValue;
 import io.ringkv.search.document.Source;
 import io.ringkv.search.document.StoredDocument;
+import io.ringkv.search.query.SearchException;
+import io.ringkv.search.ranking.Hit;
 import io.ringkv.search.ranking.TopHits;
-import io.ringkv.node.core.service.index.TurnBudget;
+import io.ringkv.search.schema.Schema;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Reads the values of a primary's hits from its rows, some in each turn. A key that has changed since the search is matched
@@ -61,7 +62,14 @@ final class HitLoader {
     private long bytes;
 
     /** @param epoch that of the search */
-    HitLoader(SearchContext context, Plan plan, int limit, TopHits found, long epoch, long nowMs, SearchWork work) {
+    HitLoader(
+            SearchContext context,
+            Plan plan,
+            int limit,
+            TopHits found,
+            long epoch,
+            long nowMs,
+            SearchWork work) {
         this.context = context;
         this.plan = plan;
         this.limit = limit;
@@ -74,7 +82,8 @@ final class HitLoader {
     /** Throws a {@link SearchException} if a value cannot be read, or the values are too large. */
     Progress step(TurnBudget budget) {
         for (; next < found.hits().size() && unchanged.size() < limit; next++) {
-            Progress progress = budget.isUsedUp() ? Progress.UNFINISHED : load(found.hits().get(next), budget);
+            Progress progress =
+                    budget.isUsedUp() ? Progress.UNFINISHED : load(found.hits().get(next), budget);
             if (progress != Progress.DONE) {
                 return progress;
             }
@@ -86,8 +95,9 @@ final class HitLoader {
     void reserve(long more) {
         bytes += more;
         if (bytes > context.partBytesMax()) {
-            throw new SearchException("ERR the results from one shard are larger than " + (context.partBytesMax() >> 20)
-                    + " MiB. Use RETURN, LOAD or LIMIT, or " + Limits.RAISE_HEAP);
+            throw new SearchException("ERR the results from one shard are larger than "
+                    + (context.partBytesMax() >> 20) + " MiB. Use RETURN, LOAD or LIMIT, or "
+                    + Limits.RAISE_HEAP);
         }
         work.reserve(2 * more);
     }
@@ -98,7 +108,8 @@ final class HitLoader {
         Row row = context.documents().find(schema, id.slot(), new Key(id.slot(), id.key()), true);
         budget.countRow(row);
         boolean isUnchanged = row != null
-                && (row.version().equals(id.version()) || !context.config().rules().isEnabled(Rule.N3));
+                && (row.version().equals(id.version())
+                        || !context.config().rules().isEnabled(Rule.N3));
         boolean isReadable = row == null || context.documents().isReadable(id.slot(), row);
         PrimaryRole role = context.roles().of(id.slot());
         if ((!isUnchanged || !isReadable) && (role == null || role.term() > epoch)) {
@@ -111,7 +122,8 @@ final class HitLoader {
             writes.add(LogEnd.of(Objects.requireNonNull(role)));
         }
         if (row != null) {
-            StoredDocument document = context.documents().open(schema, id.slot(), row, nowMs, budget);
+            StoredDocument document =
+                    context.documents().open(schema, id.slot(), row, nowMs, budget);
             List<NamedValue> values = read(document, id.key(), budget);
             if (isUnchanged) {
                 unchanged.add(hit.with(values));
@@ -129,7 +141,8 @@ final class HitLoader {
         } catch (RespException e) {
             throw new SearchException(e.error());
         } catch (DamagedCollectionException e) {
-            throw new SearchException("ERR " + KeyText.forMessage(0, key) + " has lost some of its data; delete or restore that key");
+            throw new SearchException("ERR " + KeyText.forMessage(0, key)
+                    + " has lost some of its data; delete or restore that key");
         }
     }
 
@@ -157,7 +170,8 @@ final class HitLoader {
             TopHits again = search.apply(changed);
             total += again.total();
             for (Hit hit : again.hits()) {
-                hits.add(hit.with(Objects.requireNonNull(valuesOfChanged.get(ByteBuffer.wrap(hit.id().key())))));
+                hits.add(hit.with(Objects.requireNonNull(
+                        valuesOfChanged.get(ByteBuffer.wrap(hit.id().key())))));
             }
             hits.sort(plan.ranking().order());
         }
@@ -165,9 +179,15 @@ final class HitLoader {
         boolean isCertain = found.isComplete()
                 || unchanged.size() == limit
                 || hits.size() >= limit
-                        && plan.ranking().order().compare(hits.get(limit - 1), found.hits().get(next - 1)) <= 0;
+                        && plan.ranking()
+                                        .order()
+                                        .compare(
+                                                hits.get(limit - 1),
+                                                found.hits().get(next - 1))
+                                <= 0;
         return isCertain
-                ? Optional.of(MergedHits.encodePart(total, hits.subList(0, Math.min(limit, hits.size()))))
+                ? Optional.of(
+                        MergedHits.encodePart(total, hits.subList(0, Math.min(limit, hits.size()))))
                 : Optional.empty();
     }
 }

@@ -1,22 +1,24 @@
 package io.ringkv.node.core.service.search;
 
-import io.ringkv.search.document.Analyzer;
-import java.util.ArrayList;
-import io.ringkv.search.document.Document;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.ringkv.node.core.service.index.Outcome;
-import io.ringkv.search.command.Plan;
-import io.ringkv.search.ranking.Scope;
-import io.ringkv.search.query.SearchException;
-import io.ringkv.search.ranking.Searcher;
-import io.ringkv.search.index.Snapshot;
-import io.ringkv.search.document.Source;
-import io.ringkv.search.query.Statistics;
-import java.util.function.Supplier;
-import io.ringkv.search.ranking.TopHits;
 import io.ringkv.node.core.service.index.TurnBudget;
+import io.ringkv.search.command.Plan;
+import io.ringkv.search.document.Analyzer;
+import io.ringkv.search.document.Document;
+import io.ringkv.search.document.Source;
+import io.ringkv.search.index.Snapshot;
+import io.ringkv.search.query.SearchException;
+import io.ringkv.search.query.Statistics;
+import io.ringkv.search.ranking.Scope;
+import io.ringkv.search.ranking.Searcher;
+import io.ringkv.search.ranking.TopHits;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Finds a primary's best hits, and reads their values. */
 final class HitsPart extends SearchPart {
@@ -30,18 +32,21 @@ final class HitsPart extends SearchPart {
 
     private record Found(TopHits top, @Nullable Statistics statistics) {}
 
-    private record Loading(HitLoader loader, Scope scope, @Nullable Statistics statistics) {}
+    private record Loading(
+            HitLoader loader, Scope scope, @Nullable Statistics statistics) {}
 
     HitsPart(Setup setup, PartRequest request, Plan plan) {
         super(setup);
         this.request = request;
         this.plan = plan;
-        this.readsKeys = request.readsKeys() && request.limit() > 0 && !plan.projection().isEmpty();
+        this.readsKeys =
+                request.readsKeys() && request.limit() > 0 && !plan.projection().isEmpty();
         this.spareHits = SPARE_HITS_MIN + request.limit() / 8;
     }
 
     private Searcher searcher(Snapshot snapshot, Scope scope) {
-        return new Searcher(snapshot, plan.ranking(), scope, context.ports().search().stemmers(), work);
+        return new Searcher(
+                snapshot, plan.ranking(), scope, context.ports().search().stemmers(), work);
     }
 
     @Override
@@ -58,7 +63,8 @@ final class HitsPart extends SearchPart {
         }
         int limit = request.limit() + spareHits;
         read(scope, snapshot -> search(snapshot, scope, limit), (found, at) -> {
-            HitLoader loader = new HitLoader(context, plan, request.limit(), found.top, epoch, scope.nowMs(), work);
+            HitLoader loader = new HitLoader(
+                    context, plan, request.limit(), found.top, epoch, scope.nowMs(), work);
             loading = new Loading(loader, scope, found.statistics);
         });
     }
@@ -95,9 +101,11 @@ final class HitsPart extends SearchPart {
     private void finish(long now, Loading done) {
         loading = null;
         HitLoader loader = done.loader;
-        Supplier<Optional<byte[]>> encode = () -> loader.finish(sources -> searchAgain(sources, done));
+        Supplier<Optional<byte[]>> encode =
+                () -> loader.finish(sources -> searchAgain(sources, done));
         Outcome<Optional<byte[]>> outcome = Outcome.of(
-                (encoded, at) -> encoded.ifPresentOrElse(part -> complete(part, loader.writes()), this::retryWithMoreHits),
+                (encoded, at) -> encoded.ifPresentOrElse(
+                        part -> complete(part, loader.writes()), this::retryWithMoreHits),
                 this::failed);
         if (loader.hasChangedKeys()) {
             work.runInBackground(encode, outcome);
@@ -114,7 +122,8 @@ final class HitsPart extends SearchPart {
             work.reserve(document.bytes());
             documents.add(document);
         }
-        return searcher(Snapshot.of(documents), done.scope).search(documents.size(), done.statistics, request.after());
+        return searcher(Snapshot.of(documents), done.scope)
+                .search(documents.size(), done.statistics, request.after());
     }
 
     private void retryWithMoreHits() {

@@ -1,20 +1,21 @@
 package io.ringkv.node.core.service.search;
 
-import io.ringkv.redis.command.Args;
-import java.util.ArrayList;
-import java.util.function.Consumer;
+import io.ringkv.node.core.cluster.coordinator.UserSync;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.index.IndexChange;
 import io.ringkv.protocol.index.IndexDefinition;
 import io.ringkv.protocol.index.Indexes;
-import java.util.List;
-import io.ringkv.protocol.Reply;
+import io.ringkv.redis.command.Args;
 import io.ringkv.redis.session.ReplyHandlers;
-import io.ringkv.protocol.Request;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 import io.ringkv.search.schema.Schema;
-import io.ringkv.node.core.cluster.coordinator.UserSync;
 import io.ringkv.search.schema.Words;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 
 /** Validates the commands that change definitions, and passes them to the coordinator. */
 final class IndexChanges {
@@ -26,7 +27,8 @@ final class IndexChanges {
         }
         requireText(args, 1);
         requireShort(args);
-        return IndexChange.create(args.text(1), Schema.parse(args.from(2)).prefixes(), args.from(2));
+        return IndexChange.create(
+                args.text(1), Schema.parse(args.from(2)).prefixes(), args.from(2));
     }
 
     static IndexChange alter(Args args, IndexDefinition index) throws RespException {
@@ -44,7 +46,8 @@ final class IndexChanges {
         return IndexChange.alter(index, arguments);
     }
 
-    static IndexChange alias(IndexChange.Kind kind, Args args, IndexDefinition index) throws RespException {
+    static IndexChange alias(IndexChange.Kind kind, Args args, IndexDefinition index)
+            throws RespException {
         requireText(args, 1);
         return IndexChange.ofAlias(kind, index, args.text(1));
     }
@@ -69,6 +72,9 @@ final class IndexChanges {
             respond.accept(SearchContext.error(String.valueOf(e.getMessage())));
             return;
         }
-        users.change(request, reply -> respond.accept(reply.isError() ? reply : ReplyHandlers.encode(call, RespWriter::ok)));
+        users.change(
+                request,
+                reply -> respond.accept(
+                        reply.isError() ? reply : ReplyHandlers.encode(call, RespWriter::ok)));
     }
 }

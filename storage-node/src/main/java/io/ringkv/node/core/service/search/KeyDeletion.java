@@ -1,28 +1,31 @@
 package io.ringkv.node.core.service.search;
 
+import io.ringkv.node.core.execution.serving.DataRequests;
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.DataRequest;
-import io.ringkv.node.core.execution.serving.DataRequests;
-import io.ringkv.search.ranking.Hit;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.ringkv.node.core.request.model.Origin;
-import io.ringkv.search.ranking.Ranking;
-import io.ringkv.protocol.Reply;
-import io.ringkv.redis.session.ReplyHandlers;
-import io.ringkv.redis.wire.RespException;
 import io.ringkv.node.core.request.model.Route;
-import io.ringkv.search.command.SearchCommand;
-import java.nio.charset.StandardCharsets;
-import io.ringkv.protocol.Verb;
 import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.request.model.VerbOptions;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Verb;
+import io.ringkv.redis.session.ReplyHandlers;
+import io.ringkv.redis.wire.RespException;
+import io.ringkv.search.command.SearchCommand;
+import io.ringkv.search.ranking.Hit;
+import io.ringkv.search.ranking.Ranking;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Deletes the keys of an index for {@code FT.DROPINDEX DD}, in one pass in the order of the keys. */
 final class KeyDeletion {
     private static final int KEYS_PER_PAGE = 20_000;
     private static final int DELETES_IN_FLIGHT_MAX = 500;
-    private static final List<byte[]> ALL_KEYS = List.of(new byte[] {'*'}, "NOCONTENT".getBytes(StandardCharsets.US_ASCII));
+    private static final List<byte[]> ALL_KEYS =
+            List.of(new byte[] {'*'}, "NOCONTENT".getBytes(StandardCharsets.US_ASCII));
 
     private final ClientCommand command;
     private final DataRequests data;
@@ -34,19 +37,24 @@ final class KeyDeletion {
     KeyDeletion(ClientCommand command, DataRequests data) throws RespException {
         this.command = command;
         this.data = data;
-        this.ranking = new SearchCommand(command.index().schema(), ALL_KEYS).plan().ranking();
+        this.ranking =
+                new SearchCommand(command.index().schema(), ALL_KEYS).plan().ranking();
     }
 
     void findKeys(long now) {
         command.setTimeout(now, 0);
-        command.gather(now, new PartRequest(PartRequest.Kind.HITS, false, ALL_KEYS, KEYS_PER_PAGE, false, null, last), (parts, at) -> {
-            MergedHits keys = new MergedHits(parts, ranking, KEYS_PER_PAGE);
-            if (keys.hasNext()) {
-                page = keys;
-            } else {
-                command.end(Reply.ok());
-            }
-        });
+        command.gather(
+                now,
+                new PartRequest(
+                        PartRequest.Kind.HITS, false, ALL_KEYS, KEYS_PER_PAGE, false, null, last),
+                (parts, at) -> {
+                    MergedHits keys = new MergedHits(parts, ranking, KEYS_PER_PAGE);
+                    if (keys.hasNext()) {
+                        page = keys;
+                    } else {
+                        command.end(Reply.ok());
+                    }
+                });
     }
 
     boolean hasEnded() {
@@ -72,8 +80,10 @@ final class KeyDeletion {
             Hit hit = keys.next();
             last = hit;
             inFlight++;
-            Action delete = new VerbAction(Verb.DELETE, hit.id().key(), VerbAction.NO_OPERAND, VerbOptions.NONE);
-            data.enqueue(now, new DataRequest(delete, Route.DEFAULT, Origin.MAINTENANCE), this::deleted);
+            Action delete = new VerbAction(
+                    Verb.DELETE, hit.id().key(), VerbAction.NO_OPERAND, VerbOptions.NONE);
+            data.enqueue(
+                    now, new DataRequest(delete, Route.DEFAULT, Origin.MAINTENANCE), this::deleted);
         }
         data.retryWaiting(now);
     }
@@ -87,7 +97,8 @@ final class KeyDeletion {
 
     /** Returns the error of a command that may have deleted keys. */
     static Reply partlyApplied(Reply error) {
-        return SearchContext.error("UNKNOWN some keys of the index may have been deleted; repeat the command. The cause: "
-                + ReplyHandlers.error(error));
+        return SearchContext.error(
+                "UNKNOWN some keys of the index may have been deleted; repeat the command. The cause: "
+                        + ReplyHandlers.error(error));
     }
 }

@@ -1,17 +1,18 @@
 package io.ringkv.node.core.service.search;
 
-import java.util.ArrayList;
-import io.ringkv.search.document.Budget;
 import io.netty.buffer.ByteBuf;
-import java.util.Comparator;
+import io.netty.buffer.Unpooled;
+import io.ringkv.search.document.Budget;
+import io.ringkv.search.document.NamedValue;
 import io.ringkv.search.ranking.Hit;
+import io.ringkv.search.ranking.Ranking;
+
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import io.ringkv.search.document.NamedValue;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import io.ringkv.search.ranking.Ranking;
-import io.netty.buffer.Unpooled;
 
 /** Merges the sorted hits of several primaries. It decodes each hit only when it is needed. */
 final class MergedHits implements Iterator<Hit> {

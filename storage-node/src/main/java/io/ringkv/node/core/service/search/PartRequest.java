@@ -1,17 +1,19 @@
 package io.ringkv.node.core.service.search;
 
-import io.ringkv.search.command.AggregateCommand;
 import io.netty.buffer.ByteBuf;
-import io.ringkv.search.ranking.Hit;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import io.ringkv.search.command.Plan;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.redis.wire.RespException;
-import io.ringkv.search.schema.Schema;
+import io.ringkv.search.command.AggregateCommand;
+import io.ringkv.search.command.Plan;
 import io.ringkv.search.command.SearchCommand;
 import io.ringkv.search.query.Statistics;
-import io.ringkv.protocol.Verb;
+import io.ringkv.search.ranking.Hit;
+import io.ringkv.search.schema.Schema;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /**
  * What the client's node asks of each primary. The primary parses the command's arguments again.
@@ -76,6 +78,8 @@ record PartRequest(
     }
 
     Plan plan(Schema schema) throws RespException {
-        return isAggregation ? new AggregateCommand(schema, arguments).plan() : new SearchCommand(schema, arguments).plan();
+        return isAggregation
+                ? new AggregateCommand(schema, arguments).plan()
+                : new SearchCommand(schema, arguments).plan();
     }
 }

@@ -1,17 +1,19 @@
 package io.ringkv.node.core.service.search;
 
+import io.netty.buffer.Unpooled;
+import io.ringkv.redis.wire.RespException;
 import io.ringkv.search.command.AggregateCommand;
 import io.ringkv.search.command.AggregateRows;
-import io.ringkv.search.ranking.Hit;
-import java.util.List;
-import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
-import java.util.function.ObjLongConsumer;
 import io.ringkv.search.command.Plan;
-import io.ringkv.redis.wire.RespException;
 import io.ringkv.search.command.SearchCommand;
 import io.ringkv.search.query.Statistics;
-import io.netty.buffer.Unpooled;
+import io.ringkv.search.ranking.Hit;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 
 /** The rounds of {@code FT.SEARCH} and {@code FT.AGGREGATE}. */
 final class Queries {
@@ -34,7 +36,9 @@ final class Queries {
         SearchCommand search = new SearchCommand(command.index().schema(), command.arguments());
         Plan plan = search.plan();
         Queries rounds = new Queries(now, command, plan, false);
-        boolean skips = search.offset() >= FAR_OFFSET && plan.ranking().query().nearest() == null && !plan.projection().isEmpty();
+        boolean skips = search.offset() >= FAR_OFFSET
+                && plan.ranking().query().nearest() == null
+                && !plan.projection().isEmpty();
         rounds.withStatistics(now, skips, at -> {
             if (skips) {
                 rounds.skipToPage(at, search);
@@ -45,18 +49,36 @@ final class Queries {
     }
 
     static void aggregate(long now, ClientCommand command, Cursors cursors) throws RespException {
-        AggregateCommand aggregate = new AggregateCommand(command.index().schema(), command.arguments());
+        AggregateCommand aggregate =
+                new AggregateCommand(command.index().schema(), command.arguments());
         Plan plan = aggregate.plan();
         Queries rounds = new Queries(now, command, plan, true);
-        rounds.withStatistics(now, false, at -> rounds.gatherHits(at, plan.limit(), true, null, (hits, later) ->
-                // Few rows can still have long steps.
-                command.computeInBackground(
-                        () -> aggregate.run(hits.total(), hits, command.budget()),
-                        (rows, done) -> replyWithRows(done, command, rows, aggregate.cursor(), cursors))));
+        rounds.withStatistics(
+                now,
+                false,
+                at -> rounds.gatherHits(
+                        at,
+                        plan.limit(),
+                        true,
+                        null,
+                        (hits, later) ->
+                                // Few rows can still have long steps.
+                                command.computeInBackground(
+                                        () -> aggregate.run(hits.total(), hits, command.budget()),
+                                        (rows, done) -> replyWithRows(
+                                                done,
+                                                command,
+                                                rows,
+                                                aggregate.cursor(),
+                                                cursors))));
     }
 
     private static void replyWithRows(
-            long now, ClientCommand command, AggregateRows rows, AggregateCommand.@Nullable CursorOptions cursor, Cursors cursors) {
+            long now,
+            ClientCommand command,
+            AggregateRows rows,
+            AggregateCommand.@Nullable CursorOptions cursor,
+            Cursors cursors) {
         if (cursor != null) {
             cursors.open(now, command, rows, cursor);
         } else {
@@ -79,11 +101,18 @@ final class Queries {
         });
     }
 
-    private PartRequest request(PartRequest.Kind kind, int limit, boolean readsKeys, @Nullable Hit after) {
-        return new PartRequest(kind, isAggregation, command.arguments(), limit, readsKeys, statistics, after);
+    private PartRequest request(
+            PartRequest.Kind kind, int limit, boolean readsKeys, @Nullable Hit after) {
+        return new PartRequest(
+                kind, isAggregation, command.arguments(), limit, readsKeys, statistics, after);
     }
 
-    private void gatherHits(long now, int limit, boolean readsKeys, @Nullable Hit after, ObjLongConsumer<MergedHits> action) {
+    private void gatherHits(
+            long now,
+            int limit,
+            boolean readsKeys,
+            @Nullable Hit after,
+            ObjLongConsumer<MergedHits> action) {
         command.gather(
                 now,
                 request(PartRequest.Kind.HITS, limit, readsKeys, after),
@@ -91,21 +120,37 @@ final class Queries {
     }
 
     private void skipToPage(long now, SearchCommand search) {
-        gatherHits(now, search.offset(), false, null, (hits, at) -> command.compute(
-                at,
-                () -> hits.toList(command.budget()),
-                (before, later) -> {
-                    if (before.size() < search.offset()) {
-                        command.reply(later, out -> search.write(hits.total(), List.of(), 0, out));
-                    } else {
-                        replyWithPage(later, search, search.count(), before.get(before.size() - 1));
-                    }
-                }));
+        gatherHits(
+                now,
+                search.offset(),
+                false,
+                null,
+                (hits, at) -> command.compute(
+                        at, () -> hits.toList(command.budget()), (before, later) -> {
+                            if (before.size() < search.offset()) {
+                                command.reply(
+                                        later,
+                                        out -> search.write(hits.total(), List.of(), 0, out));
+                            } else {
+                                replyWithPage(
+                                        later,
+                                        search,
+                                        search.count(),
+                                        before.get(before.size() - 1));
+                            }
+                        }));
     }
 
     private void replyWithPage(long now, SearchCommand search, int limit, @Nullable Hit after) {
         int skipped = after == null ? 0 : search.offset();
-        gatherHits(now, limit, true, after, (hits, at) ->
-                command.reply(at, out -> search.write(hits.total(), hits.toList(command.budget()), skipped, out)));
+        gatherHits(
+                now,
+                limit,
+                true,
+                after,
+                (hits, at) -> command.reply(
+                        at,
+                        out -> search.write(
+                                hits.total(), hits.toList(command.budget()), skipped, out)));
     }
 }

@@ -1,24 +1,26 @@
 package io.ringkv.node.core.service.search;
 
+import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.replication.primary.LogEnd;
+import io.ringkv.node.core.service.index.LocalIndex;
+import io.ringkv.node.core.service.index.Outcome;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Reply;
+import io.ringkv.search.document.KeyVersion;
+import io.ringkv.search.index.Snapshot;
+import io.ringkv.search.query.SearchException;
+import io.ringkv.search.ranking.Listings;
+import io.ringkv.search.ranking.Scope;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import io.ringkv.protocol.ErrorCode;
 import java.util.function.Function;
-import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.search.document.KeyVersion;
-import java.util.List;
-import io.ringkv.search.ranking.Listings;
-import io.ringkv.node.core.service.index.LocalIndex;
-import io.ringkv.node.core.replication.primary.LogEnd;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 import java.util.function.ObjLongConsumer;
-import io.ringkv.node.core.service.index.Outcome;
-import io.ringkv.protocol.Reply;
-import io.ringkv.node.core.config.Rule;
-import io.ringkv.search.ranking.Scope;
-import io.ringkv.search.query.SearchException;
-import io.ringkv.search.index.Snapshot;
 
 /**
  * One primary's part of a command. It waits until the index has every earlier write (rule N1), and then reads a snapshot.
@@ -26,7 +28,8 @@ import io.ringkv.search.index.Snapshot;
  * valid, so a long search survives later views.
  */
 abstract class SearchPart {
-    static final Reply VIEW_CHANGED = Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again");
+    static final Reply VIEW_CHANGED =
+            Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again");
 
     private static final int OUTDATED_KEYS_MAX = 4_096;
 
@@ -45,7 +48,12 @@ abstract class SearchPart {
     private byte @Nullable [] result;
 
     /** What every part has. */
-    record Setup(SearchContext context, LocalIndex index, long epoch, long deadline, Consumer<Reply> respond) {}
+    record Setup(
+            SearchContext context,
+            LocalIndex index,
+            long epoch,
+            long deadline,
+            Consumer<Reply> respond) {}
 
     SearchPart(Setup setup) {
         this.context = setup.context;
@@ -89,7 +97,9 @@ abstract class SearchPart {
         if (condition == null) {
             return step(now);
         }
-        Reply refusal = epoch != context.views().epoch() || index.isDropped() ? VIEW_CHANGED : context.barrier().refusal();
+        Reply refusal = epoch != context.views().epoch() || index.isDropped()
+                ? VIEW_CHANGED
+                : context.barrier().refusal();
         if (refusal != null) {
             end(refusal);
         } else if (context.workers().hasCapacity() && (mayRead(condition) || beginsEarly(now))) {
@@ -101,7 +111,9 @@ abstract class SearchPart {
     }
 
     private boolean mayRead(BooleanSupplier condition) {
-        return context.config().rules().isEnabled(Rule.N1) ? condition.getAsBoolean() : index.isOpen();
+        return context.config().rules().isEnabled(Rule.N1)
+                ? condition.getAsBoolean()
+                : index.isOpen();
     }
 
     private void confirm(long now) {
@@ -123,7 +135,8 @@ abstract class SearchPart {
         work.read(
                 index,
                 snapshot -> {
-                    List<KeyVersion> outdated = Listings.outdated(snapshot, scope, OUTDATED_KEYS_MAX);
+                    List<KeyVersion> outdated =
+                            Listings.outdated(snapshot, scope, OUTDATED_KEYS_MAX);
                     if (!outdated.isEmpty()) {
                         return (LongConsumer) now -> reindex(outdated);
                     }
@@ -158,9 +171,11 @@ abstract class SearchPart {
         } else if (writes.stream().anyMatch(write -> write.role().hasEnded())) {
             end(VIEW_CHANGED);
         } else if (now >= deadline) {
-            end(SearchContext.error(ClientCommand.TIMEOUT + (index.isBuilding()
-                    ? ": " + context.config().node() + " is still building the index; FT.INFO shows the progress"
-                    : "")));
+            end(SearchContext.error(ClientCommand.TIMEOUT
+                    + (index.isBuilding()
+                            ? ": " + context.config().node()
+                                    + " is still building the index; FT.INFO shows the progress"
+                            : "")));
         }
     }
 

@@ -1,19 +1,20 @@
 package io.ringkv.node.core.service.search;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.function.Consumer;
-import java.util.Deque;
-import io.ringkv.protocol.ErrorCode;
-import io.ringkv.search.schema.Field;
-import java.util.List;
-import io.ringkv.search.ranking.Listings;
 import io.ringkv.node.core.service.index.LocalIndex;
-import io.ringkv.search.ranking.Ranking;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.wire.RespException;
-import io.ringkv.search.schema.Schema;
+import io.ringkv.search.ranking.Listings;
+import io.ringkv.search.ranking.Ranking;
 import io.ringkv.search.ranking.Searcher;
+import io.ringkv.search.schema.Field;
+import io.ringkv.search.schema.Schema;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
 
 /** The parts that this primary executes for the nodes of clients, itself included. */
 final class SearchParts {
@@ -31,22 +32,39 @@ final class SearchParts {
     }
 
     /** Waits for the intents of this node, which may have the keys of a committed transaction. */
-    void request(long now, PartRequest.Header header, PartRequest request, Consumer<Reply> respond) {
+    void request(
+            long now, PartRequest.Header header, PartRequest request, Consumer<Reply> respond) {
         long deadline = now + header.timeoutNanos();
-        context.requests().intents.whenNone(now, deadline, at -> start(at, header, request, deadline, respond), respond);
+        context.requests()
+                .intents
+                .whenNone(
+                        now,
+                        deadline,
+                        at -> start(at, header, request, deadline, respond),
+                        respond);
     }
 
-    private void start(long now, PartRequest.Header header, PartRequest request, long deadline, Consumer<Reply> respond) {
+    private void start(
+            long now,
+            PartRequest.Header header,
+            PartRequest request,
+            long deadline,
+            Consumer<Reply> respond) {
         LocalIndex index = context.indexes().find(header.revision());
         if (index == null) {
-            respond.accept(Reply.error(ErrorCode.UNAVAILABLE, context.config().node() + " does not know this index; see: kv status"));
+            respond.accept(Reply.error(
+                    ErrorCode.UNAVAILABLE,
+                    context.config().node() + " does not know this index; see: kv status"));
         } else if (header.epoch() != context.views().epoch()) {
             respond.accept(SearchPart.VIEW_CHANGED);
         } else if (pending.size() >= PENDING_MAX) {
             respond.accept(Searches.TOO_MANY);
         } else {
             try {
-                SearchPart part = newPart(now, request, new SearchPart.Setup(context, index, header.epoch(), deadline, respond));
+                SearchPart part = newPart(
+                        now,
+                        request,
+                        new SearchPart.Setup(context, index, header.epoch(), deadline, respond));
                 part.awaitIndex();
                 pending.add(part);
                 hasPendingWork = true;
@@ -56,20 +74,34 @@ final class SearchParts {
         }
     }
 
-    private SearchPart newPart(long now, PartRequest request, SearchPart.Setup setup) throws RespException {
+    private SearchPart newPart(long now, PartRequest request, SearchPart.Setup setup)
+            throws RespException {
         Schema schema = setup.index().schema();
         return switch (request.kind()) {
             case HITS -> new HitsPart(setup, request, request.plan(schema));
             case STATE -> new StatePart(setup, now);
             case STATISTICS -> {
                 Ranking ranking = request.plan(schema).ranking();
-                yield new SummaryPart(setup, (snapshot, scope, budget, out) -> Wire.writeStatistics(
-                        new Searcher(snapshot, ranking, scope, context.ports().search().stemmers(), budget).statistics(), out));
+                yield new SummaryPart(
+                        setup,
+                        (snapshot, scope, budget, out) -> Wire.writeStatistics(
+                                new Searcher(
+                                                snapshot,
+                                                ranking,
+                                                scope,
+                                                context.ports().search().stemmers(),
+                                                budget)
+                                        .statistics(),
+                                out));
             }
             case TAGS -> {
                 Field field = IndexReports.tagField(schema, request.arguments());
-                yield new SummaryPart(setup, (snapshot, scope, budget, out) ->
-                        Wire.writeList(Listings.tags(snapshot, scope, field, budget), Wire::writeText, out));
+                yield new SummaryPart(
+                        setup,
+                        (snapshot, scope, budget, out) -> Wire.writeList(
+                                Listings.tags(snapshot, scope, field, budget),
+                                Wire::writeText,
+                                out));
             }
         };
     }

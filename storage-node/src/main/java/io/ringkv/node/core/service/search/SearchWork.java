@@ -1,14 +1,15 @@
 package io.ringkv.node.core.service.search;
 
-import io.ringkv.search.document.Budget;
-import java.util.function.Function;
 import io.ringkv.node.core.service.index.LocalIndex;
-import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.node.core.service.index.Outcome;
+import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.search.query.SearchException;
+import io.ringkv.search.document.Budget;
 import io.ringkv.search.index.Snapshot;
+import io.ringkv.search.query.SearchException;
+
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**

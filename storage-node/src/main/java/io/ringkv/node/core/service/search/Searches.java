@@ -1,46 +1,50 @@
 package io.ringkv.node.core.service.search;
 
-import io.ringkv.redis.command.Args;
-import java.util.ArrayList;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.cluster.coordinator.UserSync;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
-import io.ringkv.redis.command.CommandGroup;
-import java.util.function.Consumer;
 import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.execution.serving.RequestPath;
+import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.service.index.LocalIndex;
+import io.ringkv.node.core.service.index.LocalIndexes;
+import io.ringkv.node.core.service.index.StoredDocuments;
+import io.ringkv.node.core.service.scan.MultiSlotReadBarrier;
+import io.ringkv.node.core.service.scan.Primaries;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.index.IndexChange;
 import io.ringkv.protocol.index.IndexDefinition;
 import io.ringkv.protocol.index.Indexes;
-import java.util.List;
-import io.ringkv.node.core.service.index.LocalIndex;
-import io.ringkv.node.core.service.index.LocalIndexes;
-import io.ringkv.node.core.service.scan.MultiSlotReadBarrier;
-import io.ringkv.node.core.config.NodeConfig;
-import io.ringkv.node.core.config.NodePorts;
-import java.util.Objects;
-import io.ringkv.protocol.Option;
-import io.ringkv.node.core.cluster.peer.Peers;
-import io.ringkv.node.core.service.scan.Primaries;
-import io.ringkv.protocol.Reply;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.session.ReplyHandlers;
-import io.ringkv.protocol.Request;
-import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.redis.wire.RespException;
-import io.ringkv.node.core.replication.primary.RoleTable;
-import io.ringkv.node.core.config.StatsSource;
-import io.ringkv.node.core.service.index.StoredDocuments;
-import io.netty.buffer.Unpooled;
-import io.ringkv.node.core.cluster.coordinator.UserSync;
 import io.ringkv.search.schema.Words;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 
 /** Dispatches the search commands of this shard's clients, and the requests of other nodes for them. */
 public final class Searches implements StatsSource {
-    static final Reply TOO_MANY = Reply.error(ErrorCode.OVERLOADED, "too many searches are running on this node; try again later")
+    static final Reply TOO_MANY = Reply.error(
+                    ErrorCode.OVERLOADED,
+                    "too many searches are running on this node; try again later")
             .with("retry-after", "50ms");
 
     private static final int COMMANDS_MAX = 4_096;
 
-    private static final List<String> INDEX_IS_SECOND = List.of("ft.aliasadd", "ft.aliasupdate", "ft.cursor|read", "ft.cursor|del");
+    private static final List<String> INDEX_IS_SECOND =
+            List.of("ft.aliasadd", "ft.aliasupdate", "ft.cursor|read", "ft.cursor|del");
 
     private final SearchContext context;
     private final SearchParts parts;
@@ -60,9 +64,20 @@ public final class Searches implements StatsSource {
             RequestPath requests,
             MultiSlotReadBarrier barrier,
             StoredDocuments documents) {
-        LocalIndexes indexes = new LocalIndexes(config, ports, documents, views, clock, requests.data);
+        LocalIndexes indexes =
+                new LocalIndexes(config, ports, documents, views, clock, requests.data);
         context = new SearchContext(
-                config, ports, views, peers, roles, clock, requests, barrier, documents, indexes, new Workers(ports.search()));
+                config,
+                ports,
+                views,
+                peers,
+                roles,
+                clock,
+                requests,
+                barrier,
+                documents,
+                indexes,
+                new Workers(ports.search()));
         parts = new SearchParts(context);
         cursors = new Cursors(context);
         primaries = new Primaries(config, views, peers, this::fromNode);
@@ -104,7 +119,8 @@ public final class Searches implements StatsSource {
         }
     }
 
-    private void create(Request call, UserSync users, Consumer<Reply> respond) throws RespException {
+    private void create(Request call, UserSync users, Consumer<Reply> respond)
+            throws RespException {
         IndexChange change = IndexChanges.create(Args.of(call), call.database());
         Reply formatError = context.requests().formatError(call);
         if (formatError == null) {
@@ -124,24 +140,32 @@ public final class Searches implements StatsSource {
             return index;
         }
         if (index != null || !users.isCurrent()) {
-            throw new RespException("TRYAGAIN this node may not have the newest indexes yet; nothing was applied");
+            throw new RespException(
+                    "TRYAGAIN this node may not have the newest indexes yet; nothing was applied");
         }
-        throw new RespException(switch (args.name()) {
-            case "ft.search", "ft.aggregate" -> name + ": no such index";
-            case "ft.aliasdel" -> "Alias does not exist";
-            default -> Indexes.UNKNOWN_NAME;
-        });
+        throw new RespException(
+                switch (args.name()) {
+                    case "ft.search", "ft.aggregate" -> name + ": no such index";
+                    case "ft.aliasdel" -> "Alias does not exist";
+                    default -> Indexes.UNKNOWN_NAME;
+                });
     }
 
-    private void execute(long now, Request call, IndexDefinition index, UserSync users, Consumer<Reply> respond) throws RespException {
+    private void execute(
+            long now, Request call, IndexDefinition index, UserSync users, Consumer<Reply> respond)
+            throws RespException {
         Args args = Args.of(call);
         Consumer<IndexChange> change = next -> IndexChanges.submit(users, next, call, respond);
         switch (args.name()) {
             case "ft.alter" -> change.accept(IndexChanges.alter(args, index));
-            case "ft.aliasadd" -> change.accept(IndexChanges.alias(IndexChange.Kind.ADD_ALIAS, args, index));
-            case "ft.aliasupdate" -> change.accept(IndexChanges.alias(IndexChange.Kind.MOVE_ALIAS, args, index));
-            case "ft.aliasdel" -> change.accept(IndexChanges.alias(IndexChange.Kind.DELETE_ALIAS, args, index));
-            case "ft.cursor|read", "ft.cursor|del" -> cursors.forward(now, call, index, primaries, respond);
+            case "ft.aliasadd" ->
+                change.accept(IndexChanges.alias(IndexChange.Kind.ADD_ALIAS, args, index));
+            case "ft.aliasupdate" ->
+                change.accept(IndexChanges.alias(IndexChange.Kind.MOVE_ALIAS, args, index));
+            case "ft.aliasdel" ->
+                change.accept(IndexChanges.alias(IndexChange.Kind.DELETE_ALIAS, args, index));
+            case "ft.cursor|read", "ft.cursor|del" ->
+                cursors.forward(now, call, index, primaries, respond);
             default -> {
                 if (args.name().equals("ft.dropindex") && args.count() == 2) {
                     change.accept(IndexChange.drop(index));
@@ -155,22 +179,38 @@ public final class Searches implements StatsSource {
     }
 
     /** Starts a command that asks the primaries. */
-    private void start(long now, Request call, IndexDefinition definition, UserSync users, Consumer<Reply> respond) throws RespException {
+    private void start(
+            long now,
+            Request call,
+            IndexDefinition definition,
+            UserSync users,
+            Consumer<Reply> respond)
+            throws RespException {
         Args args = Args.of(call);
         boolean deletes = args.name().equals("ft.dropindex");
         if (deletes && (args.count() > 3 || !args.is(2, "dd", 0))) {
-            throw new RespException("Unknown argument " + Words.quoted(args.text(args.count() - 1)));
+            throw new RespException(
+                    "Unknown argument " + Words.quoted(args.text(args.count() - 1)));
         }
         LocalIndex index = Objects.requireNonNull(context.indexes().find(definition.revision()));
-        Consumer<Reply> onEnd = !deletes ? respond : reply -> {
-            if (reply.isError()) {
-                respond.accept(KeyDeletion.partlyApplied(reply));
-            } else {
-                IndexChanges.submit(users, IndexChange.drop(definition), call, dropped ->
-                        respond.accept(dropped.isError() ? KeyDeletion.partlyApplied(dropped) : dropped));
-            }
-        };
-        ClientCommand command = new ClientCommand(context, primaries, call, index, onEnd, at -> call(at, call, users, respond));
+        Consumer<Reply> onEnd = !deletes
+                ? respond
+                : reply -> {
+                    if (reply.isError()) {
+                        respond.accept(KeyDeletion.partlyApplied(reply));
+                    } else {
+                        IndexChanges.submit(
+                                users,
+                                IndexChange.drop(definition),
+                                call,
+                                dropped -> respond.accept(
+                                        dropped.isError()
+                                                ? KeyDeletion.partlyApplied(dropped)
+                                                : dropped));
+                    }
+                };
+        ClientCommand command = new ClientCommand(
+                context, primaries, call, index, onEnd, at -> call(at, call, users, respond));
         command.setTimeout(now, 0);
         switch (args.name()) {
             case "ft.search" -> Queries.search(now, command);
@@ -201,7 +241,8 @@ public final class Searches implements StatsSource {
                 execution = () -> parts.request(now, header, part, respond);
             }
         } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
-            execution = () -> respond.accept(Reply.error(ErrorCode.BAD_ARGUMENT, "the block is malformed"));
+            execution = () ->
+                    respond.accept(Reply.error(ErrorCode.BAD_ARGUMENT, "the block is malformed"));
         }
         execution.run();
     }

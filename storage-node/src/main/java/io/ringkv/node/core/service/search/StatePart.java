@@ -1,12 +1,13 @@
 package io.ringkv.node.core.service.search;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.service.index.Outcome;
 import io.ringkv.search.ranking.Census;
+import io.ringkv.search.ranking.Scope;
+
 import java.util.List;
 import java.util.function.ObjLongConsumer;
-import io.ringkv.node.core.service.index.Outcome;
-import io.ringkv.search.ranking.Scope;
-import io.netty.buffer.Unpooled;
 
 /** A primary's part of {@code FT.INFO}. It reports the progress of an index that takes long to build, instead of waiting. */
 final class StatePart extends SearchPart {
@@ -25,13 +26,17 @@ final class StatePart extends SearchPart {
 
         static State decode(byte[] bytes) {
             ByteBuf in = Unpooled.wrappedBuffer(bytes);
-            Census census = new Census(in.readLong(), in.readLong(), Wire.readText(in), Wire.readBytes(in));
+            Census census =
+                    new Census(in.readLong(), in.readLong(), Wire.readText(in), Wire.readBytes(in));
             return new State(census, in.readBoolean(), in.readDouble(), in.readLong());
         }
 
         State plus(State other) {
             return new State(
-                    census.plus(other.census), isBuilding || other.isBuilding, Math.min(progress, other.progress), diskBytes + other.diskBytes);
+                    census.plus(other.census),
+                    isBuilding || other.isBuilding,
+                    Math.min(progress, other.progress),
+                    diskBytes + other.diskBytes);
         }
     }
 
@@ -51,10 +56,13 @@ final class StatePart extends SearchPart {
     void begin(long now, Scope scope) {
         boolean isBuilding = index.isBuilding();
         double progress = index.progress();
-        ObjLongConsumer<Census> onCounted =
-                (census, at) -> complete(new State(census, isBuilding, progress, index.diskBytes()).encode(), List.of());
+        ObjLongConsumer<Census> onCounted = (census, at) -> complete(
+                new State(census, isBuilding, progress, index.diskBytes()).encode(), List.of());
         if (index.isOpen()) {
-            work.read(index, snapshot -> Census.of(snapshot, scope, work), Outcome.of(onCounted, this::failed));
+            work.read(
+                    index,
+                    snapshot -> Census.of(snapshot, scope, work),
+                    Outcome.of(onCounted, this::failed));
         } else {
             onCounted.accept(Census.EMPTY, now);
         }

@@ -1,10 +1,11 @@
 package io.ringkv.node.core.service.search;
 
-import io.ringkv.search.document.Budget;
 import io.netty.buffer.ByteBuf;
-import java.util.List;
-import io.ringkv.search.ranking.Scope;
+import io.ringkv.search.document.Budget;
 import io.ringkv.search.index.Snapshot;
+import io.ringkv.search.ranking.Scope;
+
+import java.util.List;
 
 /** A part that the snapshot alone answers. */
 final class SummaryPart extends SearchPart {

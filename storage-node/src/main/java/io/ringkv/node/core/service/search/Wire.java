@@ -1,23 +1,25 @@
 package io.ringkv.node.core.service.search;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.function.BiConsumer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import java.util.Collection;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import io.ringkv.search.ranking.Hit;
-import io.ringkv.search.document.KeyVersion;
-import java.util.List;
-import io.ringkv.search.document.NamedValue;
-import org.jspecify.annotations.Nullable;
-import java.nio.charset.StandardCharsets;
-import io.ringkv.search.query.Statistics;
 import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.search.document.KeyVersion;
+import io.ringkv.search.document.NamedValue;
+import io.ringkv.search.query.Statistics;
+import io.ringkv.search.ranking.Hit;
 import io.ringkv.search.schema.Words;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The binary form of what nodes exchange for searches. Reading malformed bytes throws an IndexOutOfBoundsException. */
 final class Wire {
@@ -70,7 +72,9 @@ final class Wire {
     }
 
     static void writeStatistics(Statistics statistics, ByteBuf out) {
-        out.writeDouble(statistics.documents()).writeDouble(statistics.words()).writeShort(statistics.matches().length);
+        out.writeDouble(statistics.documents())
+                .writeDouble(statistics.words())
+                .writeShort(statistics.matches().length);
         Arrays.stream(statistics.matches()).forEach(out::writeDouble);
     }
 

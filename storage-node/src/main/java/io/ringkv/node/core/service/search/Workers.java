@@ -1,9 +1,10 @@
 package io.ringkv.node.core.service.search;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import io.ringkv.node.core.service.index.Outcome;
 import io.ringkv.node.port.SearchPort;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.function.Supplier;
 
 /** Limits how much work of searches runs at a time, so that it leaves the processors to the event loop as well. */

@@ -1,7 +1,5 @@
 package io.ringkv.node.core.storage.rows;
 
-import java.util.function.ObjIntConsumer;
-
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.storage.rows.HotRows.HotPage;
 import io.ringkv.node.port.KeyCursor;
@@ -31,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.ObjIntConsumer;
 import java.util.random.RandomGenerator;
 
 /**

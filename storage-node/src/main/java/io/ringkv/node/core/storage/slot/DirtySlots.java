@@ -1,11 +1,10 @@
 package io.ringkv.node.core.storage.slot;
 
-import java.util.function.IntConsumer;
-
 import io.ringkv.protocol.view.SlotSet;
 
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.IntConsumer;
 
 /** Tracks the numbers of the slots that have changed, until a consumer takes them. */
 public final class DirtySlots {

@@ -1,7 +1,5 @@
 package io.ringkv.node.core.storage.slot;
 
-import java.util.function.IntConsumer;
-
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.KeyListCheck;
 import io.ringkv.node.core.storage.rows.Rows;
@@ -20,6 +18,7 @@ import io.ringkv.protocol.view.SlotSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntConsumer;
 
 /** All slots of a node. At startup it restores their metadata (synced term, position and watermarks) and states. */
 public final class SlotTable {

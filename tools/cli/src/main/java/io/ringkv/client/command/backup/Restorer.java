@@ -1,34 +1,33 @@
 package io.ringkv.client.command.backup;
 
-import java.util.ArrayList;
-import io.ringkv.redis.call.ClientCall;
-import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.protocol.index.Indexes;
-import io.ringkv.client.command.content.KeyCalls;
-import io.ringkv.protocol.Option;
-import io.ringkv.redis.wire.RespValue;
-
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.content.ContentDigest;
+import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.output.Report;
 import io.ringkv.hashing.Slots;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Libraries;
 import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.index.IndexDefinition;
+import io.ringkv.protocol.index.Indexes;
 import io.ringkv.protocol.message.KeyEvents;
+import io.ringkv.redis.call.ClientCall;
+import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -155,17 +154,22 @@ final class Restorer {
             return;
         }
         for (int i = 0; i < index.aliases().size() && error == null; i++) {
-            error = errorOf(cluster, KeyCalls.words("FT.ALIASUPDATE", index.aliases().get(i), index.name()));
+            error = errorOf(
+                    cluster,
+                    KeyCalls.words("FT.ALIASUPDATE", index.aliases().get(i), index.name()));
         }
         if (error != null) {
             throw new CommandException(
-                    ExitCode.REJECTED, "the search index " + index.name() + " was not restored: " + error + "; no key was written");
+                    ExitCode.REJECTED,
+                    "the search index " + index.name() + " was not restored: " + error
+                            + "; no key was written");
         }
         options.printMessage("restored the search index " + index.name());
     }
 
     private static @Nullable String errorOf(Cluster cluster, List<byte[]> command) {
-        Request call = ClientCall.request(command).toBuilder().option(Option.DB, 0).build();
+        Request call =
+                ClientCall.request(command).toBuilder().option(Option.DB, 0).build();
         return RespValue.errorIn(cluster.sendChecked(call).block());
     }
 

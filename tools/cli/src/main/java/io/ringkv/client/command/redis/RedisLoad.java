@@ -1,7 +1,5 @@
 package io.ringkv.client.command.redis;
 
-import io.ringkv.client.command.redis.copy.SearchIndexes;
-
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
@@ -23,6 +21,7 @@ import io.ringkv.client.command.redis.copy.FunctionLibraries;
 import io.ringkv.client.command.redis.copy.KeyCopier;
 import io.ringkv.client.command.redis.copy.PreflightScan;
 import io.ringkv.client.command.redis.copy.RedisLoadReport;
+import io.ringkv.client.command.redis.copy.SearchIndexes;
 import io.ringkv.client.command.redis.copy.Target;
 import io.ringkv.client.command.redis.live.Cutover;
 import io.ringkv.client.command.redis.source.KeySource;
@@ -265,7 +264,10 @@ final class RedisLoad {
     /** Runs the final passes. A pass that writes nothing has verified every key. */
     private int finish(Predicate<byte[]> isSuspect) {
         if (database == 0) {
-            SearchIndexes.copy(redis, target.commands(), new LeftOut(options::printMessage, redisOptions.partial()));
+            SearchIndexes.copy(
+                    redis,
+                    target.commands(),
+                    new LeftOut(options::printMessage, redisOptions.partial()));
         }
         int maxPasses = passes + Math.max(2, redisOptions.passes());
         CopyPass pass = pass(false);

@@ -1,27 +1,38 @@
 package io.ringkv.client.command.redis.copy;
 
-import java.util.ArrayList;
 import io.ringkv.client.command.content.CommandServer;
-import io.ringkv.protocol.index.Indexes;
-import java.util.Iterator;
 import io.ringkv.client.command.content.KeyCalls;
+import io.ringkv.client.command.content.Window;
 import io.ringkv.client.command.rdb.LeftOut;
+import io.ringkv.client.command.redis.source.RedisReply;
+import io.ringkv.client.command.redis.source.RedisServer;
+import io.ringkv.client.command.redis.source.RedisSource;
+import io.ringkv.protocol.index.Indexes;
+import io.ringkv.redis.wire.RespValue;
+
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import io.ringkv.client.command.redis.source.RedisReply;
-import io.ringkv.client.command.redis.source.RedisServer;
-import io.ringkv.client.command.redis.source.RedisSource;
-import io.ringkv.redis.wire.RespValue;
-import io.ringkv.client.command.content.Window;
 
 /** Copies the definitions of the search indexes of a Redis. Its snapshots have them only in a private format. */
 public final class SearchIndexes {
     /** The entries of a field in {@code FT.INFO} that are options of a vector, with their names in {@code FT.CREATE}. */
     private static final Map<String, String> VECTOR_OPTIONS = Map.of(
-            "data_type", "TYPE", "dim", "DIM", "distance_metric", "DISTANCE_METRIC", "M", "M",
-            "ef_construction", "EF_CONSTRUCTION", "ef_runtime", "EF_RUNTIME");
+            "data_type",
+            "TYPE",
+            "dim",
+            "DIM",
+            "distance_metric",
+            "DISTANCE_METRIC",
+            "M",
+            "M",
+            "ef_construction",
+            "EF_CONSTRUCTION",
+            "ef_runtime",
+            "EF_RUNTIME");
 
     private static final List<String> FIELD_OPTIONS = List.of("WEIGHT", "SEPARATOR", "PHONETIC");
 
@@ -32,11 +43,16 @@ public final class SearchIndexes {
         RedisServer server = redis.seed();
         RedisReply listed = Window.await(server.send(KeyCalls.words("FT._LIST")));
         if (listed.isError("NOPERM")) {
-            leftOut.warn("any search indexes are not copied, because the Redis user lacks +ft._list");
+            leftOut.warn(
+                    "any search indexes are not copied, because the Redis user lacks +ft._list");
         } else if (!listed.isError("ERR unknown command")) {
-            for (RedisReply name : server.require(RedisReply.ReplyType.ARRAY, "FT._LIST", listed).list()) {
-                RedisReply info = Window.await(server.send(KeyCalls.words("FT.INFO", name.bytes())));
-                String problem = info.type() == RedisReply.ReplyType.ARRAY ? create(target, name, info) : info.text();
+            for (RedisReply name : server.require(RedisReply.ReplyType.ARRAY, "FT._LIST", listed)
+                    .list()) {
+                RedisReply info =
+                        Window.await(server.send(KeyCalls.words("FT.INFO", name.bytes())));
+                String problem = info.type() == RedisReply.ReplyType.ARRAY
+                        ? create(target, name, info)
+                        : info.text();
                 if (!problem.isEmpty()) {
                     leftOut.add("the search index " + name.text(), problem);
                 }
@@ -47,14 +63,17 @@ public final class SearchIndexes {
     /** Returns the error; empty if there is none. */
     private static String create(CommandServer target, RedisReply name, RedisReply info) {
         RespValue created = Window.await(target.send(createCommand(name.bytes(), info)));
-        return created.type() == RespValue.Type.ERROR && !created.text().equals(Indexes.NAME_IN_USE) ? created.text() : "";
+        return created.type() == RespValue.Type.ERROR && !created.text().equals(Indexes.NAME_IN_USE)
+                ? created.text()
+                : "";
     }
 
     /** Passes on the options that RingKV lacks too, so that it refuses them by name. */
     static List<byte[]> createCommand(byte[] name, RedisReply info) {
         List<Object> words = new ArrayList<>(List.of("FT.CREATE", name));
         Map<String, RedisReply> entries = pairs(info.list());
-        pairs(listOf(entries, "index_definition")).forEach((option, value) -> addOption(option, value, words));
+        pairs(listOf(entries, "index_definition"))
+                .forEach((option, value) -> addOption(option, value, words));
         listOf(entries, "index_options").forEach(option -> words.add(option.bytes()));
         if (entries.containsKey("stopwords_list")) {
             addList("STOPWORDS", listOf(entries, "stopwords_list"), words);
@@ -104,7 +123,10 @@ public final class SearchIndexes {
         List<Object> flags = new ArrayList<>();
         for (Iterator<RedisReply> next = entries.iterator(); next.hasNext(); ) {
             String entry = next.next().text();
-            if (!next.hasNext() || entry.equals(entry.toUpperCase(Locale.ROOT)) && !entry.equals("M") && !FIELD_OPTIONS.contains(entry)) {
+            if (!next.hasNext()
+                    || entry.equals(entry.toUpperCase(Locale.ROOT))
+                            && !entry.equals("M")
+                            && !FIELD_OPTIONS.contains(entry)) {
                 flags.add(entry);
                 continue;
             }
@@ -127,6 +149,8 @@ public final class SearchIndexes {
     }
 
     private static Object wordOf(RedisReply value) {
-        return value.type() == RedisReply.ReplyType.NUMBER ? Long.toString(value.number()) : value.bytes();
+        return value.type() == RedisReply.ReplyType.NUMBER
+                ? Long.toString(value.number())
+                : value.bytes();
     }
 }

@@ -1,22 +1,32 @@
 package io.ringkv.client.command.redis.copy;
 
-import java.util.stream.Collectors;
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ringkv.client.command.redis.source.RedisReply;
 import io.ringkv.client.command.redis.source.RedisReply.ReplyType;
-import io.ringkv.client.command.redis.source.RedisReply.ReplyType;
-import java.nio.charset.StandardCharsets;
+
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
 
 class SearchIndexesTest {
     private static RedisReply reply(Object value) {
         if (value instanceof List<?> list) {
-            return new RedisReply(ReplyType.ARRAY, new byte[0], 0, list.stream().map(SearchIndexesTest::reply).toList());
+            return new RedisReply(
+                    ReplyType.ARRAY,
+                    new byte[0],
+                    0,
+                    list.stream().map(SearchIndexesTest::reply).toList());
         }
         return value instanceof Integer number
                 ? new RedisReply(ReplyType.NUMBER, new byte[0], number, List.of())
-                : new RedisReply(ReplyType.STRING, value.toString().getBytes(StandardCharsets.UTF_8), 0, List.of());
+                : new RedisReply(
+                        ReplyType.STRING,
+                        value.toString().getBytes(StandardCharsets.UTF_8),
+                        0,
+                        List.of());
     }
 
     private static String commandFor(Object... info) {
@@ -30,21 +40,75 @@ class SearchIndexesTest {
         assertThat(commandFor(
                         "index_name", "i",
                         "index_options", List.of("NOHL"),
-                        "index_definition", List.of("key_type", "JSON", "prefixes", List.of("a:", "b:"), "default_score", "1", "indexes_all", "false"),
-                        "attributes", List.of(
-                                List.of("identifier", "$.t", "attribute", "t", "type", "TEXT", "WEIGHT", "2", "SORTABLE", "UNF", "NOSTEM"),
-                                List.of("identifier", "$.g", "attribute", "g", "type", "TAG", "SEPARATOR", ""),
-                                List.of("identifier", "$.v", "attribute", "v", "type", "VECTOR", "algorithm", "HNSW", "data_type", "FLOAT32",
-                                        "dim", 3, "distance_metric", "L2", "M", 16, "INDEXMISSING")),
+                        "index_definition",
+                                List.of(
+                                        "key_type",
+                                        "JSON",
+                                        "prefixes",
+                                        List.of("a:", "b:"),
+                                        "default_score",
+                                        "1",
+                                        "indexes_all",
+                                        "false"),
+                        "attributes",
+                                List.of(
+                                        List.of(
+                                                "identifier",
+                                                "$.t",
+                                                "attribute",
+                                                "t",
+                                                "type",
+                                                "TEXT",
+                                                "WEIGHT",
+                                                "2",
+                                                "SORTABLE",
+                                                "UNF",
+                                                "NOSTEM"),
+                                        List.of(
+                                                "identifier",
+                                                "$.g",
+                                                "attribute",
+                                                "g",
+                                                "type",
+                                                "TAG",
+                                                "SEPARATOR",
+                                                ""),
+                                        List.of(
+                                                "identifier",
+                                                "$.v",
+                                                "attribute",
+                                                "v",
+                                                "type",
+                                                "VECTOR",
+                                                "algorithm",
+                                                "HNSW",
+                                                "data_type",
+                                                "FLOAT32",
+                                                "dim",
+                                                3,
+                                                "distance_metric",
+                                                "L2",
+                                                "M",
+                                                16,
+                                                "INDEXMISSING")),
                         "num_docs", 7,
                         "stopwords_list", List.of()))
-                .isEqualTo("FT.CREATE i ON JSON PREFIX 2 a: b: SCORE 1 NOHL STOPWORDS 0 SCHEMA $.t AS t TEXT WEIGHT 2 SORTABLE UNF NOSTEM"
-                        + " $.g AS g TAG $.v AS v VECTOR HNSW 8 TYPE FLOAT32 DIM 3 DISTANCE_METRIC L2 M 16 INDEXMISSING");
+                .isEqualTo(
+                        "FT.CREATE i ON JSON PREFIX 2 a: b: SCORE 1 NOHL STOPWORDS 0 SCHEMA $.t AS t TEXT WEIGHT 2 SORTABLE UNF NOSTEM"
+                                + " $.g AS g TAG $.v AS v VECTOR HNSW 8 TYPE FLOAT32 DIM 3 DISTANCE_METRIC L2 M 16 INDEXMISSING");
     }
 
     @Test
     void an_option_that_changes_the_results_is_passed_on_unless_it_has_its_default() {
-        assertThat(commandFor("index_definition", List.of("filter", "@age>16", "language_field", "__language", "score_field", "rank")))
+        assertThat(commandFor(
+                        "index_definition",
+                        List.of(
+                                "filter",
+                                "@age>16",
+                                "language_field",
+                                "__language",
+                                "score_field",
+                                "rank")))
                 .isEqualTo("FT.CREATE i filter @age>16 score_field rank SCHEMA");
     }
 }
