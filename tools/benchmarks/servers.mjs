@@ -49,9 +49,13 @@ export class Server {
     running.add((this.child = child));
   }
 
-  async kill9() {
+  kill9() {
+    return this.kill("SIGKILL");
+  }
+
+  async kill(signal) {
     running.delete(this.child);
-    this.child.kill("SIGKILL");
+    this.child.kill(signal);
     await once(this.child, "exit");
   }
 
@@ -146,6 +150,15 @@ export async function ringkvServers() {
   const peers = ports.map((port, i) => `s${i + 1}=${HOST}:${port}/${port + 1}/${port + 2}`).join();
   const nodes = ports.map((port, i) => kv("server", `s${i + 1}`, port, "--id", `s${i + 1}`, "--peers", peers, "--form-after=60s"));
   return clusterOf(nodes, nodes, RINGKV_PORT + 1);
+}
+
+/** Another server that takes the options of Redis. */
+export async function peer(program, ...options) {
+  const dir = `${WORK}/${program}`;
+  mkdirSync(dir);
+  const server = new Server(program, VALKEY_PORT, [program, "--bind", HOST, "--port", VALKEY_PORT, "--dir", dir, ...options]);
+  await until(`${program} serves`, async () => (await cli(server.port, "PING")) === "PONG");
+  return server;
 }
 
 /** A primary and its replicas, which sync their append-only files every second. */

@@ -5,5 +5,5 @@ public interface Trespasser {
 
     void sees(io.ringkv.search.query.Query later);
 
-    void sees(io.ringkv.transport.Trespasser transport);
+    void uses(io.ringkv.transport.Trespasser transport);
 }

@@ -26,6 +26,7 @@ public final class RdbReader {
     private static final int DATABASE_SIZES = 251;
     private static final int EXPIRY_SECONDS = 253;
 
+    private static final String SEARCH_INDEXES = "ft_index0";
     private static final int MAGIC_BYTES = 9;
     private static final int PROPERTY_BYTES_MAX = 64;
     private static final Pattern MAGIC = Pattern.compile("(?:REDIS0|VALKEY)([0-9]{3})");
@@ -124,7 +125,9 @@ public final class RdbReader {
     private void moduleData() throws IOException {
         ModuleData data = new ModuleData(in);
         data.skipRest();
-        handler.omitted("the global data of the module type " + data.typeName());
+        handler.omitted(data.typeName().equals(SEARCH_INDEXES)
+                ? "any definition of a search index"
+                : "the global data of the module type " + data.typeName());
     }
 
     private void property() throws IOException {

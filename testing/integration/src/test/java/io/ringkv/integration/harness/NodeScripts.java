@@ -16,23 +16,26 @@ public final class NodeScripts {
 
     private NodeScripts() {}
 
-    /** The installed packages are kept for the next run. */
     public static void install() throws IOException {
-        Files.createDirectories(HOME);
-        Path lock = Tool.ROOT.resolve(
-                "testing/integration/src/test/resources/resp/js/package-lock.json");
-        Path installed = HOME.resolve("installed.json");
+        install("resp/js", HOME);
+    }
+
+    /** Copies a directory of the test resources, and installs its packages. They are kept for the next run. */
+    public static void install(String resources, Path home) throws IOException {
+        Files.createDirectories(home);
+        Path lock = Tool.ROOT.resolve("testing/integration/src/test/resources/" + resources + "/package-lock.json");
+        Path installed = home.resolve("installed.json");
         try (var scripts = Files.list(lock.getParent())) {
             for (Path script : scripts.toList()) {
                 Files.copy(
                         script,
-                        HOME.resolve(script.getFileName()),
+                        home.resolve(script.getFileName()),
                         StandardCopyOption.REPLACE_EXISTING);
             }
         }
         if (!Files.exists(installed) || Files.mismatch(lock, installed) >= 0) {
             Tool.Result result = Tool.run(
-                    HOME,
+                    home,
                     "",
                     Duration.ofMinutes(5),
                     List.of(

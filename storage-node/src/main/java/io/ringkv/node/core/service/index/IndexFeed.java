@@ -37,12 +37,12 @@ final class IndexFeed {
     private final ObjLongConsumer<Throwable> onFailure;
 
     /** The keys of this primary's slots. Searches wait for no others. */
-    private final ChangedKeys own;
+    private final PendingKeys own;
 
-    private final ChangedKeys replicated;
+    private final PendingKeys replicated;
 
     /** The keys that are not {@linkplain StoredDocuments#isReadable readable} yet. */
-    private final ChangedKeys unreadable;
+    private final PendingKeys unreadable;
 
     private final BitSet unreconciled = new BitSet(Slots.COUNT);
     private final Reservation inFlight;
@@ -66,9 +66,9 @@ final class IndexFeed {
         this.context = context;
         this.onWork = onWork;
         this.onFailure = onFailure;
-        this.own = new ChangedKeys(context.memory);
-        this.replicated = new ChangedKeys(context.memory);
-        this.unreadable = new ChangedKeys(context.memory);
+        this.own = new PendingKeys(context.memory);
+        this.replicated = new PendingKeys(context.memory);
+        this.unreadable = new PendingKeys(context.memory);
         this.inFlight = context.memory.reservation(Purpose.INDEXES);
     }
 
@@ -79,7 +79,7 @@ final class IndexFeed {
         }
     }
 
-    private void add(ChangedKeys keys, int slot, Key key) {
+    private void add(PendingKeys keys, int slot, Key key) {
         if (!keys.tryAdd(slot, key)) {
             reconcile(slot, slot + 1);
         }
@@ -191,7 +191,7 @@ final class IndexFeed {
         }
     }
 
-    private int readKeys(ChangedKeys keys, int countMax, long nowMs) {
+    private int readKeys(PendingKeys keys, int countMax, long nowMs) {
         TurnBudget budget = new TurnBudget(bytes -> {});
         int count = 0;
         for (; count < countMax && !budget.isUsedUp(); count++) {
@@ -252,7 +252,7 @@ final class IndexFeed {
     }
 
     void close() {
-        List.of(own, replicated, unreadable).forEach(ChangedKeys::clear);
+        List.of(own, replicated, unreadable).forEach(PendingKeys::clear);
         inFlight.releaseAll();
     }
 }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.ObjIntConsumer;
 
 /** The keys whose documents an index must get again, each once, in the order of their first change. */
-final class ChangedKeys {
+final class PendingKeys {
     private static final int KEY_BYTES = 120;
     private static final int KEYS_MAX = 1 << 18;
 
@@ -19,7 +19,7 @@ final class ChangedKeys {
     private final Reservation memory;
     private long added;
 
-    ChangedKeys(MemoryAccount account) {
+    PendingKeys(MemoryAccount account) {
         memory = account.reservation(Purpose.INDEXES);
     }
 
@@ -53,7 +53,7 @@ final class ChangedKeys {
     }
 
     private static long bytesOf(Key key) {
-        return KEY_BYTES + key.bytes().length;
+        return (long) KEY_BYTES + key.bytes().length;
     }
 
     /** Removes the oldest key, and passes it on with its slot. */
@@ -71,7 +71,7 @@ final class ChangedKeys {
     }
 
     /** Invalidates the marks of this queue. */
-    void moveTo(ChangedKeys target, SlotSet slots) {
+    void moveTo(PendingKeys target, SlotSet slots) {
         slotsByKey.entrySet().removeIf(entry -> {
             boolean moves = slots.contains(entry.getValue());
             if (moves) {
