@@ -101,7 +101,8 @@ public final class Replicas {
         Assignment assignment = cluster.view().assignment(slot);
         // A coordinator that replays its log passes through terms that have long ended.
         boolean isOutdated = cluster.nodes().stream()
-                .anyMatch(node -> node.running() && cluster.core(node).epoch() > cluster.view().epoch());
+                .anyMatch(node -> node.running()
+                        && cluster.core(node).epoch() > cluster.view().epoch());
         if (assignment == null || isOutdated) {
             return disks;
         }
