@@ -7,20 +7,21 @@ import dev.langchain4j.data.segment.TextSegment;
 import dev.langchain4j.store.embedding.EmbeddingSearchRequest;
 import dev.langchain4j.store.embedding.filter.Filter;
 import java.util.Map;
+import redis.clients.jedis.JedisPooled;
 import redis.clients.jedis.search.schemafields.NumericField;
 import redis.clients.jedis.search.schemafields.TextField;
 
 /** Prints what LangChain4j's embedding store finds. The argument is the port. */
 class LangChain4j {
     public static void main(String[] arguments) {
-        try (RedisEmbeddingStore store = RedisEmbeddingStore.builder()
-                .host("127.0.0.1")
-                .port(Integer.parseInt(arguments[0]))
-                .dimension(3)
-                .metadataConfig(Map.of(
-                        "shop", TextField.of("$.shop").as("shop"),
-                        "price", NumericField.of("$.price").as("price")))
-                .build()) {
+        try (JedisPooled jedis = new JedisPooled("127.0.0.1", Integer.parseInt(arguments[0]))) {
+            RedisEmbeddingStore store = RedisEmbeddingStore.builder()
+                    .unifiedJedis(jedis)
+                    .dimension(3)
+                    .metadataConfig(Map.of(
+                            "shop", TextField.of("$.shop").as("shop"),
+                            "price", NumericField.of("$.price").as("price")))
+                    .build();
             add(store, "green tea", "east", 4);
             add(store, "black coffee", "west", 3);
             add(store, "tea with water", "west", 2);

@@ -68,7 +68,8 @@ test("LangChain's vector store finds, filters and deletes", async () => {
   await store.addDocuments(notes);
 
   expect(contents(await store.similaritySearch("tea", 2))).toEqual(["green tea", "tea with water"]);
-  expect(contents(await store.similaritySearch("tea", 1, ["west"]))).toEqual(["tea with water"]);
+  await store.addDocuments([{ pageContent: "water", metadata: { origin: "a mountain spring" } }]);
+  expect(contents(await store.similaritySearch("tea", 1, ["mountain"]))).toEqual(["water"]);
   await store.delete({ deleteAll: true });
   expect(await store.checkIndexExists()).toBe(false);
   expect(await client.dbSize()).toBe(0);

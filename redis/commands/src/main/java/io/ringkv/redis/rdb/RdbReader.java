@@ -125,9 +125,10 @@ public final class RdbReader {
     private void moduleData() throws IOException {
         ModuleData data = new ModuleData(in);
         data.skipRest();
-        handler.omitted(data.typeName().equals(SEARCH_INDEXES)
-                ? "any definition of a search index"
-                : "the global data of the module type " + data.typeName());
+        handler.omitted(
+                data.typeName().equals(SEARCH_INDEXES)
+                        ? "any definition of a search index"
+                        : "the global data of the module type " + data.typeName());
     }
 
     private void property() throws IOException {

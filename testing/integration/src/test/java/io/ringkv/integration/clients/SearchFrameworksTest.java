@@ -7,11 +7,7 @@ import io.ringkv.integration.harness.NodeScripts;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.SharedClusterTestBase;
 import io.ringkv.integration.harness.Tool;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.function.Consumer;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
 
 /** Frameworks that use search run unchanged, on one server and on three nodes. Their programs compute their own embeddings. */
 @Tag("machine")
@@ -49,13 +51,23 @@ class SearchFrameworksTest extends SharedClusterTestBase {
     }
 
     private static String run(String... command) {
-        return Tool.run(HOME, "", Duration.ofMinutes(10), List.of(command)).assertSucceeded().out();
+        return Tool.run(HOME, "", Duration.ofMinutes(10), List.of(command))
+                .assertSucceeded()
+                .out();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"checkpoints.test.js", "frameworks.test.js"})
     void langgraph_langchain_and_redis_om(String file) throws IOException {
-        onEachServer(port -> assertThat(run("env", "RINGKV_PORT=" + port, "node_modules/.bin/vitest", "run", "--globals", "--test-timeout=60000", "--hook-timeout=60000", file))
+        onEachServer(port -> assertThat(run(
+                        "env",
+                        "RINGKV_PORT=" + port,
+                        "node_modules/.bin/vitest",
+                        "run",
+                        "--globals",
+                        "--test-timeout=60000",
+                        "--hook-timeout=60000",
+                        file))
                 .contains("passed"));
     }
 
@@ -76,7 +88,11 @@ class SearchFrameworksTest extends SharedClusterTestBase {
                 "-DoutputDirectory=" + name);
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
-        onEachServer(port -> assertThat(run(java, "-cp", name + "/*", name + ".java", port).lines())
-                .containsExactly("[green tea, tea with water]", "[black coffee]", "[tea with water, black coffee]"));
+        onEachServer(port -> assertThat(
+                        run(java, "-cp", name + "/*", name + ".java", port).lines())
+                .containsExactly(
+                        "[green tea, tea with water]",
+                        "[black coffee]",
+                        "[tea with water, black coffee]"));
     }
 }

@@ -23,7 +23,8 @@ public final class NodeScripts {
     /** Copies a directory of the test resources, and installs its packages. They are kept for the next run. */
     public static void install(String resources, Path home) throws IOException {
         Files.createDirectories(home);
-        Path lock = Tool.ROOT.resolve("testing/integration/src/test/resources/" + resources + "/package-lock.json");
+        Path lock = Tool.ROOT.resolve(
+                "testing/integration/src/test/resources/" + resources + "/package-lock.json");
         Path installed = home.resolve("installed.json");
         try (var scripts = Files.list(lock.getParent())) {
             for (Path script : scripts.toList()) {

@@ -47,6 +47,7 @@ final class CommandTables {
             case GEO -> "Geospatial indexes";
             case JSON -> "JSON";
             case BLOOM -> "Bloom filters";
+            case SEARCH -> "Search";
             case GENERIC -> "Keys";
             case PUBSUB -> "Pub/sub";
             case TRANSACTIONS -> "Transactions";
