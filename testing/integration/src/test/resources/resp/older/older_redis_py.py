@@ -15,7 +15,7 @@ def count(items):
 client = redis.Redis("127.0.0.1", int(port), client_name="older", decode_responses=True)
 assert "older" in [each["name"] for each in client.client_list()]
 assert client.acl_log()[0]["client-info"]["tot-mem"] > 0
-assert {module["name"] for module in client.info()["modules"]} == {"ReJSON", "bf"}
+assert {module["name"] for module in client.info()["modules"]} == {"ReJSON", "bf", "search"}
 assert client.info("commandstats")["cmdstat_hset"]["calls"] > 0
 assert client.slowlog_get(1)[0]["command"]
 assert client.lastsave().year > 2020

@@ -45,9 +45,10 @@ class RespCodecTest {
     private static final String HELLO_3 =
             "%7\r\n$6\r\nserver\r\n$5\r\nredis\r\n$7\r\nversion\r\n$5\r\n8.4.0"
                     + "\r\n$5\r\nproto\r\n:3\r\n$2\r\nid\r\n:7\r\n$4\r\nmode\r\n$10\r\nstandalone\r\n"
-                    + "$4\r\nrole\r\n$6\r\nmaster\r\n$7\r\nmodules\r\n*2\r\n"
+                    + "$4\r\nrole\r\n$6\r\nmaster\r\n$7\r\nmodules\r\n*3\r\n"
                     + "%4\r\n$4\r\nname\r\n$2\r\nbf\r\n$3\r\nver\r\n:80400\r\n$4\r\npath\r\n$0\r\n\r\n$4\r\nargs\r\n*0\r\n"
-                    + "%4\r\n$4\r\nname\r\n$6\r\nReJSON\r\n$3\r\nver\r\n:80400\r\n$4\r\npath\r\n$0\r\n\r\n$4\r\nargs\r\n*0\r\n";
+                    + "%4\r\n$4\r\nname\r\n$6\r\nReJSON\r\n$3\r\nver\r\n:80400\r\n$4\r\npath\r\n$0\r\n\r\n$4\r\nargs\r\n*0\r\n"
++ "%4\r\n$4\r\nname\r\n$6\r\nsearch\r\n$3\r\nver\r\n:80400\r\n$4\r\npath\r\n$0\r\n\r\n$4\r\nargs\r\n*0\r\n";
 
     private long memoryBytes = Long.MAX_VALUE;
     private RespCodec codec = new RespCodec(

@@ -1,5 +1,7 @@
 package io.ringkv.redis.server;
 
+import io.ringkv.redis.command.Args;
+
 import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Flag.DANGEROUS;
 import static io.ringkv.redis.command.Flag.DENYOOM;
@@ -108,7 +110,7 @@ public final class SearchCommands {
     private static Request.Builder authorized(Call call, int... positions) throws RespException {
         Request.Builder request = call.toNode().toBuilder();
         Login login = call.login();
-        boolean deletes = call.args().name().equals("ft.dropindex") && call.count() > 2;
+        boolean deletes = deletesKeys(call.args());
         if (positions.length == 0 || mayUse(call, List.of(new byte[0]), deletes)) {
             return request;
         }
@@ -122,6 +124,17 @@ public final class SearchCommands {
             request.option(Option.INDEX, index == null ? 0 : index.id());
         }
         return request;
+    }
+
+    /** Whether the command is {@code FT.DROPINDEX} with {@code DD}. Instead of that, redis-py before 6 sends an empty word. */
+    public static boolean deletesKeys(Args args) throws RespException {
+        if (!args.name().equals("ft.dropindex") || args.count() == 2) {
+            return false;
+        }
+        if (args.count() > 3 || !args.is(2, "dd", 0) && !args.text(2).isEmpty()) {
+            throw new RespException("Unknown argument; FT.DROPINDEX takes only DD");
+        }
+        return args.is(2, "dd", 0);
     }
 
     private static boolean mayUse(Call call, List<byte[]> prefixes, boolean writes) {

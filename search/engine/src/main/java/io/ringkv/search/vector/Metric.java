@@ -21,11 +21,12 @@ public enum Metric {
                 vector[i] = (float) (vector[i] * scale);
             }
         }
-        // Below this, no distance overflows.
-        return squares < Float.MAX_VALUE / 4;
+        return Double.isFinite(squares);
     }
 
+    /** Returns an infinity if the distance overflows, and never NaN. */
     public float distance(float[] a, float[] b) {
-        return this == L2 ? Vectors.squareDistance(a, b) : 1 - Vectors.dotProduct(a, b);
+        float distance = this == L2 ? Vectors.squareDistance(a, b) : 1 - Vectors.dotProduct(a, b);
+        return Float.isNaN(distance) ? Float.POSITIVE_INFINITY : distance;
     }
 }

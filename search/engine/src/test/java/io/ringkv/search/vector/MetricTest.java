@@ -30,7 +30,16 @@ class MetricTest {
     void a_vector_without_a_finite_length_is_refused(Metric metric) {
         assertThat(metric.prepare(new float[] {1, Float.NaN})).isFalse();
         assertThat(metric.prepare(new float[] {Float.NEGATIVE_INFINITY})).isFalse();
-        assertThat(metric.prepare(new float[] {1e30f})).isFalse();
+    }
+
+    /** The examples of redis-py use the bytes of "aaaa" as an element. */
+    @Test
+    void a_distance_that_overflows_is_infinite() {
+        float[] huge = {1e30f, 1e30f};
+        assertThat(Metric.L2.prepare(huge)).isTrue();
+        assertThat(Metric.L2.distance(huge, huge)).isZero();
+        assertThat(Metric.L2.distance(huge, new float[2])).isInfinite();
+        assertThat(Metric.IP.distance(huge, new float[] {1e30f, -1e30f})).isInfinite();
     }
 
     /** Small whole numbers have exact sums in any order. */

@@ -27,6 +27,11 @@ final class MetricScorer implements FlatVectorsScorer {
                 : VectorSimilarityFunction.MAXIMUM_INNER_PRODUCT;
     }
 
+    /** Lucene never follows an edge with the score of negative infinity. */
+    private static float scoreOf(float distance) {
+        return -Math.min(distance, Float.MAX_VALUE);
+    }
+
     private static Metric metricOf(VectorSimilarityFunction similarity) {
         return similarity == VectorSimilarityFunction.EUCLIDEAN ? Metric.L2 : Metric.IP;
     }
@@ -46,7 +51,7 @@ final class MetricScorer implements FlatVectorsScorer {
         return new RandomVectorScorer.AbstractRandomVectorScorer(vectors) {
             @Override
             public float score(int node) throws IOException {
-                return -metric.distance(target, floats.vectorValue(node));
+                return scoreOf(metric.distance(target, floats.vectorValue(node)));
             }
         };
     }
@@ -77,7 +82,7 @@ final class MetricScorer implements FlatVectorsScorer {
             return new RandomVectorScorer.AbstractRandomVectorScorer(right) {
                 @Override
                 public float score(int other) throws IOException {
-                    return -metric.distance(left.vectorValue(node), right.vectorValue(other));
+                    return scoreOf(metric.distance(left.vectorValue(node), right.vectorValue(other)));
                 }
             };
         }

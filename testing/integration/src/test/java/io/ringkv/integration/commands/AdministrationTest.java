@@ -461,7 +461,7 @@ class AdministrationTest {
                 .containsPattern("mem_fragmentation_ratio:\\d+\\.\\d\\d\r")
                 .contains("module:name=ReJSON,ver=80400,", "module:name=bf,");
         assertThat(info("allocator_allocated")).isGreaterThan(1 << 20);
-        assertThat(call("MODULE LIST")).startsWith("*2\r\n").contains("ReJSON", "bf");
+        assertThat(call("MODULE LIST")).startsWith("*3\r\n").contains("ReJSON", "bf", "search");
         assertThat(call("COMMAND LIST FILTERBY MODULE ReJSON"))
                 .contains("json.get")
                 .doesNotContain("bf.add");

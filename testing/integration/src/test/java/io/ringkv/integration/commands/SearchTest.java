@@ -69,6 +69,15 @@ class SearchTest {
     }
 
     @Test
+    void the_empty_word_of_older_clients_drops_an_index_without_its_keys() throws IOException {
+        try (RespWire wire = connect()) {
+            assertThat(wire.call("FT.DROPINDEX", "docs", "")).isEqualTo("+OK\r\n");
+        }
+        assertThat(call("FT._LIST")).isEmpty();
+        assertThat(call("EXISTS doc:1")).isEqualTo(":1");
+    }
+
+    @Test
     void a_search_can_be_typed() throws IOException {
         try (Wire wire = Wire.open(KV.get().port())) {
             wire.send("FT.SEARCH docs \"run @color:{red}\" RETURN 1 title\nQUIT\n");

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.service.search;
 
+import io.ringkv.redis.server.SearchCommands;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.cluster.coordinator.UserSync;
@@ -167,7 +169,7 @@ public final class Searches implements StatsSource {
             case "ft.cursor|read", "ft.cursor|del" ->
                 cursors.forward(now, call, index, primaries, respond);
             default -> {
-                if (args.name().equals("ft.dropindex") && args.count() == 2) {
+                if (args.name().equals("ft.dropindex") && !SearchCommands.deletesKeys(args)) {
                     change.accept(IndexChange.drop(index));
                 } else if (commands.size() >= COMMANDS_MAX) {
                     respond.accept(TOO_MANY);
@@ -187,11 +189,7 @@ public final class Searches implements StatsSource {
             Consumer<Reply> respond)
             throws RespException {
         Args args = Args.of(call);
-        boolean deletes = args.name().equals("ft.dropindex");
-        if (deletes && (args.count() > 3 || !args.is(2, "dd", 0))) {
-            throw new RespException(
-                    "Unknown argument " + Words.quoted(args.text(args.count() - 1)));
-        }
+        boolean deletes = SearchCommands.deletesKeys(args);
         LocalIndex index = Objects.requireNonNull(context.indexes().find(definition.revision()));
         Consumer<Reply> onEnd = !deletes
                 ? respond
