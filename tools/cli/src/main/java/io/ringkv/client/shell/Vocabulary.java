@@ -40,6 +40,7 @@ public final class Vocabulary {
             Option.CHECK_OOM,
             Option.WRITER,
             Option.PER_PRIMARY,
+            Option.INDEX,
             Option.LAST_COMMIT);
 
     private final Map<String, List<String>> commands = new LinkedHashMap<>();

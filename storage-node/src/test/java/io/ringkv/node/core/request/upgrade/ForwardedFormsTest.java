@@ -140,6 +140,8 @@ class ForwardedFormsTest {
                         .flatMap(ForwardedFormsTest::optionsOf))
                 .containsAll(Stream.of(Option.values())
                         .filter(option -> verbs.stream().anyMatch(verb -> verb.supports(option)))
+                        // Only search commands have it, which the client's node executes.
+                        .filter(option -> option != Option.INDEX)
                         .toList());
     }
 
