@@ -17,7 +17,7 @@ public final class DashboardEndpoint implements Endpoint {
             "default-src 'self'; img-src data:; frame-ancestors 'none'";
 
     private static final String MODULES =
-            "dashboard activity cluster commands health keys page prompt ring servers totals value";
+            "dashboard activity cluster commands health indexes keys page prompt ring servers totals value";
 
     private final Map<String, HttpReply> files = new LinkedHashMap<>();
 

@@ -48,7 +48,7 @@ class RespCodecTest {
                     + "$4\r\nrole\r\n$6\r\nmaster\r\n$7\r\nmodules\r\n*3\r\n"
                     + "%4\r\n$4\r\nname\r\n$2\r\nbf\r\n$3\r\nver\r\n:80400\r\n$4\r\npath\r\n$0\r\n\r\n$4\r\nargs\r\n*0\r\n"
                     + "%4\r\n$4\r\nname\r\n$6\r\nReJSON\r\n$3\r\nver\r\n:80400\r\n$4\r\npath\r\n$0\r\n\r\n$4\r\nargs\r\n*0\r\n"
-+ "%4\r\n$4\r\nname\r\n$6\r\nsearch\r\n$3\r\nver\r\n:80400\r\n$4\r\npath\r\n$0\r\n\r\n$4\r\nargs\r\n*0\r\n";
+                    + "%4\r\n$4\r\nname\r\n$6\r\nsearch\r\n$3\r\nver\r\n:80400\r\n$4\r\npath\r\n$0\r\n\r\n$4\r\nargs\r\n*0\r\n";
 
     private long memoryBytes = Long.MAX_VALUE;
     private RespCodec codec = new RespCodec(

@@ -45,6 +45,8 @@ import java.util.stream.Stream;
 
 /** Keys and an index over them, which executes commands as a cluster does: each part on its own, then merged. */
 public final class TestIndex {
+    private static final long SELECTED_BYTES_MAX = 16 << 20;
+
     private static final Pattern WORD = Pattern.compile("`([^`]*)`|\\S+");
     private static final PageReader NO_PAGES = id -> null;
     private static final Scope SCOPE = new Scope(SlotSet.ALL, 1_000);
@@ -137,12 +139,13 @@ public final class TestIndex {
     }
 
     private StoredDocument open(byte[] key) {
-        return StoredDocument.open(
+        return new StoredDocument(
                 schema,
                 Objects.requireNonNull(rows.get(key)),
                 NO_PAGES,
                 SCOPE.nowMs(),
-                Budget.UNLIMITED);
+                Budget.UNLIMITED,
+                SELECTED_BYTES_MAX);
     }
 
     public TopHits execute(Plan plan, @Nullable Hit after) throws RespException {

@@ -80,6 +80,11 @@ public final class SimSearch implements SearchPort {
     }
 
     @Override
+    public void runAlone(Runnable part) {
+        part.run();
+    }
+
+    @Override
     public void runOnLoop(LongConsumer action) {
         host.deliver(actor -> action.accept(host.clock()));
     }

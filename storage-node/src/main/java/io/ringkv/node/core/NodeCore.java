@@ -135,6 +135,7 @@ public final class NodeCore implements Actor, DiskEvents {
             parts.data.abandon(connection);
             parts.transactions.abandon(connection);
             parts.scans.disconnected(connection);
+            parts.searches.disconnected(connection);
             parts.backups.disconnected(connection);
             parts.subscriptions.disconnected(connection);
             parts.liveCopies.disconnected(now, connection);

@@ -345,7 +345,7 @@ final class NodeParts {
                 clock,
                 requests,
                 scans.readBarrier(),
-                new StoredDocuments(rows, slots));
+                new StoredDocuments(rows, slots, ports.memory().budget()));
         transactions = new Transactions(
                 config,
                 ports,

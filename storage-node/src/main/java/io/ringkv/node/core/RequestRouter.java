@@ -180,6 +180,7 @@ final class RequestRouter {
             if (Searches.serves(request)) {
                 parts.searches.call(
                         now,
+                        connection,
                         request,
                         parts.users,
                         reply -> parts.network.sendReply(connection, sequence, reply));

@@ -43,6 +43,11 @@ public interface SearchPort {
         }
 
         @Override
+        public void runAlone(Runnable part) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public void runOnLoop(LongConsumer action) {
             throw new UnsupportedOperationException();
         }
@@ -68,6 +73,9 @@ public interface SearchPort {
 
     /** Runs work beside all other work. */
     void run(Runnable work);
+
+    /** Only for work. Runs a part of it on the current thread, while no other such part runs in this process. */
+    void runAlone(Runnable part);
 
     /** Lets work pass its result to the core. The action gets the current time, and is dropped if the loop has stopped. */
     void runOnLoop(LongConsumer action);

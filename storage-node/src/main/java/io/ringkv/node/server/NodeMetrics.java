@@ -176,6 +176,11 @@ final class NodeMetrics implements MetricSource {
                     "search_queries",
                     "Search commands of this node's clients that have queried an index."),
             new StatMetric(
+                    "search-parts",
+                    false,
+                    "search_parts",
+                    "Searches that wait or run on this node, once for each of its shards."),
+            new StatMetric(
                     "search-cursors",
                     false,
                     "search_cursors",

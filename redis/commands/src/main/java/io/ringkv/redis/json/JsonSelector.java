@@ -19,10 +19,10 @@ public final class JsonSelector {
         private final Cost cost;
         private final JsonNode node;
 
-        /** @param spend accounts for work, and may throw an unchecked exception */
-        public Root(JsonValue document, LongConsumer spend) {
+        /** The consumers account for work and for memory, and may throw an unchecked exception. */
+        public Root(JsonValue document, LongConsumer spend, LongConsumer reserve) {
             this.document = document;
-            this.cost = new Cost(spend, bytes -> {});
+            this.cost = new Cost(spend, reserve);
             this.node = new StoredNodes(document, cost).node(document.root());
         }
 

@@ -1,7 +1,5 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.redis.command.Args;
-
 import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Flag.DANGEROUS;
 import static io.ringkv.redis.command.Flag.DENYOOM;
@@ -15,6 +13,7 @@ import io.ringkv.protocol.access.Databases;
 import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.index.IndexDefinition;
+import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Declaration;
@@ -24,6 +23,7 @@ import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.session.SessionHandler;
 import io.ringkv.redis.wire.RespException;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** Declares the search commands, and checks their permissions. The client's node executes them. */
@@ -32,7 +32,7 @@ public final class SearchCommands {
             command(
                             "FT.CREATE index [ON HASH|JSON] [PREFIX count prefix...] [option...] SCHEMA field [AS name] type [option...]...",
                             -5,
-                            SearchCommands::change)
+                            SearchCommands::create)
                     .flags(Flag.WRITE, DENYOOM)
                     .summary("Creates a search index of hashes or JSON documents."),
             command(
@@ -77,6 +77,8 @@ public final class SearchCommands {
                                     .summary("Deletes the cursor of an aggregation."))
                     .summary("Continues an FT.AGGREGATE with WITHCURSOR."));
 
+    private static final List<byte[]> ALL_KEYS = List.of(new byte[0]);
+
     private SearchCommands() {}
 
     /** Indexes cover database 0, whichever is selected. */
@@ -89,17 +91,49 @@ public final class SearchCommands {
     /** @param index the position of the index's name */
     private static Declaration read(String syntax, int arity, int index) {
         return command(syntax, arity, call -> {
-                    if (call.isFollowedByWriteInTransaction()) {
-                        throw new RespException("ERR in a transaction, "
-                                + call.args().command() + " must follow all writes");
-                    }
+                    requireNoLaterWrite(call);
                     call.send(authorized(call, index), ReplyHandlers.RAW);
                 })
                 .flags(READONLY);
     }
 
+    /** The writes of a transaction are applied before its search commands. */
+    private static void requireNoLaterWrite(Call call) throws RespException {
+        if (call.isFollowedByWriteInTransaction()) {
+            throw new RespException(
+                    "ERR in a transaction, " + call.args().command() + " must follow all writes");
+        }
+    }
+
+    private static void create(Call call) throws RespException {
+        List<byte[]> prefixes = prefixesOf(call.args());
+        requireKeys(call, prefixes.isEmpty() ? ALL_KEYS : prefixes, false);
+        call.sendAndPause(List.of(call.toNode()), ReplyHandlers.RAW);
+    }
+
+    /** The node checks the other options. Only these two have values that could be taken for a keyword. */
+    private static List<byte[]> prefixesOf(Args args) throws RespException {
+        List<byte[]> prefixes = new ArrayList<>();
+        for (int i = 2; i < args.count() && !args.is(i, "schema", 0); i++) {
+            boolean isPrefix = args.is(i, "prefix", 1);
+            if (isPrefix || args.is(i, "stopwords", 1)) {
+                int count = (int) args.integer(
+                        i + 1,
+                        0,
+                        args.count() - i - 2L,
+                        "Bad arguments for " + args.text(i) + ": the count does not fit the list");
+                prefixes.addAll(args.words().subList(i + 2, i + 2 + (isPrefix ? count : 0)));
+                i += 1 + count;
+            }
+        }
+        return prefixes;
+    }
+
     /** The next command of a pipeline may depend on which indexes there are. */
     private static void change(Call call, int... indexes) throws RespException {
+        if (deletesKeys(call.args())) {
+            requireNoLaterWrite(call);
+        }
         call.sendAndPause(List.of(authorized(call, indexes).build()), ReplyHandlers.RAW);
     }
 
@@ -111,15 +145,13 @@ public final class SearchCommands {
         Request.Builder request = call.toNode().toBuilder();
         Login login = call.login();
         boolean deletes = deletesKeys(call.args());
-        if (positions.length == 0 || mayUse(call, List.of(new byte[0]), deletes)) {
+        if (mayUse(call, ALL_KEYS, deletes)) {
             return request;
         }
         for (int position : positions) {
             IndexDefinition index = login.users().indexes().find(call.text(position));
-            if (index != null && !mayUse(call, index.prefixes(), deletes)) {
-                call.client().logDenial(Denial.ofKey(index.prefixes().get(0)), login, false);
-                throw new RespException(
-                        "NOPERM User does not have the required permissions to query the index");
+            if (index != null) {
+                requireKeys(call, index.prefixes(), deletes);
             }
             request.option(Option.INDEX, index == null ? 0 : index.id());
         }
@@ -135,6 +167,15 @@ public final class SearchCommands {
             throw new RespException("Unknown argument; FT.DROPINDEX takes only DD");
         }
         return args.is(2, "dd", 0);
+    }
+
+    private static void requireKeys(Call call, List<byte[]> prefixes, boolean writes)
+            throws RespException {
+        if (!mayUse(call, prefixes, writes)) {
+            call.client().logDenial(Denial.ofKey(prefixes.get(0)), call.login(), false);
+            throw new RespException(
+                    "NOPERM User does not have the required permissions to query the index");
+        }
     }
 
     private static boolean mayUse(Call call, List<byte[]> prefixes, boolean writes) {

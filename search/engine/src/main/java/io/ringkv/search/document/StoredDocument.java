@@ -1,5 +1,6 @@
 package io.ringkv.search.document;
 
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.record.FieldExpiry;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
@@ -16,6 +17,7 @@ import io.ringkv.redis.wire.RespException;
 import io.ringkv.search.schema.Field;
 import io.ringkv.search.schema.Location;
 import io.ringkv.search.schema.Schema;
+import io.ringkv.search.schema.Words;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,14 +34,22 @@ public final class StoredDocument {
     private final @Nullable HashValue hash;
     private final JsonSelector.@Nullable Root json;
 
-    private StoredDocument(Schema schema, Row row, PageReader pages, long nowMs, Budget budget) {
+    private long bytesLeft;
+
+    /**
+     * @param row must be {@linkplain #isIndexed indexed}
+     * @param bytesMax the memory that selecting its {@link #values} may take. Paths and repeated fields can multiply its size.
+     */
+    public StoredDocument(
+            Schema schema, Row row, PageReader pages, long nowMs, Budget budget, long bytesMax) {
+        this.bytesLeft = bytesMax;
         this.schema = schema;
         this.row = row;
         this.budget = budget;
         PageBuffer buffer = new PageBuffer(pages);
         this.hash = schema.isJson() ? null : new HashValue(new Head(buffer, row), nowMs);
         this.json = schema.isJson()
-                ? new JsonSelector.Root(new JsonValue(buffer, row), budget::spend)
+                ? new JsonSelector.Root(new JsonValue(buffer, row), budget::spend, this::reserve)
                 : null;
     }
 
@@ -49,12 +59,6 @@ public final class StoredDocument {
                 && row.type() == (schema.isJson() ? ValueType.JSON : ValueType.HASH);
     }
 
-    /** @param row must be {@linkplain #isIndexed indexed} */
-    public static StoredDocument open(
-            Schema schema, Row row, PageReader pages, long nowMs, Budget budget) {
-        return new StoredDocument(schema, row, pages, nowMs, budget);
-    }
-
     public Version version() {
         return row.version();
     }
@@ -62,14 +66,29 @@ public final class StoredDocument {
     /** Returns the value of a hash field, or the text of each value that a JSON path selects. */
     public List<byte[]> values(Location location) throws RespException {
         List<byte[]> values;
-        if (json != null) {
-            values = Objects.requireNonNull(location.path()).select(json);
-        } else {
-            byte[] value = hash().get(fieldOf(location));
-            values = value == null ? List.of() : List.of(value);
+        try {
+            values = json != null
+                    ? Objects.requireNonNull(location.path()).select(json)
+                    : valueOfField(location);
+        } catch (InvalidValueException e) {
+            throw new RespException("ERR the values of " + Words.quoted(location.identifier())
+                    + " need too much memory. Select fewer, or " + Limits.RAISE_HEAP);
         }
         values.forEach(value -> budget.reserve(value.length));
         return values;
+    }
+
+    private List<byte[]> valueOfField(Location location) {
+        byte[] value = hash().get(fieldOf(location));
+        reserve(value == null ? 0 : value.length);
+        return value == null ? List.of() : List.of(value);
+    }
+
+    private void reserve(long bytes) {
+        bytesLeft -= bytes;
+        if (bytesLeft < 0) {
+            throw new InvalidValueException("Too large");
+        }
     }
 
     /** Returns all fields of a hash. */

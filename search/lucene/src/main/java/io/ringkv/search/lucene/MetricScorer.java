@@ -82,7 +82,8 @@ final class MetricScorer implements FlatVectorsScorer {
             return new RandomVectorScorer.AbstractRandomVectorScorer(right) {
                 @Override
                 public float score(int other) throws IOException {
-                    return scoreOf(metric.distance(left.vectorValue(node), right.vectorValue(other)));
+                    return scoreOf(
+                            metric.distance(left.vectorValue(node), right.vectorValue(other)));
                 }
             };
         }

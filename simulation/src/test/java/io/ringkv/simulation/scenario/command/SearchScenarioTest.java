@@ -14,6 +14,8 @@ import io.ringkv.simulation.world.SimHost;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.stream.IntStream;
@@ -195,6 +197,32 @@ class SearchScenarioTest extends Scenario {
         script.seconds(3);
         assertThat(redis("FT.CURSOR READ docs " + cursor)).startsWith("Cursor not found");
         assertThat(sum("search-cursors") + sum("memory-searches")).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FT.CURSOR DEL docs ID", "FT.DROPINDEX docs"})
+    void a_cursor_can_be_deleted(String command) {
+        String firstRows = redis("FT.AGGREGATE docs * LOAD 1 @rank WITHCURSOR COUNT 2");
+        String cursor = firstRows.substring(firstRows.lastIndexOf(' ') + 1, firstRows.length() - 1);
+
+        assertThat(script.redis(first, command.replace("ID", cursor))).isEqualTo("OK");
+
+        script.seconds(1);
+        assertThat(sum("search-cursors") + sum("memory-searches")).isZero();
+    }
+
+    @Test
+    void the_primaries_stop_a_search_whose_client_has_left() {
+        assertThat(redis(COUNT)).isEqualTo("[12]");
+        script.cluster().disks().of(first).indexes().slowDown(1_000_000_000L);
+        RedisClient searcher = script.redis(second).send("FT.SEARCH docs *");
+        script.seconds(0.5);
+        assertThat(sum("search-parts")).isEqualTo(1);
+
+        searcher.close();
+
+        script.seconds(0.1);
+        assertThat(sum("search-parts")).isZero();
     }
 
     @Test

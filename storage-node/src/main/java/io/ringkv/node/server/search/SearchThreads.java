@@ -20,9 +20,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongConsumer;
@@ -33,6 +33,12 @@ public final class SearchThreads implements SearchPort, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SearchThreads.class);
     private static final long CLOSE_TIMEOUT_SECONDS = 20;
 
+    /** Searches take at most eight, so they never keep an index from its changes. */
+    private static final int THREADS_MAX = 12;
+
+    /** All shards share one heap. */
+    private static final Object ALONE = new Object();
+
     private final ServerLoop loop;
     private final Path directory;
     private final int shards;
@@ -40,16 +46,18 @@ public final class SearchThreads implements SearchPort, AutoCloseable {
     private volatile boolean isClosing;
 
     /** Its threads are never interrupted, because that would close the files that they are reading. */
-    private final ExecutorService threads = Executors.newCachedThreadPool(work -> {
-        Thread thread = new Thread(work, "search");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
+            THREADS_MAX, THREADS_MAX, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), work -> {
+                Thread thread = new Thread(work, "search");
+                thread.setDaemon(true);
+                return thread;
+            });
 
     public SearchThreads(ServerLoop loop, Path directory, int shards) {
         this.loop = loop;
         this.directory = directory;
         this.shards = shards;
+        threads.allowCoreThreadTimeOut(true);
     }
 
     /** Deletes the indexes that were dropped just before the last stop. Call it before any index is opened. */
@@ -140,6 +148,13 @@ public final class SearchThreads implements SearchPort, AutoCloseable {
             loop.execute(actor -> {
                 throw new IllegalStateException("search work failed", failure);
             });
+        }
+    }
+
+    @Override
+    public void runAlone(Runnable part) {
+        synchronized (ALONE) {
+            part.run();
         }
     }
 

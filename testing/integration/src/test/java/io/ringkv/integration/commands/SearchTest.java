@@ -78,6 +78,17 @@ class SearchTest {
     }
 
     @Test
+    void a_transaction_cannot_delete_the_keys_that_it_writes_afterwards() throws IOException {
+        try (RespWire wire = connect()) {
+            call(wire, "MULTI");
+            call(wire, "FT.DROPINDEX docs DD");
+            call(wire, "HSET doc:2 color blue");
+            assertThat(call(wire, "EXEC")).contains("must follow all writes").endsWith(":1");
+        }
+        assertThat(call(COUNT)).isEqualTo(":2");
+    }
+
+    @Test
     void a_search_can_be_typed() throws IOException {
         try (Wire wire = Wire.open(KV.get().port())) {
             wire.send("FT.SEARCH docs \"run @color:{red}\" RETURN 1 title\nQUIT\n");
@@ -109,6 +120,9 @@ class SearchTest {
                 "FT.SEARCH all *",
                 "FT.AGGREGATE everything *",
                 "FT.INFO all",
+                "FT.CREATE mine SCHEMA color TAG",
+                "FT.CREATE mine PREFIX 2 doc: secret: SCHEMA color TAG",
+                "FT.CREATE mine STOPWORDS 3 PREFIX 1 doc: SCHEMA color TAG",
                 "FT.TAGVALS all color",
                 "FT.CURSOR READ all 1",
                 "FT.ALTER all SCHEMA ADD size TAG",
@@ -138,7 +152,7 @@ class SearchTest {
         Tool.kv(home, server, "", "backup", "create", folder).assertSucceeded();
         call("FLUSHALL");
 
-        Tool.kv(home, server, "", "backup", "restore", folder).assertSucceeded();
+        Tool.kv(home, server, "", "backup", "restore", folder, "--at=0s").assertSucceeded();
 
         assertThat(call("FT.SEARCH alias run NOCONTENT")).isEqualTo(":1 doc:1");
     }

@@ -7,6 +7,12 @@ import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.StoreFiles;
 import io.ringkv.integration.harness.Tool;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,10 +20,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The life of a search index on the disk of a real server. */
 @Tag("process")
@@ -54,11 +56,15 @@ class SearchFilesTest {
     }
 
     @Test
-    void an_index_survives_a_stop_a_kill_and_damage_and_is_deleted_when_dropped() throws IOException {
+    void an_index_survives_a_stop_a_kill_and_damage_and_is_deleted_when_dropped()
+            throws IOException {
         start();
         assertThat(call("FT._LIST")).isEqualTo("*0\r\n");
-        assertThat(classes).content().contains("io.ringkv.node.").doesNotContain("org.apache.lucene");
-        assertThat(call("FT.CREATE docs SCHEMA color TAG")).isEqualTo("+OK\r\n");
+        assertThat(classes)
+                .content()
+                .contains("io.ringkv.node.")
+                .doesNotContain("org.apache.lucene");
+        assertThat(call("FT.CREATE docs PREFIX 1 doc: SCHEMA color TAG")).isEqualTo("+OK\r\n");
         paintAll("red");
 
         assertThat(server.stop(Tool.TIMEOUT)).isZero();
@@ -73,7 +79,9 @@ class SearchFilesTest {
         assertThat(server.stat("search-rebuilds")).isZero();
 
         assertThat(server.stop(Tool.TIMEOUT)).isZero();
-        StoreFiles.flipABitInTheMiddle(indexFiles().stream().max(Comparator.comparingLong(file -> file.toFile().length())).orElseThrow());
+        StoreFiles.flipABitInTheMiddle(indexFiles().stream()
+                .max(Comparator.comparingLong(file -> file.toFile().length()))
+                .orElseThrow());
         start();
         assertAllAre("blue");
         assertThat(server.logText()).contains("the search index `docs` has failed, and is rebuilt");
@@ -107,7 +115,8 @@ class SearchFilesTest {
 
     private void assertAllAre(String color) throws IOException {
         for (String query : List.of("*", "@color:{" + color + "}")) {
-            assertThat(call("FT.SEARCH docs " + query + " LIMIT 0 0")).isEqualTo("*1\r\n:" + DOCUMENTS + "\r\n");
+            assertThat(call("FT.SEARCH docs " + query + " LIMIT 0 0"))
+                    .isEqualTo("*1\r\n:" + DOCUMENTS + "\r\n");
         }
     }
 

@@ -5,16 +5,20 @@ import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.port.Journal;
 import io.ringkv.node.port.SearchPort;
 import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.view.SlotSet;
 
 /** What all indexes of a shard share. */
 final class IndexContext {
+    private static final int BYTES_IN_FLIGHT_MAX = 16 << 20;
+
     final SearchPort port;
     final StoredDocuments documents;
     final MemoryAccount memory;
     final ClusterClock clock;
     final Journal journal;
     private SlotSet ownSlots = SlotSet.NONE;
+    private long bytesInFlight;
     private long indexed;
     private long rebuilds;
 
@@ -33,6 +37,16 @@ final class IndexContext {
 
     void ownSlots(SlotSet slots) {
         ownSlots = slots;
+    }
+
+    /** Counts the sources that all workers together have yet to index. */
+    void addInFlight(long bytes) {
+        bytesInFlight += bytes;
+    }
+
+    boolean mayReadSources() {
+        return bytesInFlight
+                < Math.min(BYTES_IN_FLIGHT_MAX, memory.budget().limitAlone(Purpose.INDEXES) / 8);
     }
 
     void countIndexed(int keys) {

@@ -240,9 +240,11 @@ final class IndexFeed {
         appliedAt = keysInFlight == 0 ? now : appliedAt;
         keysInFlight += keys;
         inFlight.add(bytes);
+        context.addInFlight(bytes);
         worker.apply(batch, at -> {
             keysInFlight -= keys;
             inFlight.release(bytes);
+            context.addInFlight(-bytes);
             appliedAt = at;
             context.countIndexed(keys);
             onWork.run();
@@ -253,6 +255,7 @@ final class IndexFeed {
 
     void close() {
         List.of(own, replicated, unreadable).forEach(PendingKeys::clear);
+        context.addInFlight(-inFlight.bytes());
         inFlight.releaseAll();
     }
 }

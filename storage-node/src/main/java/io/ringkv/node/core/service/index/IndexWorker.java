@@ -3,10 +3,9 @@ package io.ringkv.node.core.service.index;
 import io.ringkv.node.port.SearchPort;
 import io.ringkv.protocol.index.IndexDefinition;
 import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.search.document.Analyzer;
+import io.ringkv.search.document.Document;
 import io.ringkv.search.document.Source;
 import io.ringkv.search.index.IndexStore;
 import io.ringkv.search.index.Snapshot;
@@ -38,7 +37,9 @@ final class IndexWorker {
     // Only for the lane
     private final Reservation memory;
     private @Nullable IndexStore store;
-    private @Nullable Analyzer analyzer;
+    private @Nullable Analysis analysis;
+    /** Those of the sources since the memory was last counted. */
+    private long uncountedBytes;
 
     /** Once a change is lost, no later snapshot or checkpoint is valid. */
     private boolean hasFailed;
@@ -59,10 +60,6 @@ final class IndexWorker {
         this.onFailure = onFailure;
     }
 
-    static Analyzer newAnalyzer(Schema schema, SearchPort port, MemoryBudget budget) {
-        return new Analyzer(schema, port.stemmers(), budget.limitAlone(Purpose.INDEXES) / 2);
-    }
-
     long diskBytes() {
         return diskBytes;
     }
@@ -72,7 +69,7 @@ final class IndexWorker {
         inOrder(
                 () -> {
                     store = port.openStore(definition, schema);
-                    analyzer = newAnalyzer(schema, port, memory.budget());
+                    analysis = new Analysis(schema, port, memory.budget());
                     diskBytes = store().diskBytes();
                     return store().checkpoint();
                 },
@@ -87,7 +84,8 @@ final class IndexWorker {
                         if (source == null) {
                             store().remove(change.key);
                         } else {
-                            store().put(Objects.requireNonNull(analyzer).analyze(source));
+                            Objects.requireNonNull(analysis)
+                                    .analyze(source, document -> put(document, source.bytes()));
                         }
                     }
                     limitMemory();
@@ -96,7 +94,16 @@ final class IndexWorker {
                 (done, now) -> onApplied.accept(now));
     }
 
+    private void put(Document document, long sourceBytes) {
+        store().put(document);
+        uncountedBytes += sourceBytes;
+        if (uncountedBytes >= Analysis.LARGE_BYTES) {
+            limitMemory();
+        }
+    }
+
     private void limitMemory() {
+        uncountedBytes = 0;
         memory.resize(store().heapBytes());
         if (memory.mustShrink()) {
             store().releaseMemory();

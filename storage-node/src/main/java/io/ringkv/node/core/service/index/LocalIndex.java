@@ -5,7 +5,6 @@ import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.port.SearchPort;
 import io.ringkv.protocol.index.IndexDefinition;
 import io.ringkv.redis.wire.RespException;
-import io.ringkv.search.document.Analyzer;
 import io.ringkv.search.index.IndexStore;
 import io.ringkv.search.index.Snapshot;
 import io.ringkv.search.schema.Schema;
@@ -28,6 +27,12 @@ public final class LocalIndex {
     /** With a longer backlog, the next start reconciles instead of the shutdown waiting. */
     private static final int SHUTDOWN_KEYS_MAX = 4 * BACKLOG_MAX;
 
+    /** After a crash, the documents of this time are indexed again. */
+    private static final long COMMIT_INTERVAL_NANOS = 5_000_000_000L;
+
+    /** Spreads the commits of consecutive revisions over the interval. */
+    private static final long COMMIT_OFFSET_NANOS = 3_090_169_944L;
+
     private static final long RETRY_NANOS_MIN = 100_000_000L;
     private static final long RETRY_NANOS_MAX = 60_000_000_000L;
 
@@ -44,6 +49,7 @@ public final class LocalIndex {
     private boolean isOpen;
     private boolean isDropped;
     private boolean isCommitting;
+    private long committedPeriod = Long.MIN_VALUE;
     private long retryAt;
     private long retryNanos = RETRY_NANOS_MIN;
 
@@ -141,8 +147,8 @@ public final class LocalIndex {
     }
 
     /** Only for work outside the event loop. */
-    public Analyzer newAnalyzer() {
-        return IndexWorker.newAnalyzer(schema, context.port, context.memory.budget());
+    public Analysis newAnalysis() {
+        return new Analysis(schema, context.port, context.memory.budget());
     }
 
     public boolean isOpen() {
@@ -239,14 +245,25 @@ public final class LocalIndex {
         }
     }
 
+    private long periodOf(long now) {
+        return Math.floorDiv(
+                now + definition.revision() * COMMIT_OFFSET_NANOS % COMMIT_INTERVAL_NANOS,
+                COMMIT_INTERVAL_NANOS);
+    }
+
+    boolean isCommitDue(long now) {
+        return periodOf(now) != committedPeriod;
+    }
+
     /** @param checkpoint that of the rows now */
-    void commit(long checkpoint) {
+    void commit(long now, long checkpoint) {
+        committedPeriod = periodOf(now);
         IndexFeed open = openFeed();
         if (open != null && !isCommitting) {
             isCommitting = true;
             worker.commit(
                     open.isDrained() ? checkpoint : IndexStore.NO_CHECKPOINT,
-                    now -> isCommitting = false);
+                    at -> isCommitting = false);
         }
     }
 

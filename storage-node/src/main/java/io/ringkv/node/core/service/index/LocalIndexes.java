@@ -27,9 +27,6 @@ import java.util.TreeMap;
 
 /** The search indexes of this shard, one for each definition. Without any, a write costs one more comparison. */
 public final class LocalIndexes implements StatsSource {
-    /** After a crash, the documents of this time are indexed again. */
-    private static final long COMMIT_INTERVAL_NANOS = 5_000_000_000L;
-
     private static final int STEPS_PER_TURN = 4;
 
     private final String self;
@@ -40,7 +37,6 @@ public final class LocalIndexes implements StatsSource {
     private final Set<LocalIndex> withWork = new LinkedHashSet<>();
     private final Set<LocalIndex> lagging = new LinkedHashSet<>();
     private List<LocalIndex> all = List.of();
-    private long commitAt;
 
     public LocalIndexes(
             NodeConfig config,
@@ -57,6 +53,11 @@ public final class LocalIndexes implements StatsSource {
 
     public @Nullable LocalIndex find(long revision) {
         return byRevision.get(revision);
+    }
+
+    /** Whether the index with this id exists, in any revision. */
+    public boolean has(long id) {
+        return all.stream().anyMatch(index -> index.definition().id() == id);
     }
 
     /** Returns the slots of database 0 whose primary this shard is in its view. */
@@ -124,12 +125,14 @@ public final class LocalIndexes implements StatsSource {
     }
 
     public boolean hasPendingWork() {
-        return !withWork.isEmpty();
+        return !withWork.isEmpty() && context.mayReadSources();
     }
 
     /** The indexes take turns. */
     public void beginTurnEnd(long now) {
-        for (int steps = Math.min(STEPS_PER_TURN, withWork.size()); steps > 0; steps--) {
+        for (int steps = Math.min(STEPS_PER_TURN, withWork.size());
+                steps > 0 && hasPendingWork();
+                steps--) {
             LocalIndex index = withWork.iterator().next();
             withWork.remove(index);
             if (index.step(now)) {
@@ -154,12 +157,14 @@ public final class LocalIndexes implements StatsSource {
     }
 
     public void tick(long now) {
-        List.copyOf(lagging).forEach(index -> throttle(now, index));
-        if (now >= commitAt && !all.isEmpty()) {
-            commitAt = now + COMMIT_INTERVAL_NANOS;
-            long checkpoint = context.documents.checkpoint();
-            all.forEach(index -> index.commit(checkpoint));
+        if (all.isEmpty()) {
+            return;
         }
+        List.copyOf(lagging).forEach(index -> throttle(now, index));
+        List<LocalIndex> due =
+                all.stream().filter(index -> index.isCommitDue(now)).toList();
+        long checkpoint = due.isEmpty() ? IndexStore.NO_CHECKPOINT : context.documents.checkpoint();
+        due.forEach(index -> index.commit(now, checkpoint));
         all.forEach(index -> index.tick(now));
     }
 

@@ -6,6 +6,7 @@ import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.node.core.storage.slot.SlotTable;
+import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.tree.Page;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.stream.IntStream;
 
 /** Reads this node's keys as documents, between operations. */
-public record StoredDocuments(Rows rows, SlotTable slots) {
+public record StoredDocuments(Rows rows, SlotTable slots, MemoryBudget memory) {
     /** Returns null unless the key holds a document of the schema. */
     public @Nullable Row find(Schema schema, int slot, Key key, boolean caches) {
         Row row = caches ? rows.find(slot, key) : rows.peek(slot, key);
@@ -55,7 +56,8 @@ public record StoredDocuments(Rows rows, SlotTable slots) {
                 budget.spend(steps);
             }
         };
-        return StoredDocument.open(schema, row, pages, nowMs, budget);
+        return new StoredDocument(
+                schema, row, pages, nowMs, budget, Analysis.documentBytesMax(memory));
     }
 
     /** Returns a number that only this content of database 0 has. While a slot is being replaced, its digest does not describe its rows. */

@@ -27,7 +27,11 @@ final class ClientCommand {
     /** Long enough for building an index of a million small documents. */
     private static final long DEFAULT_TIMEOUT_NANOS = 30_000_000_000L;
 
+    /** That of all requests. */
+    private static final long TIMEOUT_NANOS_MAX = 60_000_000_000L;
+
     private final SearchContext context;
+    private final long connection;
     private final Primaries primaries;
     private final Request call;
     private final LocalIndex index;
@@ -43,12 +47,14 @@ final class ClientCommand {
     ClientCommand(
             SearchContext context,
             Primaries primaries,
+            long connection,
             Request call,
             LocalIndex index,
             Consumer<Reply> respond,
             LongConsumer onIndexChanged) {
         this.context = context;
         this.primaries = primaries;
+        this.connection = connection;
         this.call = call;
         this.index = index;
         this.respond = respond;
@@ -81,7 +87,7 @@ final class ClientCommand {
     void setTimeout(long now, long timeoutNanos) {
         deadline = now
                 + (timeoutNanos > 0
-                        ? timeoutNanos
+                        ? Math.min(timeoutNanos, TIMEOUT_NANOS_MAX)
                         : call.nanosOption(Option.TIMEOUT, DEFAULT_TIMEOUT_NANOS));
     }
 
@@ -96,6 +102,7 @@ final class ClientCommand {
         Gather started = new Gather(
                 primaries,
                 request,
+                context.ports().random().nextLong(),
                 index.definition().revision(),
                 deadline,
                 context.config().timing().requestTimeoutNanos());
@@ -131,6 +138,20 @@ final class ClientCommand {
                 bytes,
                 () -> ReplyHandlers.encode(call, writer),
                 Outcome.of((reply, at) -> end(reply), this::failed));
+    }
+
+    /** A command that deletes keys goes on. */
+    void disconnected(long closed) {
+        if (closed == connection && !Args.of(call).writes()) {
+            end(SearchContext.error("ERR the connection is closed"));
+        }
+    }
+
+    /** Call this once it has ended. */
+    void cancelParts(long now) {
+        if (gather != null) {
+            gather.cancel(now);
+        }
     }
 
     void tick(long now) {

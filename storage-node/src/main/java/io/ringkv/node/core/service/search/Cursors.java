@@ -1,6 +1,7 @@
 package io.ringkv.node.core.service.search;
 
 import io.netty.buffer.ByteBuf;
+import io.ringkv.node.core.service.index.LocalIndex;
 import io.ringkv.node.core.service.index.Outcome;
 import io.ringkv.node.core.service.scan.Primaries;
 import io.ringkv.protocol.ErrorClass;
@@ -50,14 +51,14 @@ final class Cursors {
     }
 
     private static final class OpenCursor {
-        final long index;
+        final LocalIndex index;
         final AggregateRows rows;
         final AggregateCommand.CursorOptions options;
         final SearchWork work;
         long usedAt;
 
         OpenCursor(
-                long index,
+                LocalIndex index,
                 AggregateRows rows,
                 AggregateCommand.CursorOptions options,
                 SearchWork work) {
@@ -100,7 +101,7 @@ final class Cursors {
         } while (byId.containsKey(id));
         long index = command.index().definition().id();
         command.releaseMemory();
-        byId.put(id, new OpenCursor(index, rows, options, context.newWork()));
+        byId.put(id, new OpenCursor(command.index(), rows, options, context.newWork()));
         read(now, new Read(id, index, 0, isResp3(command.call())), command::end);
     }
 
@@ -121,7 +122,7 @@ final class Cursors {
         Read read = new Read(
                 cursor,
                 index.id(),
-                call.name().equals("ft.cursor|del") ? -1 : count,
+                Args.of(call).name().equals("ft.cursor|del") ? -1 : count,
                 isResp3(call));
         String shard = context.views().view().members().stream()
                 .map(Member::id)
@@ -142,7 +143,9 @@ final class Cursors {
 
     void read(long now, Read read, Consumer<Reply> respond) {
         OpenCursor cursor = byId.get(read.cursor);
-        if (cursor == null || cursor.index != read.index || cursor.work.isRunning()) {
+        if (cursor == null
+                || cursor.index.definition().id() != read.index
+                || cursor.work.isRunning()) {
             respond.accept(SearchContext.error(
                     read.count < 0
                             ? "Cursor does not exist"
@@ -198,12 +201,14 @@ final class Cursors {
 
     void tick(long now) {
         byId.values().removeIf(cursor -> {
-            boolean isIdle =
-                    !cursor.work.isRunning() && now - cursor.usedAt > cursor.options.idleNanos();
-            if (isIdle) {
+            boolean isDropped = cursor.index.isDropped()
+                    && !context.indexes().has(cursor.index.definition().id());
+            boolean ends = !cursor.work.isRunning()
+                    && (isDropped || now - cursor.usedAt > cursor.options.idleNanos());
+            if (ends) {
                 cursor.work.close();
             }
-            return isIdle;
+            return ends;
         });
     }
 }

@@ -23,10 +23,12 @@ final class Gather {
 
     private final Primaries primaries;
     private final PartRequest request;
+    private final long id;
     private final long revision;
     private final long deadline;
     private final long unavailableNanosMax;
     private final List<byte[]> parts = new ArrayList<>();
+    private List<String> nodes = List.of();
     private int pendingReplies;
     private @Nullable Reply error;
     private long availableAt;
@@ -35,11 +37,13 @@ final class Gather {
     Gather(
             Primaries primaries,
             PartRequest request,
+            long id,
             long revision,
             long deadline,
             long unavailableNanosMax) {
         this.primaries = primaries;
         this.request = request;
+        this.id = id;
         this.revision = revision;
         this.deadline = deadline;
         this.unavailableNanosMax = unavailableNanosMax;
@@ -47,13 +51,13 @@ final class Gather {
 
     void start(long now) {
         availableAt = error != null && error.isError(ErrorCode.UNAVAILABLE) ? availableAt : now;
-        List<String> nodes = primaries.ofDatabase0();
+        nodes = primaries.ofDatabase0();
         parts.clear();
         error = nodes.isEmpty() ? NO_PRIMARIES : null;
         pendingReplies = nodes.size();
         long left = deadline - now;
         Request part = request.toRequest(new PartRequest.Header(
-                revision, primaries.epoch(), left - Math.min(MARGIN_NANOS_MAX, left / 10)));
+                id, revision, primaries.epoch(), left - Math.min(MARGIN_NANOS_MAX, left / 10)));
         nodes.forEach(node -> primaries.send(now, node, part, this::onReply));
     }
 
@@ -85,6 +89,14 @@ final class Gather {
                         || error.isError(ErrorCode.UNAVAILABLE)
                                 && now - availableAt >= unavailableNanosMax);
         return isFinal ? error : null;
+    }
+
+    /** Stops the primaries that are still working. One that misses this stops at the deadline. */
+    void cancel(long now) {
+        if (pendingReplies > 0) {
+            nodes.forEach(
+                    node -> primaries.send(now, node, PartRequest.cancellation(id), reply -> {}));
+        }
     }
 
     void retryIfFailed(long now) {

@@ -1,9 +1,9 @@
 package io.ringkv.node.core.service.search;
 
+import io.ringkv.node.core.service.index.Analysis;
 import io.ringkv.node.core.service.index.Outcome;
 import io.ringkv.node.core.service.index.TurnBudget;
 import io.ringkv.search.command.Plan;
-import io.ringkv.search.document.Analyzer;
 import io.ringkv.search.document.Document;
 import io.ringkv.search.document.Source;
 import io.ringkv.search.index.Snapshot;
@@ -115,12 +115,13 @@ final class HitsPart extends SearchPart {
     }
 
     private TopHits searchAgain(List<Source> sources, Loading done) {
-        Analyzer analyzer = index.newAnalyzer();
+        Analysis analysis = index.newAnalysis();
         List<Document> documents = new ArrayList<>();
         for (Source source : sources) {
-            Document document = analyzer.analyze(source);
-            work.reserve(document.bytes());
-            documents.add(document);
+            analysis.analyze(source, document -> {
+                work.reserve(document.bytes());
+                documents.add(document);
+            });
         }
         return searcher(Snapshot.of(documents), done.scope)
                 .search(documents.size(), done.statistics, request.after());

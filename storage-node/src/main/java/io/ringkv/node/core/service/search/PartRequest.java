@@ -34,6 +34,7 @@ record PartRequest(
         @Nullable Hit after) {
 
     static final String NAME = "PART";
+    static final String CANCEL = "CANCEL";
 
     enum Kind {
         STATISTICS,
@@ -42,10 +43,13 @@ record PartRequest(
         TAGS
     }
 
-    /** @param epoch both nodes must have this view. Otherwise a slot might be covered by no primary, or by two. */
-    record Header(long revision, long epoch, long timeoutNanos) {
+    /**
+     * @param id that of the round, by which it is cancelled
+     * @param epoch both nodes must have this view. Otherwise a slot might be covered by no primary, or by two.
+     */
+    record Header(long id, long revision, long epoch, long timeoutNanos) {
         static Header read(ByteBuf in) {
-            return new Header(in.readLong(), in.readLong(), in.readLong());
+            return new Header(in.readLong(), in.readLong(), in.readLong(), in.readLong());
         }
     }
 
@@ -55,7 +59,10 @@ record PartRequest(
 
     Request toRequest(Header header) {
         byte[] block = Wire.encode(out -> {
-            out.writeLong(header.revision).writeLong(header.epoch).writeLong(header.timeoutNanos);
+            out.writeLong(header.id)
+                    .writeLong(header.revision)
+                    .writeLong(header.epoch)
+                    .writeLong(header.timeoutNanos);
             out.writeByte(kind.ordinal()).writeBoolean(isAggregation);
             Wire.writeList(arguments, Wire::writeBytes, out);
             out.writeInt(limit).writeBoolean(readsKeys);
@@ -63,6 +70,13 @@ record PartRequest(
             Wire.writeOptional(after, Wire::writeHit, out);
         });
         return Request.builder(Verb.SEARCH).argument(NAME).value(block).build();
+    }
+
+    static Request cancellation(long id) {
+        return Request.builder(Verb.SEARCH)
+                .argument(CANCEL)
+                .value(Wire.encode(out -> out.writeLong(id)))
+                .build();
     }
 
     /** Reads what follows the header. */

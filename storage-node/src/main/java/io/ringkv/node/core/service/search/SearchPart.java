@@ -31,11 +31,14 @@ abstract class SearchPart {
     static final Reply VIEW_CHANGED =
             Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again");
 
+    static final Reply CANCELLED = SearchContext.error("ERR the search was cancelled");
+
     private static final int OUTDATED_KEYS_MAX = 4_096;
 
     final SearchContext context;
     final LocalIndex index;
     final SearchWork work;
+    final long id;
     final long epoch;
     private final long deadline;
     private final Consumer<Reply> respond;
@@ -51,14 +54,15 @@ abstract class SearchPart {
     record Setup(
             SearchContext context,
             LocalIndex index,
-            long epoch,
+            PartRequest.Header header,
             long deadline,
             Consumer<Reply> respond) {}
 
     SearchPart(Setup setup) {
         this.context = setup.context;
         this.index = setup.index;
-        this.epoch = setup.epoch;
+        this.id = setup.header.id();
+        this.epoch = setup.header.epoch();
         this.deadline = setup.deadline;
         this.respond = setup.respond;
         this.work = context.newWork();

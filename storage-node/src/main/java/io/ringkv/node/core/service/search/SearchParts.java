@@ -64,7 +64,7 @@ final class SearchParts {
                 SearchPart part = newPart(
                         now,
                         request,
-                        new SearchPart.Setup(context, index, header.epoch(), deadline, respond));
+                        new SearchPart.Setup(context, index, header, deadline, respond));
                 part.awaitIndex();
                 pending.add(part);
                 hasPendingWork = true;
@@ -104,6 +104,17 @@ final class SearchParts {
                                 out));
             }
         };
+    }
+
+    int count() {
+        return pending.size();
+    }
+
+    void cancel(long id) {
+        pending.stream()
+                .filter(part -> part.id == id)
+                .toList()
+                .forEach(part -> part.end(SearchPart.CANCELLED));
     }
 
     boolean hasPendingWork() {

@@ -1,7 +1,5 @@
 package io.ringkv.node.core.service.search;
 
-import io.ringkv.redis.server.SearchCommands;
-
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.cluster.coordinator.UserSync;
@@ -27,9 +25,9 @@ import io.ringkv.protocol.index.IndexDefinition;
 import io.ringkv.protocol.index.Indexes;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.server.SearchCommands;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;
-import io.ringkv.search.schema.Words;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -100,7 +98,8 @@ public final class Searches implements StatsSource {
     }
 
     /** Executes a client's command. */
-    public void call(long now, Request call, UserSync users, Consumer<Reply> respond) {
+    public void call(
+            long now, long connection, Request call, UserSync users, Consumer<Reply> respond) {
         Args args = Args.of(call);
         try {
             if (isFlush(args)) {
@@ -114,7 +113,7 @@ public final class Searches implements StatsSource {
                     all.forEach(index -> out.bulk(index.name()));
                 }));
             } else {
-                execute(now, call, resolve(call, users), users, respond);
+                execute(now, connection, call, resolve(call, users), users, respond);
             }
         } catch (RespException e) {
             respond.accept(ReplyHandlers.encode(call, out -> out.error(e.error())));
@@ -154,7 +153,12 @@ public final class Searches implements StatsSource {
     }
 
     private void execute(
-            long now, Request call, IndexDefinition index, UserSync users, Consumer<Reply> respond)
+            long now,
+            long connection,
+            Request call,
+            IndexDefinition index,
+            UserSync users,
+            Consumer<Reply> respond)
             throws RespException {
         Args args = Args.of(call);
         Consumer<IndexChange> change = next -> IndexChanges.submit(users, next, call, respond);
@@ -174,7 +178,7 @@ public final class Searches implements StatsSource {
                 } else if (commands.size() >= COMMANDS_MAX) {
                     respond.accept(TOO_MANY);
                 } else {
-                    start(now, call, index, users, respond);
+                    start(now, connection, call, index, users, respond);
                 }
             }
         }
@@ -183,6 +187,7 @@ public final class Searches implements StatsSource {
     /** Starts a command that asks the primaries. */
     private void start(
             long now,
+            long connection,
             Request call,
             IndexDefinition definition,
             UserSync users,
@@ -208,7 +213,13 @@ public final class Searches implements StatsSource {
                     }
                 };
         ClientCommand command = new ClientCommand(
-                context, primaries, call, index, onEnd, at -> call(at, call, users, respond));
+                context,
+                primaries,
+                connection,
+                call,
+                index,
+                onEnd,
+                at -> call(at, connection, call, users, respond));
         command.setTimeout(now, 0);
         switch (args.name()) {
             case "ft.search" -> Queries.search(now, command);
@@ -233,6 +244,12 @@ public final class Searches implements StatsSource {
             if (request.argument(0).equals(Cursors.NAME)) {
                 Cursors.Read read = Cursors.Read.of(in);
                 execution = () -> cursors.read(now, read, respond);
+            } else if (request.argument(0).equals(PartRequest.CANCEL)) {
+                long id = in.readLong();
+                execution = () -> {
+                    parts.cancel(id);
+                    respond.accept(Reply.ok());
+                };
             } else {
                 PartRequest.Header header = PartRequest.Header.read(in);
                 PartRequest part = PartRequest.read(in);
@@ -243,6 +260,10 @@ public final class Searches implements StatsSource {
                     respond.accept(Reply.error(ErrorCode.BAD_ARGUMENT, "the block is malformed"));
         }
         execution.run();
+    }
+
+    public void disconnected(long connection) {
+        commands.forEach(command -> command.disconnected(connection));
     }
 
     public void tick(long now) {
@@ -276,6 +297,9 @@ public final class Searches implements StatsSource {
                     command.advance(now);
                 }
             }
+            commands.stream()
+                    .filter(ClientCommand::hasEnded)
+                    .forEach(command -> command.cancelParts(now));
             commands.removeIf(ClientCommand::hasEnded);
         }
     }
@@ -285,6 +309,7 @@ public final class Searches implements StatsSource {
         return context.indexes()
                 .addStats(stats)
                 .withItem(StatsSource.count("search-queries", queries))
+                .withItem(StatsSource.count("search-parts", parts.count()))
                 .withItem(StatsSource.count("search-cursors", cursors.count()));
     }
 }
