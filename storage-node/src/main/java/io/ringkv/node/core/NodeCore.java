@@ -132,10 +132,8 @@ public final class NodeCore implements Actor, DiskEvents {
             parts.reports.disconnected(connection);
             parts.chunkRequests.disconnected(connection);
             parts.frameReceiver.disconnected(connection);
-            parts.data.abandon(connection);
-            parts.transactions.abandon(connection);
+            abandoned(connection);
             parts.scans.disconnected(connection);
-            parts.searches.disconnected(connection);
             parts.backups.disconnected(connection);
             parts.subscriptions.disconnected(connection);
             parts.liveCopies.disconnected(now, connection);
@@ -146,6 +144,7 @@ public final class NodeCore implements Actor, DiskEvents {
     public void abandoned(long connection) {
         parts.data.abandon(connection);
         parts.transactions.abandon(connection);
+        parts.searches.abandon(connection);
     }
 
     @Override

@@ -141,7 +141,7 @@ final class ClientCommand {
     }
 
     /** A command that deletes keys goes on. */
-    void disconnected(long closed) {
+    void abandon(long closed) {
         if (closed == connection && !Args.of(call).writes()) {
             end(SearchContext.error("ERR the connection is closed"));
         }

@@ -262,8 +262,8 @@ public final class Searches implements StatsSource {
         execution.run();
     }
 
-    public void disconnected(long connection) {
-        commands.forEach(command -> command.disconnected(connection));
+    public void abandon(long connection) {
+        commands.forEach(command -> command.abandon(connection));
     }
 
     public void tick(long now) {
