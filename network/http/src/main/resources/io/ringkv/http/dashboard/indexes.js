@@ -68,7 +68,7 @@ async function search() {
   const reply = await call(0, 'FT.SEARCH', index, byId('query').value || '*', 'LIMIT', 0, HITS, 'DIALECT', 2).catch(problem => problem);
   if (selected !== index) return;
   const [total, ...hits] = reply instanceof Error ? [0] : reply;
-  byId('query-status').textContent = reply instanceof Error ? reply.message : `${count(total)} keys match`;
+  byId('query-status').textContent = reply instanceof Error ? reply.message : `Matching keys: ${count(total)}`;
   fill('hits', pairs(hits).map(([key, values]) => [
     cell(key, 'text'),
     cell(pairs(values).map(([name, value]) => element('div', [element('span', `${name} `, { class: 'soft' }), shortened(value)])), 'text'),

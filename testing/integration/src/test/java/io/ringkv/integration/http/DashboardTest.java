@@ -139,7 +139,7 @@ class DashboardTest {
                 open URL/#indexes
                 until /people\\sHASH user:\\*\\sname TEXT\\s1\\s.*ready/.test(text('indexes'))
                 run click('people')
-                until text('query-status') === '1 keys match' && /user:1[^]*name Ada/.test(text('hits'))
+                until text('query-status') === 'Matching keys: 1' && /user:1[^]*name Ada/.test(text('hits'))
                 screenshot TARGET/console-indexes.png
                 run $('query').value = '@age:[1 2]'; click('Run query')
                 until text('query-status').includes('Unknown field')
