@@ -159,7 +159,7 @@ public final class SearchCommands {
     }
 
     /** Whether the command is {@code FT.DROPINDEX} with {@code DD}. Instead of that, redis-py before 6 sends an empty word. */
-    public static boolean deletesKeys(Args args) throws RespException {
+    private static boolean deletesKeys(Args args) throws RespException {
         if (!args.name().equals("ft.dropindex") || args.count() == 2) {
             return false;
         }

@@ -25,7 +25,6 @@ import io.ringkv.protocol.index.IndexDefinition;
 import io.ringkv.protocol.index.Indexes;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandGroup;
-import io.ringkv.redis.server.SearchCommands;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;
 
@@ -173,7 +172,7 @@ public final class Searches implements StatsSource {
             case "ft.cursor|read", "ft.cursor|del" ->
                 cursors.forward(now, call, index, primaries, respond);
             default -> {
-                if (args.name().equals("ft.dropindex") && !SearchCommands.deletesKeys(args)) {
+                if (args.name().equals("ft.dropindex") && !args.is(2, "dd", 0)) {
                     change.accept(IndexChange.drop(index));
                 } else if (commands.size() >= COMMANDS_MAX) {
                     respond.accept(TOO_MANY);
@@ -194,7 +193,7 @@ public final class Searches implements StatsSource {
             Consumer<Reply> respond)
             throws RespException {
         Args args = Args.of(call);
-        boolean deletes = SearchCommands.deletesKeys(args);
+        boolean deletes = args.name().equals("ft.dropindex");
         LocalIndex index = Objects.requireNonNull(context.indexes().find(definition.revision()));
         Consumer<Reply> onEnd = !deletes
                 ? respond
