@@ -37,11 +37,18 @@ public final class SimSearcher {
             "UNKNOWN ",
             "LOADING ",
             "Timeout limit",
+            "Cursor not found",
             "docs: no such index",
             "Unknown index name");
 
     /** @param floors those of the documents when the search began */
-    private record Search(@Nullable String color, int limit, List<Integer> floors) {}
+    private record Search(@Nullable String color, int limit, List<Integer> floors) {
+        String query() {
+            return color == null ? "words" : "@color:{" + color + "}";
+        }
+    }
+
+    private record Hit(String key, int state) {}
 
     private final World world;
     private final SimCluster cluster;
@@ -49,6 +56,7 @@ public final class SimSearcher {
     private final SimRedisConnection connection;
     private final List<DocumentHistory> documents = new ArrayList<>();
     private final List<DocumentWriter> writers = new ArrayList<>();
+    private final IndexDropper dropper;
     private @Nullable Consumer<RespValue> onReply;
     private boolean hasIndex;
     private boolean isDone;
@@ -60,6 +68,7 @@ public final class SimSearcher {
         this.random = world.stream("searcher");
         this.connection = new SimRedisConnection(
                 world, network, "searcher", this::received, () -> onReply = null);
+        this.dropper = new IndexDropper(world, network, cluster, this::newName);
         for (int i = 0; i < WRITERS; i++) {
             writers.add(new DocumentWriter(
                     world, network, cluster, "author" + i, this::newDocument, newName("beside:")));
@@ -82,11 +91,12 @@ public final class SimSearcher {
     }
 
     public int keysMax() {
-        return documents.size();
+        return documents.size() + dropper.keysMax();
     }
 
     public void runUntil(long end) {
         writers.forEach(writer -> writer.runUntil(end));
+        dropper.runUntil(end);
         continueUntil(end);
     }
 
@@ -100,7 +110,7 @@ public final class SimSearcher {
     }
 
     public boolean idle() {
-        return isDone && writers.stream().allMatch(DocumentWriter::idle);
+        return isDone && dropper.idle() && writers.stream().allMatch(DocumentWriter::idle);
     }
 
     private void send(boolean isLast) {
@@ -117,23 +127,76 @@ public final class SimSearcher {
             connection.send("FT.ALTER docs SCHEMA ADD " + newName("field") + " TAG");
         } else if (choice == 1) {
             cluster.disks().of(node).indexes().damage();
+        } else if (choice == 2) {
+            onReply = this::checkDocumentCount;
+            connection.send("FT.INFO docs");
+        } else if (choice < RARE / 4) {
+            aggregate(newSearch(ALL));
         } else {
-            search(isLast);
+            search(newSearch(random.nextBoolean() ? ALL : 1 + random.nextInt(2)), isLast);
         }
     }
 
-    private void search(boolean isLast) {
-        Search search = new Search(
+    private Search newSearch(int limit) {
+        return new Search(
                 random.nextBoolean() ? null : DocumentHistory.color(random.nextInt(4)),
-                random.nextBoolean() ? ALL : 1 + random.nextInt(2),
+                limit,
                 documents.stream().map(DocumentHistory::floor).toList());
+    }
+
+    private void search(Search search, boolean isLast) {
         onReply = value -> {
-            check(search, value.elements());
+            List<RespValue> reply = value.elements();
+            List<Hit> hits = new ArrayList<>();
+            for (int i = 1; i < reply.size(); i += 2) {
+                hits.add(new Hit(
+                        reply.get(i).text(), Integer.parseInt(valueOf("state", reply.get(i + 1)))));
+            }
+            if (search.limit == ALL && Integer.parseInt(reply.get(0).text()) != hits.size()) {
+                throw new SafetyViolation("a search has counted " + reply.get(0).text()
+                        + " hits, and returned " + hits.size());
+            }
+            check(search, hits);
             isDone = isLast;
         };
-        connection.send("FT.SEARCH docs "
-                + (search.color == null ? "words" : "@color:{" + search.color + "}")
+        connection.send("FT.SEARCH docs " + search.query()
                 + " SORTBY rank RETURN 1 state TIMEOUT 3000 LIMIT 0 " + search.limit);
+    }
+
+    private void aggregate(Search search) {
+        onReply = value -> readCursor(search, new ArrayList<>(), value.elements());
+        connection.send("FT.AGGREGATE docs " + search.query()
+                + " LOAD 2 @__key @state SORTBY 2 @rank @__key MAX " + ALL
+                + " WITHCURSOR COUNT 3 MAXIDLE 1000 TIMEOUT 3000");
+    }
+
+    private void readCursor(Search search, List<Hit> hits, List<RespValue> reply) {
+        reply.get(0).elements().stream()
+                .skip(1)
+                .forEach(row -> hits.add(
+                        new Hit(valueOf("__key", row), Integer.parseInt(valueOf("state", row)))));
+        if (reply.get(1).text().equals("0")) {
+            check(search, hits);
+        } else {
+            onReply = value -> readCursor(search, hits, value.elements());
+            connection.send("FT.CURSOR READ docs " + reply.get(1).text());
+        }
+    }
+
+    private static String valueOf(String name, RespValue pairs) {
+        List<RespValue> flat = pairs.elements();
+        for (int i = 0; i < flat.size(); i += 2) {
+            if (flat.get(i).text().equals(name)) {
+                return flat.get(i + 1).text();
+            }
+        }
+        throw new SafetyViolation("the reply to a search command lacks " + name);
+    }
+
+    private void checkDocumentCount(RespValue info) {
+        if (Integer.parseInt(valueOf("num_docs", info)) > documents.size()) {
+            throw new SafetyViolation("FT.INFO has counted a document twice");
+        }
     }
 
     private void received(RespValue value) {
@@ -149,23 +212,19 @@ public final class SimSearcher {
         }
     }
 
-    private void check(Search search, List<RespValue> reply) {
+    private void check(Search search, List<Hit> hits) {
         Map<String, Integer> states = new LinkedHashMap<>();
         String lastKey = "";
         int lastRank = -1;
-        for (int i = 1; i < reply.size(); i += 2) {
-            String key = reply.get(i).text();
-            int state = Integer.parseInt(reply.get(i + 1).elements().get(1).text());
+        for (Hit hit : hits) {
+            String key = hit.key;
+            int state = hit.state;
             if (states.put(key, state) != null || !follows(state, key, lastRank, lastKey)) {
                 throw new SafetyViolation(
                         "a search has returned " + key + " twice, or out of order");
             }
             lastKey = key;
             lastRank = DocumentHistory.rank(state);
-        }
-        if (search.limit == ALL && Integer.parseInt(reply.get(0).text()) != states.size()) {
-            throw new SafetyViolation("a search has counted " + reply.get(0).text()
-                    + " hits, and returned " + states.size());
         }
         checkDocuments(
                 search,

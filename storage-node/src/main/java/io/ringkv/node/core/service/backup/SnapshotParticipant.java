@@ -80,7 +80,13 @@ final class SnapshotParticipant {
             return;
         }
         long atMs = Long.parseLong(request.argument(2));
-        if (step.equals(BackupSnapshotProtocol.FREEZE)) {
+        if (step.equals(BackupSnapshotProtocol.FREEZE)
+                && requests.writes.deferred.slotCount() > 0) {
+            // A long operation that began before the pause has committed since, and is partly
+            // applied.
+            requests.intents.whenNone(
+                    now, now + PAUSE_TIMEOUT_NANOS, at -> request(at, request, onReply), onReply);
+        } else if (step.equals(BackupSnapshotProtocol.FREEZE)) {
             freeze(
                     now,
                     id,
