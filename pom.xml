@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.ringkv</groupId>
   <artifactId>ringkv</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>RingKV</name>
   <description>A distributed key-value store with linearizable keys.</description>

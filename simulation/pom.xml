@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.ringkv</groupId>
     <artifactId>ringkv</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
   <artifactId>ringkv-simulation</artifactId>
   <name>RingKV simulation</name>

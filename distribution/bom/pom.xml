@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.ringkv</groupId>
   <artifactId>ringkv-bom</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>RingKV versions</name>
   <description>The versions of RingKV's Java library and of the modules that it needs.</description>

@@ -79,7 +79,7 @@ spec:
                   - { key: app, operator: In, values: [ringkv, ringkv-node] }
       containers:
         - name: ringkv
-          image: ringkv:0.5.0
+          image: ringkv:0.6.0
           args: [server]
           # Each variable is an option of kv server: KV_DATA_DIR is --data-dir.
           env:

@@ -16,8 +16,9 @@ public final class Formats {
      * the reply cache, log tails, Sentinels, colocation, paged strings, deltas, settings, and the values of Redis 8.
      * Format 5 adds {@code JSON.NUMPOWBY}, forced stream ids, short cursors, flush notices, replica ports, client capacity,
      * deletes whose request ids have their own rows, frames for all forwarded requests, and consistency groups.
+     * Format 6 makes {@code strict} and the cluster secret the defaults.
      */
-    public static final int NEWEST = 5;
+    public static final int NEWEST = 6;
 
     /** The first format whose members can store hashes, lists, sets, sorted sets and streams. */
     public static final int COLLECTIONS = 3;
@@ -156,6 +157,9 @@ public final class Formats {
 
     /** The first format with search indexes. */
     public static final int SEARCH = 5;
+
+    /** The format of version 0.6.0, which enables everything that members of 0.5.0 would misread or refuse. */
+    public static final int SAFE_DEFAULTS = 6;
 
     private static final int FORMAT_3_BLOCK_BYTES_MAX = 128 << 20;
 

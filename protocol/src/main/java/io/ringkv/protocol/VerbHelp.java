@@ -37,7 +37,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "Describes this server. INFO process shows its version, JVM, clock,"
                                 + " uptime and limits; INFO latency shows the latency of recent data requests; INFO copies lists the Redis servers that follow this node.",
                         "INFO process",
-                        "* version 0.5.0\n* uptime 812s\nOK section=process");
+                        "* version 0.6.0\n* uptime 812s\nOK section=process");
             case QUIT ->
                 help(
                         "QUIT",

@@ -24,7 +24,7 @@ public final class OlderPeers {
     }
 
     public boolean support(DataRequest request) {
-        return format() >= Formats.NEWEST
+        return format() >= Formats.TYPED_FRAMES
                 || support(TextRequests.builderOf(request, format()).build());
     }
 

@@ -118,7 +118,7 @@ public final class Scans {
     }
 
     private void start(long now, long connection, ScanRequest request, Consumer<Reply> respond) {
-        Reply formatError = primaries.format() >= Formats.NEWEST
+        Reply formatError = primaries.format() >= Formats.TYPED_FRAMES
                 ? null
                 : requests.formatError(request.toBuilder().build());
         if (formatError != null) {
