@@ -1,10 +1,9 @@
 #!/usr/bin/env bash
-# Writes the test resources of a release: its programs, the data directories of a cluster and of an embedded server, and
+# Writes the test resources of a release: its programs, the data directories of two clusters and of an embedded server, and
 # a full and an incremental backup. The earlier releases have only the part of this data that they support.
 # Usage: capture.sh CHECKOUT DIR, where CHECKOUT is the release after ./mvnw -DskipTests package, and DIR has its
-# EmbeddedProgram.java. Needs redis-cli, nc and zip. ReleasedData has what the data must contain.
-# The final kill may fall between two commit groups. Format4DataTest notices that; run the script again then.
-# Program.out is what Program.java prints with the release's own library and server.
+# Program.java and EmbeddedProgram.java. Needs redis-cli, nc and zip. ReleasedData has what the data must contain.
+# The final kill may fall between two transactions. Format5DataTest notices that; run the script again then.
 set -euo pipefail
 release=$(cd "$1" && pwd)
 out=$(mkdir -p "$2" && cd "$2" && pwd)
@@ -12,7 +11,7 @@ kv=$release/bin/kv
 work=$(mktemp -d)
 pids=()
 trap 'kill -9 "${pids[@]}" 2>/dev/null || true; rm -rf "$work"' EXIT
-rm -f "$out"/{programs.zip,data.zip.gz,embedded.zip.gz,backup.zip,dump.bin}
+rm -f "$out"/{programs.zip,data.zip.gz,servers.zip.gz,embedded.zip.gz,backup.zip}
 
 cd "$work"
 mkdir bin lib
@@ -51,8 +50,11 @@ await_rebalance() {
 }
 await_rebalance
 
+java -cp "lib/*:$release/distribution/target/lib/*" "$out/Program.java" $KV_SERVER >"$out/Program.out"
+redis-cli -p 8801 FLUSHALL
+
 send() {
-    redis-cli -p 8801 >replies
+    redis-cli -h "${host:-127.0.0.1}" -p 8801 >replies
     if grep -E '^(ERR|WRONGTYPE|TRYAGAIN|UNKNOWN|CLUSTERDOWN)' replies; then exit 1; fi
 }
 
@@ -131,9 +133,6 @@ HPEXPIRE sessions 1 FIELDS 1 session-8
 HSETEX tokens EXAT 7258118400 FIELDS 1 kept a
 HSET tokens lasting b
 JSON.SET order $ '{"id":7,"items":[{"name":"tea","price":4.5}],"note":null}'
-JSON.SET cut $ '{"text":"a\ud83d","\udc00":"\ud83d\ude00"}'
-JSON.SET emptied $ '{"a":1}'
-JSON.DEL emptied $.a
 SETBIT sparse 80000000 1
 SET "" "of the empty key"
 SET deleted-later v
@@ -142,7 +141,17 @@ SELECT 4
 SET flushed v
 FLUSHDB
 SET after-the-flush v
+SELECT 0
+FT.CREATE teas PREFIX 1 tea: SCHEMA kind TAG name TEXT taste VECTOR HNSW 6 TYPE FLOAT32 DIM 1 DISTANCE_METRIC L2
+FT.ALIASADD drinks teas
+HSET tea:1 kind green name "steamed leaves" taste AAAA
+HSET tea:2 kind black name "smoked leaves" taste BBBB
+ACL SETUSER auditor on >secret ~key-* +get "(~counter +incr)"
+SELECT 5
 COMMANDS
+    # This document has pages.
+    echo "JSON.SET paged $ [$(seq -s , 0 29999)]"
+    echo 'JSON.SET paged $[20000] -1'
 } | send
 "$kv" config set slowlog-max-len 77
 "$kv" backup create backups
@@ -156,14 +165,13 @@ HEXPIREAT sessions 7258118401 FIELDS 1 session-9
 COMMANDS
 "$kv" backup create backups --incremental
 (cd backups && zip -qrX "$out/backup.zip" .)
-redis-cli -p 8801 -n 3 DUMP cut | head -c -1 >"$out/dump.bin"
 
-# Only a colocated database has commit groups.
+# Only a colocated database has a consistency group.
 "$kv" rebalance start --colocate=on
 await_rebalance
 
-# n1 stops cleanly and misses the last writes. The others are killed under concurrent transactions, which keep a commit
-# group open and the pages of a sorted set hot enough for deltas.
+# n1 stops cleanly and misses the last writes. The others are killed under concurrent transactions, which keep
+# the pages of a sorted set hot enough for deltas.
 kill "${pids[1]}" && wait "${pids[1]}"
 "$kv" put after-the-stop 1 --timeout 30s
 issue="local n = redis.call('incr', KEYS[1]); redis.call('zadd', KEYS[2], n, 'ticket-' .. n); return n"
@@ -175,3 +183,34 @@ kill -9 "${pids[0]}" "${pids[2]}" "${pids[3]}"
 wait 2>/dev/null
 sort -n issued-* | tail -1 >last-acknowledged-ticket
 pack data.zip.gz coordinator n1 n2 n3 last-acknowledged-ticket
+
+# Three servers with both roles and no secret, whose database 0 is a consistency group. They are killed while a fourth
+# node receives slots, and while transactions on two databases commit in two phases.
+pids=()
+host=127.0.5.1
+export KV_SERVER=$host:8801
+for i in 1 2 3; do
+    "$kv" server --id s$i --data-dir s$i --peers s1=$host:8801,s2=$host:8802,s3=$host:8803 >s$i.log 2>&1 &
+    pids+=($!)
+done
+until "$kv" status >/dev/null 2>&1; do sleep 1; done
+filler=$(printf %0100000d 0)
+for db in $(seq 2 15); do
+    echo "SELECT $db"
+    for i in $(seq 20); do echo "SET filler-$i $filler"; done
+done | send
+"$kv" rebalance start --throttle 100KB/s
+"$kv" node --id n4 --host $host --port 8804 --data-dir n4 --coordinator $KV_SERVER >n4.log 2>&1 &
+pids+=($!)
+until printf 'REBALANCE STATUS\n' | nc -N $host 8901 | grep -q ' copies=[1-9]'; do sleep 1; done
+sleep 5
+for i in $(seq 8); do
+    yes $'MULTI\nINCR debits\nSELECT 1\nINCR credits\nSELECT 0\nEXEC' | redis-cli -h $host -p 8802 >"moved-$i" 2>/dev/null &
+    clients+=($!)
+done
+until [ "$(cat moved-* | grep -c '^[0-9]')" -gt 1000 ]; do sleep 0.1; done
+kill -9 "${pids[@]}"
+kill "${clients[@]}"
+wait 2>/dev/null
+grep -h '^[0-9]' moved-* | sort -n | tail -1 >last-acknowledged-debit
+pack servers.zip.gz s1 s2 s3 n4 last-acknowledged-debit
