@@ -563,6 +563,10 @@
             <runOrder>alphabetical</runOrder>
             <forkedProcessTimeoutInSeconds>${test.timeout.s}</forkedProcessTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
+            <environmentVariables>
+              <!-- Servers keep their generated secret there, and tests leave the home directory alone. -->
+              <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
+            </environmentVariables>
             <systemPropertyVariables>
               <ringkv.root>${maven.multiModuleProjectDirectory}</ringkv.root>
               <ringkv.seeds.count>${seeds.count}</ringkv.seeds.count>

@@ -157,7 +157,7 @@ public final class ScriptedServer implements Actor, AutoCloseable {
     }
 
     @Override
-    public void accepted(long now, long connection, boolean fromLoopback) {
+    public void accepted(long now, long connection) {
         // Every connection is accepted.
     }
 

@@ -89,11 +89,6 @@ public final class CoordinatorCore implements Actor, LogEvents {
     }
 
     @Override
-    public void accepted(long at, long connection, boolean fromLoopback) {
-        parts.handshakes.accepted(connection, fromLoopback);
-    }
-
-    @Override
     public void request(long at, long connection, long sequence, Request request) {
         parts.now = at;
         parts.pauseDetector.onEvent(at);

@@ -98,21 +98,20 @@ final class CoordinatorParts {
         this.waitingCoordinators = new WaitingCoordinators(log::group, () -> now);
         this.forwarding = new Forwarding(network, config.secret(), metadata, log::group);
         this.proposals = new Proposals(metadata, log, new EpochJump(config.epochJump()));
-        this.accessWarnings = new AccessWarnings(metadata, config.secret());
+        this.accessWarnings = new AccessWarnings(metadata);
         this.enforcedUsers = new EnforcedUsers(network, config.secret(), metadata, log::group);
         this.subscribers = new Subscribers(network);
         Probing probing = new Probing(network, config.secret(), metadata::view);
         this.detector =
                 new FailureDetector(config, nodeStates, probing, metadata::view, this::declareDown);
         this.formatUpgrade = new FormatUpgrade(
-                network, metadata, nodeStates, () -> log.group().self());
+                network, metadata, nodeStates, () -> log.group().self(), config.crossSlot());
         this.userChanges = new UserChanges(
                 metadata,
                 nodeStates,
                 proposals,
                 formatUpgrade,
                 userPropagation,
-                accessWarnings,
                 config.colocation());
         this.colocator = new Colocator(metadata, nodeStates, moves, journal);
         LossReport lossReport = new LossReport(metadata);

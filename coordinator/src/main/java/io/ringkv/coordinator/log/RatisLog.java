@@ -5,6 +5,7 @@ import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.coordinator.port.MetadataLog;
 import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.process.OwnerOnlyFiles;
 import io.ringkv.runtime.tls.ClusterCa;
 import io.ringkv.transport.tls.Identity;
 
@@ -96,6 +97,7 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
         if (known != null) {
             TornEntry.truncateIfTorn(config.directory().resolve(known.toString()));
         }
+        OwnerOnlyFiles.createDirectories(config.directory());
         RaftGroup group = RaftGroups.of(config);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(config.self().memberId()))

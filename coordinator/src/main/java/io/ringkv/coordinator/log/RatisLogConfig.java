@@ -14,8 +14,8 @@ import java.util.List;
  * @param bindHost the host on which the log's port listens
  * @param initialMembers the first members of a new log, this one included; empty for a member that joins an existing log
  * @param groupId the id of the existing or new log; a directory with a log has its own
- * @param secret the cluster's secret, from which the TLS certificates of the log's traffic derive; without it the
- *     traffic is unencrypted
+ * @param secret the cluster's secret, from which the TLS certificates of the log's traffic derive; empty
+ *     for plaintext, during the upgrade of coordinators that had none
  * @param snapshotEntries number of entries after which a snapshot replaces the log
  */
 public record RatisLogConfig(

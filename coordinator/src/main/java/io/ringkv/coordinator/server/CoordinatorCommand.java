@@ -1,9 +1,11 @@
 package io.ringkv.coordinator.server;
 
+import io.ringkv.coordinator.server.upgrade.UpgradingCoordinator;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.UsersGate;
 import io.ringkv.runtime.process.Address;
 import io.ringkv.runtime.process.ListenOptions;
+import io.ringkv.runtime.process.LogSetup;
 import io.ringkv.runtime.process.Problems;
 import io.ringkv.runtime.process.ServerCommand;
 import io.ringkv.runtime.process.ServerMain;
@@ -63,10 +65,9 @@ public final class CoordinatorCommand implements ServerCommand {
 
     @Override
     public Running start(Consumer<Throwable> onFailure) throws Exception {
-        return CoordinatorProcess.start(
-                Objects.requireNonNull(settings, "checked before"),
-                ServerLoop.budgetOfHeap(),
-                UsersGate.open(),
-                onFailure);
+        CoordinatorSettings checked = Objects.requireNonNull(settings, "checked before");
+        LogSetup.startAsync(checked.listen().logFormat());
+        return new UpgradingCoordinator(
+                checked, ServerLoop.budgetOfHeap(), UsersGate.open(), onFailure);
     }
 }

@@ -24,6 +24,11 @@ import java.util.TreeSet;
  * options for the address and the id.
  */
 public final class CoordinatorOptions {
+    private enum Placement {
+        COLOCATED,
+        SPREAD
+    }
+
     private static final String COORDINATOR_PORT = "--coordinator-port";
     /** Two heartbeats of a node. */
     private static final long NODE_TIMEOUT_NANOS_MIN = 1_000_000_000L;
@@ -44,10 +49,18 @@ public final class CoordinatorOptions {
 
     @Option(
             names = "--cross-slot",
+            defaultValue = "strict",
             paramLabel = "strict|relaxed",
             description =
-                    "For a new cluster: strict behaves like one Redis, and keeps database 0 on one event loop; relaxed spreads it over all shards and nodes (default: relaxed; strict for kv server, unless --shards is above 1).")
-    private @Nullable String crossSlot;
+                    "For a new cluster, and for the upgrade of one without this setting: strict behaves like one Redis; relaxed keeps plain commands and pipelines atomic and ordered only within each slot (default: ${DEFAULT-VALUE}).")
+    private String crossSlot = "strict";
+
+    @Option(
+            names = "--placement",
+            paramLabel = "colocated|spread",
+            description =
+                    "For a new cluster: colocated keeps database 0 on one event loop; spread starts it on all shards and nodes, and then follows the load (default: spread; colocated for kv server, unless it has --shards above 1 or is relaxed).")
+    private @Nullable String placement;
 
     @Option(
             names = "--virtual-nodes",
@@ -171,7 +184,7 @@ public final class CoordinatorOptions {
     public CoordinatorSettings read(Problems problems, ProcessIdentity identity) {
         Listen where = identity.coordinator();
         CoordinatorConfig config =
-                config(problems, identity.replicas(), identity.replacesOneRedis(), where.secret());
+                config(problems, identity.replicas(), identity.replacesOneRedis());
         Peer listed = listed(new Problems(), identity.peers(), identity.id());
         LogMember self = listed == null ? singleMember(problems, identity) : listed.member();
         if (listed != null) {
@@ -188,16 +201,17 @@ public final class CoordinatorOptions {
                 lostNodes(problems));
     }
 
-    /** Returns the configuration of a coordinator without options or secret. */
+    /** Returns the configuration of a coordinator without options. */
     static CoordinatorConfig defaults(int replicas) {
-        return new CoordinatorOptions().config(new Problems(), replicas, true, "");
+        return new CoordinatorOptions().config(new Problems(), replicas, true);
     }
 
     private CoordinatorConfig config(
-            Problems problems, int defaultReplicas, boolean replacesOneRedis, String secret) {
+            Problems problems, int defaultReplicas, boolean replacesOneRedis) {
         String name = problems.name("--cluster", cluster);
         int replicaCount =
                 replicas == null ? defaultReplicas : problems.number("--replicas", replicas, 1, 7);
+        CrossSlot guarantee = problems.enumValue("--cross-slot", crossSlot, CrossSlot.class);
         return new CoordinatorConfig(
                 "",
                 name == null ? "" : name,
@@ -208,20 +222,19 @@ public final class CoordinatorOptions {
                 problems.nanos("--restart-wait", restartWait),
                 problems.nanos("--remove-after", removeAfter),
                 manualMoves,
-                secret,
+                "",
                 0,
                 SlotSet.ALL,
-                Colocation.AUTO,
-                crossSlot(problems, replacesOneRedis ? CrossSlot.STRICT : CrossSlot.RELAXED));
+                colocation(problems, replacesOneRedis && guarantee == CrossSlot.STRICT),
+                guarantee);
     }
 
-    private CrossSlot crossSlot(Problems problems, CrossSlot byDefault) {
-        try {
-            return crossSlot == null ? byDefault : CrossSlot.parse(crossSlot);
-        } catch (IllegalArgumentException e) {
-            problems.add("--cross-slot=" + crossSlot + " is unknown; give strict or relaxed");
-            return byDefault;
-        }
+    private Colocation colocation(Problems problems, boolean isColocatedByDefault) {
+        boolean isColocated = placement == null
+                ? isColocatedByDefault
+                : problems.enumValue("--placement", placement, Placement.class)
+                        == Placement.COLOCATED;
+        return isColocated ? Colocation.PREFERRED : Colocation.AUTO;
     }
 
     private LogMember singleMember(Problems problems, ProcessIdentity identity) {

@@ -21,13 +21,12 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.view.Coordinator;
+import io.ringkv.runtime.AccessPolicy;
 import io.ringkv.runtime.MemberClient;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.ShardGroup;
-import io.ringkv.runtime.UsersGate;
 import io.ringkv.runtime.process.Address;
 import io.ringkv.runtime.process.DataDirectoryGuard;
-import io.ringkv.runtime.process.LogSetup;
 import io.ringkv.runtime.process.ServerCommand;
 import io.ringkv.runtime.tls.ServerTls;
 
@@ -58,7 +57,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     private final Consumer<Throwable> onFailure;
     private final CoordinatorDirectory directory;
     private final ServerLoop loop;
-    private final UsersGate usersGate;
+    private final AccessPolicy access;
     private volatile LongSupplier timesElected = () -> 0;
     private final ServerTls tls;
     private final DeferredLog log;
@@ -70,11 +69,11 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     private CoordinatorProcess(
             CoordinatorSettings settings,
             MemoryBudget memory,
-            UsersGate usersGate,
+            AccessPolicy access,
             Consumer<Throwable> reportFailure)
             throws IOException {
         this.settings = settings;
-        this.usersGate = usersGate;
+        this.access = access;
         this.directory = CoordinatorDirectory.open(
                 settings.listen().dataDir(), settings.self().id());
         Standalone.check(settings, directory);
@@ -86,7 +85,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         }
         this.loop = ServerLoop.create(
                 "coordinator",
-                new ShardGroup(memory, usersGate),
+                new ShardGroup(memory, access),
                 0,
                 Limits.DEFAULT,
                 settings.listen().slowAfter(),
@@ -104,11 +103,11 @@ public final class CoordinatorProcess implements ServerCommand.Running {
     public static CoordinatorProcess start(
             CoordinatorSettings settings,
             MemoryBudget memory,
-            UsersGate usersGate,
+            AccessPolicy access,
             Consumer<Throwable> onFailure)
             throws IOException, InterruptedException {
-        LogSetup.startAsync(settings.listen().logFormat());
-        CoordinatorProcess process = new CoordinatorProcess(settings, memory, usersGate, onFailure);
+
+        CoordinatorProcess process = new CoordinatorProcess(settings, memory, access, onFailure);
         process.start();
         return process;
     }
@@ -163,7 +162,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
 
     /** A starting coordinator replays old epochs, which are no news. So only a leader's count as events. */
     private void journal(String event) {
-        if (usersGate.isClosed() && event.equals(Users.NO_USERS_WARNING)) {
+        if (access.usersGate().isClosed() && event.equals(Users.NO_USERS_WARNING)) {
             // The server's configuration may be about to create them.
             return;
         }
@@ -175,7 +174,10 @@ public final class CoordinatorProcess implements ServerCommand.Running {
 
     private CoordinatorCore core() {
         CoordinatorCore core = new CoordinatorCore(
-                CoordinatorSettings.configFor(settings.cluster(), directory.newClusterId()),
+                CoordinatorSettings.configFor(
+                        settings.cluster(),
+                        directory.newClusterId(),
+                        settings.listen().secret()),
                 loop.network(),
                 log,
                 System::currentTimeMillis,
@@ -221,7 +223,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
                 settings.logHost(),
                 initialMembers,
                 groupId,
-                settings.listen().secret(),
+                access.olderServers().areAdmitted() ? "" : settings.listen().secret(),
                 SNAPSHOT_ENTRIES);
         RatisLog opened = RatisLog.open(logConfig, loop, onFailure);
         log.use(opened);
@@ -289,6 +291,16 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         } catch (IOException | RuntimeException e) {
             onFailure.accept(e);
         }
+    }
+
+    /** Returns the id of the cluster; empty while it is unknown. */
+    public String cluster() {
+        return directory.cluster();
+    }
+
+    /** Returns the members of the metadata log. */
+    public List<Coordinator> coordinators() {
+        return log.group().members();
     }
 
     public ServerLoop loop() {

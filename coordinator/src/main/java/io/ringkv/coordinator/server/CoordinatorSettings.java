@@ -16,7 +16,7 @@ import java.util.Set;
  * @param peers all coordinators, this one included; empty for a single one
  * @param rebuild take missing metadata from the nodes
  * @param rebuildWithout nodes for which the rebuild does not wait
- * @param cluster the core's configuration without the cluster id, which the directory has
+ * @param cluster the core's configuration without the cluster id and the secret, which are known only at the start
  */
 public record CoordinatorSettings(
         Listen listen,
@@ -35,7 +35,7 @@ public record CoordinatorSettings(
     }
 
     /** Completes a configuration for one run of a coordinator. */
-    static CoordinatorConfig configFor(CoordinatorConfig cluster, String clusterId) {
+    static CoordinatorConfig configFor(CoordinatorConfig cluster, String clusterId, String secret) {
         return new CoordinatorConfig(
                 clusterId,
                 cluster.clusterName(),
@@ -46,7 +46,7 @@ public record CoordinatorSettings(
                 cluster.restartWaitNanos(),
                 cluster.removeAfterNanos(),
                 cluster.manualMoves(),
-                cluster.secret(),
+                secret,
                 new SecureRandom()
                         .nextLong(
                                 CoordinatorConfig.EPOCH_JUMP_MIN, CoordinatorConfig.EPOCH_JUMP_MAX),

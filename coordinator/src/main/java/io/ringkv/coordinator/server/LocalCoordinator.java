@@ -28,7 +28,8 @@ public final class LocalCoordinator implements AutoCloseable {
      * @param replicas of each key, in a new cluster
      * @param metadata the file of the {@link LocalLog}; null for none
      */
-    public LocalCoordinator(int replicas, @Nullable Path metadata, Consumer<Throwable> onFailure)
+    public LocalCoordinator(
+            int replicas, @Nullable Path metadata, String secret, Consumer<Throwable> onFailure)
             throws IOException {
         loop = ServerLoop.create("coordinator", Limits.DEFAULT, onFailure);
         try {
@@ -37,7 +38,9 @@ public final class LocalCoordinator implements AutoCloseable {
                     new LocalLog(loop, new Coordinator("c1", Address.LOOPBACK, port()), metadata);
             loop.run(new CoordinatorCore(
                     CoordinatorSettings.configFor(
-                            CoordinatorOptions.defaults(replicas), CoordinatorDirectory.randomId()),
+                            CoordinatorOptions.defaults(replicas),
+                            CoordinatorDirectory.randomId(),
+                            secret),
                     loop.network(),
                     log,
                     System::currentTimeMillis,

@@ -125,16 +125,11 @@ final class PeerOptions {
                     + ", and --host, --port and --advertise say " + advertised
                     + "; make them the same, or leave those three out");
         }
-        if (!isLoopback(self.given().host()) && listen.secret().isEmpty()) {
+        if (!Address.isLoopback(self.given().host()) && listen.serverSecret().isShared()) {
             problems.add("--peers has " + self.given() + ", which other machines can reach, and"
-                    + " without a cluster secret the traffic of the log would be open to them;"
+                    + " only this machine has the generated cluster secret;"
                     + " give all coordinators the same --secret-file, or addresses of this"
                     + " machine");
         }
-    }
-
-    /** Whether only this machine can reach the host. */
-    static boolean isLoopback(String host) {
-        return host.equals("localhost") || host.equals("::1") || host.startsWith("127.");
     }
 }

@@ -170,7 +170,7 @@ class FollowerTest {
 
     @Test
     void a_forwarded_request_is_not_forwarded_again() {
-        coordinator.core.accepted(coordinator.now(), 60, true);
+        coordinator.core.accepted(coordinator.now(), 60);
         coordinator.send(
                 60,
                 Request.builder(Verb.HELLO)

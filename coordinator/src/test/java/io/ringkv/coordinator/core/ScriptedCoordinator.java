@@ -134,7 +134,7 @@ public final class ScriptedCoordinator {
 
     /** A node opens a connection and registers; it sends heartbeats if it is admitted. */
     public Reply register(long connection, String id, long incarnation) {
-        core.accepted(now, connection, true);
+        core.accepted(now, connection);
         send(
                 connection,
                 Request.builder(Verb.HELLO)

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 final class AllowedHosts {
     private static final List<String> PRIVATE_SUFFIXES =
-            List.of(".localhost", ".local", ".internal", ".lan", ".home.arpa", ".svc");
+            List.of(".local", ".internal", ".lan", ".home.arpa", ".svc");
 
     private final List<String> configuredNames;
 
@@ -27,14 +27,24 @@ final class AllowedHosts {
 
     /** @param header the request's {@code Host}; old clients may omit it, but browsers never do */
     boolean allow(@Nullable String header) {
+        if (header == null || cannotBeRebound(header)) {
+            return true;
+        }
+        String host = withoutPort(header).toLowerCase(Locale.ROOT);
+        return !host.contains(".") || PRIVATE_SUFFIXES.stream().anyMatch(host::endsWith);
+    }
+
+    /** The other allowed names belong to the local network, on which any machine may claim them. */
+    boolean cannotBeRebound(@Nullable String header) {
         if (header == null) {
             return true;
         }
         String host = withoutPort(header).toLowerCase(Locale.ROOT);
         return configuredNames.contains(host)
-                || !host.contains(".")
+                || host.equals("localhost")
+                || host.endsWith(".localhost")
                 || NetUtil.isValidIpV4Address(host)
-                || PRIVATE_SUFFIXES.stream().anyMatch(host::endsWith);
+                || NetUtil.isValidIpV6Address(host);
     }
 
     private static String withoutPort(String header) {

@@ -32,7 +32,7 @@ final class BasicLogin {
     static HttpCaller caller(HttpCall httpRequest) {
         String header = httpRequest.headers().get(HttpHeaderNames.AUTHORIZATION);
         if (header == null) {
-            return new HttpCaller(httpRequest.address(), httpRequest.certifiedUser(), null);
+            return httpRequest.caller();
         }
         if (!header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
             throw malformedHeader();
@@ -43,8 +43,9 @@ final class BasicLogin {
         if (colon < 0) {
             throw malformedHeader();
         }
-        return HttpCaller.withPassword(
-                httpRequest.address(), pair.substring(0, colon), pair.substring(colon + 1));
+        return httpRequest
+                .caller()
+                .withPassword(pair.substring(0, colon), pair.substring(colon + 1));
     }
 
     private static byte[] decoded(String text) {

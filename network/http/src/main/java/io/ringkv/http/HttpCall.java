@@ -1,6 +1,7 @@
 package io.ringkv.http;
 
 import io.netty.handler.codec.http.HttpHeaders;
+import io.ringkv.runtime.HttpCaller;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +14,7 @@ import java.util.Map;
  * @param method such as GET; HEAD is reported as GET
  * @param path as the client sent it, still percent-encoded
  * @param parameters the decoded query parameters
- * @param address the client's IP address
- * @param certifiedUser the user named by the client certificate; empty if there is none
+ * @param caller the client, without the credentials in its headers
  */
 public record HttpCall(
         String method,
@@ -22,8 +22,7 @@ public record HttpCall(
         Map<String, List<String>> parameters,
         HttpHeaders headers,
         byte[] body,
-        String address,
-        String certifiedUser) {
+        HttpCaller caller) {
 
     /** Returns the last value of a parameter, or null if it is absent. */
     public @Nullable String parameter(String name) {

@@ -23,6 +23,7 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.runtime.HttpCaller;
 import io.ringkv.runtime.tls.CertifiedUser;
 import io.ringkv.runtime.tls.TlsDetector;
 
@@ -31,6 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.Date;
@@ -175,7 +177,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         if (refusal != null) {
             return completed(refusal);
         }
-        if (!port.hosts().allow(request.headers().get(HttpHeaderNames.HOST))) {
+        String host = request.headers().get(HttpHeaderNames.HOST);
+        if (!port.hosts().allow(host)) {
             return completed(Problem.refused(
                     421,
                     ErrorCode.BAD_ARGUMENT.name(),
@@ -194,17 +197,26 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         if (endpoint == null) {
             return completed(HttpReply.text(404, "there is nothing at this path"));
         }
-        String address = context.channel().remoteAddress() instanceof InetSocketAddress from
-                ? from.getAddress().getHostAddress()
-                : "";
+        if (path.startsWith("/v1/") && isFromOtherSite(request)) {
+            return completed(Problem.refused(
+                    403,
+                    ErrorCode.NOT_AUTHORIZED.name(),
+                    "the pages of other sites may not use this API; nothing was applied"));
+        }
+        InetAddress from = ((InetSocketAddress) context.channel().remoteAddress()).getAddress();
+        boolean isLocal = from.isLoopbackAddress() && port.hosts().cannotBeRebound(host);
         return endpoint.handle(new HttpCall(
                 isHead(request) ? "GET" : request.method().name(),
                 path,
                 uri.parameters(),
                 request.headers(),
                 body.bytes(),
-                address,
-                certifiedUser));
+                new HttpCaller(from.getHostAddress(), isLocal, certifiedUser, null)));
+    }
+
+    /** Another port of the same host is {@code same-site}. An address that the user has typed is {@code none}. */
+    private static boolean isFromOtherSite(HttpRequest request) {
+        return request.headers().get("Sec-Fetch-Site", "none").endsWith("-site");
     }
 
     private static boolean isHead(HttpRequest request) {
@@ -290,6 +302,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                 .set(HttpHeaderNames.CONTENT_TYPE, reply.type())
                 .set(HttpHeaderNames.CACHE_CONTROL, CACHE)
                 .set(HttpHeaderNames.DATE, Date.from(Instant.now()))
+                .set("Cross-Origin-Resource-Policy", "same-origin")
                 .set("X-Content-Type-Options", "nosniff");
     }
 

@@ -14,6 +14,7 @@ import io.ringkv.runtime.TestPorts;
 import io.ringkv.runtime.process.ListenOptions.Http;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 import io.ringkv.runtime.process.LogFormat;
+import io.ringkv.runtime.process.ServerSecret;
 import io.ringkv.runtime.tls.ServerTls;
 
 import org.junit.jupiter.api.AfterEach;
@@ -72,7 +73,7 @@ class FollowEndpointTest {
         public void start(long now) {}
 
         @Override
-        public void accepted(long now, long accepted, boolean fromLoopback) {}
+        public void accepted(long now, long accepted) {}
 
         @Override
         public void connected(long now, long opened) {}
@@ -101,7 +102,8 @@ class FollowEndpointTest {
                         5001,
                         null,
                         Path.of(""),
-                        "",
+                        ServerSecret.random(),
+                        null,
                         LogFormat.TEXT,
                         Duration.ZERO,
                         new Http("127.0.0.1", port, List.of()),

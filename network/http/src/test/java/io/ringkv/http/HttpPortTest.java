@@ -16,6 +16,7 @@ import io.ringkv.runtime.process.ListenOptions.Http;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 import io.ringkv.runtime.process.ListenOptions.Tls;
 import io.ringkv.runtime.process.LogFormat;
+import io.ringkv.runtime.process.ServerSecret;
 import io.ringkv.runtime.tls.ServerTls;
 import io.ringkv.runtime.tls.TestCertificate;
 
@@ -96,7 +97,8 @@ class HttpPortTest {
                 5001,
                 null,
                 Path.of(""),
-                "",
+                ServerSecret.random(),
+                null,
                 LogFormat.TEXT,
                 Duration.ZERO,
                 new Http("127.0.0.1", at, List.of("RingKV.shop")),

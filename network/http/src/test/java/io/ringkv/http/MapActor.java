@@ -71,7 +71,7 @@ final class MapActor implements Actor {
     public void start(long now) {}
 
     @Override
-    public void accepted(long now, long connection, boolean fromLoopback) {}
+    public void accepted(long now, long connection) {}
 
     @Override
     public void connected(long now, long connection) {}

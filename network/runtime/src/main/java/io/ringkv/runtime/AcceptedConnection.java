@@ -46,7 +46,6 @@ final class AcceptedConnection extends PausableConnection {
 
     private final ReplyClock clock;
 
-    private final boolean loopback;
     private final String peer;
     private final Limits nodeLimits;
     private final ProtocolNegotiator negotiator;
@@ -82,7 +81,7 @@ final class AcceptedConnection extends PausableConnection {
             Limits nodeLimits) {
         super(id, owner);
         this.clock = owner.turns().clock();
-        this.loopback = port.isLocal(channel.remoteAddress());
+        boolean loopback = port.isLocal(channel.remoteAddress());
         String clientAddress = port.textOf(channel.remoteAddress());
         String localAddress = port.textOf(channel.localAddress());
         this.peer = "from " + clientAddress;
@@ -90,7 +89,7 @@ final class AcceptedConnection extends PausableConnection {
         this.clientPause = owner.pause();
         this.connectionLimit = owner.shards().connectionLimit();
         this.inputShare = owner.inputBudget().share(this);
-        this.admission = new Admission(owner.users(), port.isProtected() && !loopback);
+        this.admission = new Admission(owner.shards().access(), owner.users(), port, loopback);
         RequestTimes times = owner.requestTimes(clientAddress);
         this.negotiator = new ProtocolNegotiator(
                 clusterMode -> {
@@ -135,6 +134,12 @@ final class AcceptedConnection extends PausableConnection {
             closeGracefully();
         }
         checkResume();
+    }
+
+    void closeIfSecretIsOverdue() {
+        if (admission.isSecretOverdue()) {
+            closeNow("it has not presented the cluster secret, which is required from format 6 on");
+        }
     }
 
     /** Closes the connection after its pending replies, without waiting for data. */
@@ -219,7 +224,7 @@ final class AcceptedConnection extends PausableConnection {
 
     @Override
     protected void opened(Actor actor) {
-        actor.accepted(System.nanoTime(), id(), loopback);
+        actor.accepted(System.nanoTime(), id());
         Channel current = channel();
         if (current != null) {
             admission.opened(current, this::closeUnlessServer, this::checkResume);
@@ -275,9 +280,7 @@ final class AcceptedConnection extends PausableConnection {
     private void decodeAll(Actor actor, ByteBuf bytes) {
         ReadSlice slice = turns().slice();
         slice.begin();
-        if (admission.isDeniedByProtectedMode() && !draining() && !closing()) {
-            refuse(Admission.PROTECTED_MODE);
-        }
+
         while (!draining() && !closing() && !mustPause()) {
             Inbound found = next(bytes);
             if (found == null && negotiator.codec().isPaused()) {
@@ -400,8 +403,10 @@ final class AcceptedConnection extends PausableConnection {
             }
             return;
         }
+        Request admitted = request;
         if (Admission.isServerHello(request)) {
             serverHelloSequence = sequence;
+            admitted = admission.serverHello(request);
         }
         if (request.verb() == Verb.FOLLOW) {
             // Not timed: FOLLOW waits for changes, so it is not a slow request.
@@ -410,7 +415,7 @@ final class AcceptedConnection extends PausableConnection {
             responder.started(sequence, now, request);
         }
         try {
-            sequencer.start(now, actor, id(), sequence, request, pipeline.keepsOrder());
+            sequencer.start(now, actor, id(), sequence, admitted, pipeline.keepsOrder());
         } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
             if (request.verb().role() != Verb.Role.NODE) {
                 throw malformed;

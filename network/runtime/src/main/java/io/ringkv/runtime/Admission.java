@@ -1,17 +1,16 @@
 package io.ringkv.runtime;
 
 import io.netty.channel.Channel;
-import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.request.Hello;
 import io.ringkv.redis.VerbPermissions;
+import io.ringkv.runtime.upgrade.ServersWithoutSecret;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
@@ -25,33 +24,33 @@ final class Admission {
     /** A starting server receives the user list within this time, unless no coordinator responds. */
     private static final int USERS_TIMEOUT_SECONDS = 5;
 
-    static final Refusal PROTECTED_MODE = Refusal.raw(
-            ("-DENIED RingKV is running in protected mode, because the default user has no password, and accepts"
-                            + " only clients of its own machine. Set a password there with CONFIG SET requirepass, or"
-                            + " restart the server with protected-mode no\r\n")
-                    .getBytes(StandardCharsets.US_ASCII),
-            true);
-
     private final Login login;
-    private boolean isProtected;
+    private final ServersWithoutSecret olderServers;
+    private final boolean isLocal;
+    private boolean lacksSecret;
     private boolean serversOnly;
 
     /** The request, such as FOLLOW or PSYNC, with which this client subscribed to changes; null if there is none. */
     private @Nullable Request followRequest;
 
-    /** @param isProtected whether protected mode applies to this client */
-    Admission(Users users, boolean isProtected) {
-        login = new Login(users);
-        this.isProtected = isProtected;
+    Admission(AccessPolicy access, Users users, ClientPort port, boolean isLocal) {
+        this.login = access.newLogin(users, port.anonymous(), isLocal);
+        this.olderServers = access.olderServers();
+        this.isLocal = isLocal;
     }
 
-    /** As in Redis, a client that was admitted stays when the password is removed later. */
-    boolean isDeniedByProtectedMode() {
-        if (isProtected && login.users().areKnown()) {
-            isProtected = login.users().admitsAnonymous();
-            return isProtected;
+    /** Returns a server's HELLO as the actor is to check it. */
+    Request serverHello(Request hello) {
+        if (Hello.of(hello).token() != null || !isLocal || !olderServers.areAdmitted()) {
+            return hello;
         }
-        return false;
+        lacksSecret = true;
+        return olderServers.withSecret(hello);
+    }
+
+    /** Whether this is a server that was admitted without the secret, which is required by now. */
+    boolean isSecretOverdue() {
+        return lacksSecret && !olderServers.areAdmitted();
     }
 
     Login login() {

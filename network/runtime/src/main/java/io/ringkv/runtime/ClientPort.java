@@ -1,5 +1,6 @@
 package io.ringkv.runtime;
 
+import io.ringkv.protocol.access.AnonymousAccess;
 import io.ringkv.runtime.tls.ServerTls;
 import io.ringkv.transport.Sockets;
 
@@ -13,7 +14,7 @@ import java.nio.file.Path;
  * What a listening socket offers, and to whom.
  *
  * @param hostOption the option that chooses its address, for error messages
- * @param isProtected whether it refuses other machines while the default user needs no password, as in Redis
+ * @param anonymous null for the rule of the server
  * @param tls null for the TLS setup of the server's other ports
  * @param socketFile null unless it is a Unix socket
  */
@@ -21,11 +22,11 @@ public record ClientPort(
         PortKind kind,
         String hostOption,
         String portOption,
-        boolean isProtected,
+        @Nullable AnonymousAccess anonymous,
         @Nullable ServerTls tls,
         @Nullable Path socketFile) {
-    public static ClientPort of(PortKind kind) {
-        return new ClientPort(kind, "--host", kind.option(), false, null, null);
+    public static ClientPort of(PortKind kind, @Nullable AnonymousAccess anonymous) {
+        return new ClientPort(kind, "--host", kind.option(), anonymous, null, null);
     }
 
     /** Formats an end of a connection. Like Redis, it shows the path and port 0 for both ends of a Unix socket. */

@@ -85,6 +85,7 @@ final class Connections implements Network {
     private final PasswordRequests passwordRequests;
     private final ClientPause pause = new ClientPause();
     private final @Nullable BusyScript[] busyScripts = new BusyScript[Slots.DATABASES];
+    private int format;
     private long idleNanosMax;
     private long idleCheckedAt = System.nanoTime();
     private boolean isDraining;
@@ -116,7 +117,7 @@ final class Connections implements Network {
         this.table = actorLoop.network();
         this.siblings = new SiblingClients(this, table::newId);
         this.shards = shards;
-        this.users = shards.usersGate().filter(Users.NONE);
+        this.users = shards.access().usersGate().filter(Users.NONE);
         this.links = new ShardLinks(loop, turns, shards, table::newId);
         this.memory = shards.memory().openAccount();
         this.connectionMemory = memory.reservation(Purpose.CONNECTIONS);
@@ -125,7 +126,8 @@ final class Connections implements Network {
         this.inputBudget = new InputBudget(memory, stallClock);
         this.limits = limits;
         this.passwordWorker = new PasswordWorker(work -> later(actor -> work.run()));
-        this.passwordRequests = new PasswordRequests(passwordWorker);
+        this.passwordRequests =
+                new PasswordRequests(passwordWorker, shards.access().secret());
         this.inProcess = new InProcessClients(this, limits, table::newId);
         table.onRemoval(this::removed);
         table.onIncompleteReplies(memory.reservation(Purpose.REPLIES)::add);
@@ -217,7 +219,7 @@ final class Connections implements Network {
     @Override
     public void enforceUsers(Users received) {
         receivedUsers = received;
-        Users changed = shards.usersGate().filter(received);
+        Users changed = shards.access().usersGate().filter(received);
         users = changed;
         inProcess.updateUsers(changed);
         accepted().forEach(connection -> connection.updateUsers(changed));
@@ -240,6 +242,11 @@ final class Connections implements Network {
     @Override
     public void useFormat(int format) {
         shards.activity().server().useFormat(format);
+        if (format != this.format) {
+            this.format = format;
+            shards.access().olderServers().useFormat(format);
+            later(actor -> accepted().forEach(AcceptedConnection::closeIfSecretIsOverdue));
+        }
     }
 
     @Override
@@ -272,7 +279,8 @@ final class Connections implements Network {
         clientCounts.tick(now);
         connectionMemory.resize((long) clientCounts.clients() * ClientState.IDLE_BYTES);
         resumeIfDue(now);
-        if (!users.areKnown() && shards.usersGate().filter(receivedUsers).areKnown()) {
+        if (!users.areKnown()
+                && shards.access().usersGate().filter(receivedUsers).areKnown()) {
             later(actor -> enforceUsers(receivedUsers));
         }
         if (idleNanosMax > 0 && now - idleCheckedAt >= TimeUnit.SECONDS.toNanos(1)) {

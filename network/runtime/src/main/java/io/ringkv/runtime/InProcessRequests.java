@@ -23,15 +23,15 @@ final class InProcessRequests {
 
     private final Connections owner;
     private final long connection;
-    private final boolean isLocal;
+
     private final RequestTimes times;
     private final Map<Long, CompletableFuture<Reply>> pending = new HashMap<>();
     private long sequence;
 
-    InProcessRequests(Connections owner, long connection, boolean isLocal) {
+    InProcessRequests(Connections owner, long connection) {
         this.owner = owner;
         this.connection = connection;
-        this.isLocal = isLocal;
+
         this.times = owner.requestTimes("the HTTP port");
     }
 
@@ -43,7 +43,7 @@ final class InProcessRequests {
     /** Authenticates an HTTP caller, and checks whether its user is allowed to send the request. */
     void authorize(
             Request request, HttpCaller caller, Consumer<Login> allowed, Consumer<Reply> refused) {
-        Login login = new Login(owner.users());
+        Login login = owner.shards().access().newLogin(owner.users(), null, caller.isLocal());
         login.logInByCertificate(caller.certificateUser());
         Request auth = caller.auth();
         if (auth == null) {
@@ -102,7 +102,7 @@ final class InProcessRequests {
         }
         long now = System.nanoTime();
         if (sequence == 0) {
-            actor.accepted(now, connection, isLocal);
+            actor.accepted(now, connection);
         }
         pending.put(++sequence, onReply);
         if (request.verb().isData()) {

@@ -35,7 +35,7 @@ final class InProcessSubscriptions {
     void open(Actor actor, long connection, Request request, Login login, Subscriber subscriber) {
         byConnection.put(connection, new ActiveSubscription(request, login, subscriber));
         long now = System.nanoTime();
-        actor.accepted(now, connection, true);
+        actor.accepted(now, connection);
         actor.request(now, connection, 0, request);
     }
 

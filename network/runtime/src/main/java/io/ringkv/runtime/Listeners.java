@@ -17,6 +17,7 @@ import io.netty.channel.socket.SocketProtocolFamily;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.unix.DomainSocketAddress;
+import io.ringkv.protocol.access.AnonymousAccess;
 import io.ringkv.runtime.process.FileProblem;
 import io.ringkv.transport.Connection;
 import io.ringkv.transport.Sockets;
@@ -79,7 +80,9 @@ final class Listeners {
     }
 
     void bind(UnixSocket socket, PortKind kind) throws IOException {
-        ClientPort offered = new ClientPort(kind, "", "", false, null, socket.file());
+        // The permissions of the file decide who may connect.
+        ClientPort offered =
+                new ClientPort(kind, "", "", AnonymousAccess.ANYBODY, null, socket.file());
         try {
             socket.create(path -> {
                 ChannelFuture bound = usesEpoll()

@@ -134,9 +134,6 @@ final class MemberQueries implements Actor {
     public void start(long now) {}
 
     @Override
-    public void accepted(long now, long connection, boolean fromLoopback) {}
-
-    @Override
     public void request(long now, long connection, long sequence, Request request) {}
 
     @Override

@@ -131,7 +131,7 @@ public final class ServerLoop implements AutoCloseable {
 
     /** Listens on one more port; 0 picks a free one. Returns the port. */
     public int bind(String host, int port, PortKind kind) throws IOException {
-        return bind(host, port, false, ClientPort.of(kind));
+        return bind(host, port, false, ClientPort.of(kind, null));
     }
 
     /** @param onlyIpv4 without it, the wildcard address also accepts IPv6 */

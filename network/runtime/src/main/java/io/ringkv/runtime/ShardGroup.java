@@ -21,7 +21,7 @@ public final class ShardGroup {
     private final MemoryBudget memory;
     private final Activity activity = new Activity();
     private final ConnectionLimit connectionLimit;
-    private final UsersGate usersGate;
+    private final AccessPolicy access;
     private final NavigableMap<Integer, ServerLoop> running = new ConcurrentSkipListMap<>();
     private final Set<Integer> servingClients = ConcurrentHashMap.newKeySet();
     private final Map<Long, SiblingClients.Client> clients = new ConcurrentHashMap<>();
@@ -32,26 +32,26 @@ public final class ShardGroup {
     private int lastChosen;
 
     public ShardGroup(MemoryBudget memory) {
-        this(memory, UsersGate.open());
+        this(memory, AccessPolicy.byDefault());
     }
 
-    public ShardGroup(MemoryBudget memory, UsersGate usersGate) {
-        this(memory, new ConnectionLimit(memory), usersGate);
+    public ShardGroup(MemoryBudget memory, AccessPolicy access) {
+        this(memory, new ConnectionLimit(memory), access);
     }
 
-    private ShardGroup(MemoryBudget memory, ConnectionLimit connectionLimit, UsersGate usersGate) {
-        this.usersGate = usersGate;
+    private ShardGroup(MemoryBudget memory, ConnectionLimit connectionLimit, AccessPolicy access) {
+        this.access = access;
         this.memory = memory;
         this.connectionLimit = connectionLimit;
     }
 
     /** Returns a new group with other ports, which shares the memory budget and the connection limit of this one. */
     public ShardGroup withSameLimits() {
-        return new ShardGroup(memory, connectionLimit, UsersGate.open());
+        return new ShardGroup(memory, connectionLimit, access.withOpenGate());
     }
 
-    UsersGate usersGate() {
-        return usersGate;
+    AccessPolicy access() {
+        return access;
     }
 
     MemoryBudget memory() {

@@ -169,7 +169,7 @@ final class ShardLinks {
 
         private void accept(Actor actor) {
             open(nextId.getAsLong());
-            actor.accepted(System.nanoTime(), id, true);
+            actor.accepted(System.nanoTime(), id);
             other.links().post(other::connected);
         }
 

@@ -72,7 +72,7 @@ final class ShardSelector extends ChannelInboundHandlerAdapter {
                                 rest.release();
                                 ChannelFuture unused = channel.close();
                             } else if (registered.isSuccess()
-                                    && target.accept(channel, ClientPort.of(PortKind.MAIN))
+                                    && target.accept(channel, ClientPort.of(PortKind.MAIN, null))
                                             != null) {
                                 channel.config().setAutoRead(true);
                                 channel.pipeline().fireChannelActive();

@@ -119,7 +119,7 @@ final class TypedRequests {
                     limits,
                     bytes -> bytes <= heldBytesMax,
                     System::currentTimeMillis);
-            requests = new InProcessRequests(owner, connection, false);
+            requests = new InProcessRequests(owner, connection);
             timeout = owner.loop()
                     .schedule(() -> owner.later(this::timeOut), TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }

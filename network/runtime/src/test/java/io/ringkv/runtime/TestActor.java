@@ -70,7 +70,7 @@ final class TestActor implements Actor {
     public void start(long now) {}
 
     @Override
-    public void accepted(long now, long connection, boolean fromLoopback) {
+    public void accepted(long now, long connection) {
         accepts.incrementAndGet();
         lastAccepted = connection;
     }

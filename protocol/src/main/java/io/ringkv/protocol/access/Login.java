@@ -24,6 +24,13 @@ public final class Login {
     public static final String LOADING =
             "RingKV is loading the dataset of Redis; nothing was applied. Try again later";
 
+    private static final String DENIED =
+            "DENIED RingKV is running in protected mode, because the default user has no password. Set one from the server's"
+                    + " machine with CONFIG SET requirepass, log in with the cluster secret as the password, or restart the"
+                    + " server with --anonymous anybody";
+
+    private final AnonymousAccess anonymous;
+    private final boolean isLocal;
     private Users users;
     private User user;
     private boolean authenticated;
@@ -37,7 +44,15 @@ public final class Login {
     /** Whether permission checks can be skipped. Cached in a field, because every request reads it. */
     private boolean unrestricted;
 
+    /** Creates the login of a client that needs no admission, or has passed it elsewhere. */
     public Login(Users users) {
+        this(users, AnonymousAccess.ANYBODY, true);
+    }
+
+    /** @param isLocal whether the client runs on this machine */
+    public Login(Users users, AnonymousAccess anonymous, boolean isLocal) {
+        this.anonymous = anonymous;
+        this.isLocal = isLocal;
         this.users = users;
         this.user = users.defaultUser();
         reset();
@@ -52,8 +67,26 @@ public final class Login {
     public void reset() {
         logInAs(users.defaultUser());
         loggedIn = false;
-        authenticated = user.on() && user.nopass();
+        authenticated = user.on() && user.nopass() && !needsPassword();
         unrestricted &= authenticated;
+    }
+
+    /** Whether this client may not act as a user that has no password, unless it presents the cluster secret. */
+    public boolean needsPassword() {
+        return switch (anonymous) {
+            case NOBODY -> true;
+            case LOCAL -> !isLocal && users.admitsAnonymous();
+            case ANYBODY -> false;
+        };
+    }
+
+    /**
+     * Returns the error for a client that has not logged in.
+     *
+     * @param usual applies unless the client was refused as the default user, which has no password
+     */
+    public String loginError(String usual) {
+        return needsPassword() && users.admitsAnonymous() ? DENIED : usual;
     }
 
     /** Logs in as a user whose password has been verified. */
@@ -170,7 +203,8 @@ public final class Login {
         }
         return Reply.error(
                 ErrorCode.NOT_LOGGED_IN,
-                "log in first, with AUTH USER PASSWORD, kv --user or HTTP Basic authentication; nothing was applied");
+                loginError(
+                        "log in first, with AUTH USER PASSWORD, kv --user or HTTP Basic authentication; nothing was applied"));
     }
 
     /** Attaches the user's permissions to a script, because the node that runs the script checks its commands. */

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** A parameter of the cluster that {@code CONFIG SET} changes. Where Redis has it too, names, values and errors are the same. */
 public enum Setting {
     NOTIFY_KEYSPACE_EVENTS("", text -> KeyEvents.parse(text).toString()),
-    CROSS_SLOT("relaxed", text -> CrossSlot.parse(text).toString()),
+    CROSS_SLOT("strict", text -> CrossSlot.parse(text).toString()),
     MAXMEMORY(null, Setting::bytes),
     MAXMEMORY_POLICY(null, Setting::policy),
     MAXCLIENTS(null, integer(1, Integer.MAX_VALUE)),

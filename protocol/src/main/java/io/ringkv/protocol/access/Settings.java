@@ -27,7 +27,13 @@ public record Settings(Map<Setting, String> values) {
 
     /** Returns the value, or the default; null if that depends on the node. */
     public @Nullable String find(Setting setting) {
-        return values.containsKey(setting) ? values.get(setting) : setting.defaultValue();
+        if (values.containsKey(setting)) {
+            return values.get(setting);
+        }
+        // Before format 6, relaxed was the default, and was not stored.
+        return setting == Setting.CROSS_SLOT
+                ? CrossSlot.RELAXED.toString()
+                : setting.defaultValue();
     }
 
     /** The setting must have a value or a default. */
@@ -85,8 +91,9 @@ public record Settings(Map<Setting, String> values) {
     public Settings with(Setting setting, @Nullable String text) {
         Map<Setting, String> next = new EnumMap<>(Setting.class);
         next.putAll(values);
-        String value = text == null ? null : setting.parse(text);
-        if (value == null || value.equals(setting.defaultValue())) {
+        String value = text == null ? setting.defaultValue() : setting.parse(text);
+        if (value == null
+                || value.equals(setting.defaultValue()) && setting != Setting.CROSS_SLOT) {
             next.remove(setting);
         } else {
             next.put(setting, value);
@@ -95,8 +102,8 @@ public record Settings(Map<Setting, String> values) {
     }
 
     /** Gives the setting this value unless it has one. */
-    public Settings orElse(Setting setting, long value) {
-        return values.containsKey(setting) ? this : with(setting, Long.toString(value));
+    public Settings orElse(Setting setting, Object value) {
+        return values.containsKey(setting) ? this : with(setting, value.toString());
     }
 
     /**

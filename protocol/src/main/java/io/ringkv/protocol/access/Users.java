@@ -22,13 +22,8 @@ import java.util.TreeMap;
 public final class Users {
     /** The warning for operators while any client may do everything. */
     public static final String NO_USERS_WARNING =
-            "there are no users, so anyone who can reach a port of this cluster can read, change and delete"
-                    + " everything; kv users --help shows how to create users";
-
-    /** The warning for operators while authentication can be bypassed. */
-    public static final String NO_SECRET_WARNING =
-            "there is no cluster secret, so any program on a server's machine can pose as a server and"
-                    + " bypass the users; restart all servers with the same --secret-file";
+            "there are no users, so every program on a server's machine, and with --anonymous anybody on any machine, can read,"
+                    + " change and delete everything; kv users --help shows how to create users";
 
     public static final AclCommand CHANGE_USERS =
             new AclCommand("acl|setuser", List.of("admin", "slow", "dangerous"), false);

@@ -14,7 +14,7 @@ public interface Actor extends ScriptKeys {
     void start(long now);
 
     /** Another process opened a connection to this one. */
-    void accepted(long now, long connection, boolean fromLoopback);
+    default void accepted(long now, long connection) {}
 
     /** A request arrived. The actor replies through {@link Network#sendReply}, with the same connection and sequence. */
     void request(long now, long connection, long sequence, Request request);

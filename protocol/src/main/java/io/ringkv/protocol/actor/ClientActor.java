@@ -11,7 +11,7 @@ public interface ClientActor extends Actor {
     }
 
     @Override
-    default void accepted(long now, long connection, boolean fromLoopback) {
+    default void accepted(long now, long connection) {
         throw new IllegalStateException("a client accepts no connections");
     }
 

@@ -7,38 +7,29 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.Objects;
 
 /**
- * Decides which connections may act as a node or coordinator: those that present the cluster's secret or, if no secret
- * is configured, those from this machine.
+ * What a connection must present to act as a node or coordinator.
  *
- * @param text empty if no secret is configured
+ * @param text empty only in simulations, whose servers present none
  */
 public record ClusterSecret(String text) {
-    /** Checks the token in constant time. */
-    public boolean admits(@Nullable String token, boolean fromLoopback) {
-        if (text.isEmpty()) {
-            return fromLoopback;
-        }
-        return token != null
-                && MessageDigest.isEqual(
-                        text.getBytes(StandardCharsets.UTF_8),
-                        token.getBytes(StandardCharsets.UTF_8));
-    }
+    /** The reply to a connection that is not admitted. */
+    public static final Reply REFUSAL = Reply.error(
+            ErrorCode.NOT_AUTHORIZED,
+            "the cluster secret does not match; give all processes the same --secret-file. Without that option,"
+                    + " a server logs which file it uses");
 
-    /** Returns the error reply for a connection that is not admitted. */
-    public Reply refusal() {
-        return Reply.error(
-                ErrorCode.NOT_AUTHORIZED,
-                text.isEmpty()
-                        ? "without a cluster secret, nodes are accepted from this machine only; start all"
-                                + " with --secret-file"
-                        : "the cluster secret does not match; give all processes the same --secret-file. A"
-                                + " standalone kv server has one in its data directory, named secret");
+    /** Checks the token in constant time. */
+    public boolean admits(@Nullable String token) {
+        return MessageDigest.isEqual(
+                text.getBytes(StandardCharsets.UTF_8),
+                Objects.requireNonNullElse(token, "").getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
     public String toString() {
-        return text.isEmpty() ? "no secret" : "a secret";
+        return "a secret";
     }
 }

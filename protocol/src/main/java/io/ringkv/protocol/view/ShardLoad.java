@@ -6,7 +6,7 @@ import io.ringkv.protocol.Request;
 /**
  * A shard's load in the last second, as its heartbeats report it.
  *
- * @param transactions the cross-slot transactions of database 0
+ * @param transactions the cross-slot transactions of database 0, and the changes of slot in its ordered pipelines
  * @param otherRequests the other requests of database 0
  */
 public record ShardLoad(long transactions, long otherRequests, long cpuPercent) {

@@ -1,6 +1,6 @@
 package io.ringkv.server;
 
-import io.ringkv.coordinator.server.CoordinatorProcess;
+import io.ringkv.coordinator.server.upgrade.UpgradingCoordinator;
 import io.ringkv.node.server.NodeProcess;
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.runtime.UsersGate;
@@ -20,13 +20,13 @@ import java.util.function.Consumer;
  */
 final class BothRoles implements ServerCommand.Running {
     private final String id;
-    private final CoordinatorProcess coordinator;
+    private final UpgradingCoordinator coordinator;
     private final NodeProcess node;
     private final @Nullable RedisStart redisStart;
 
     private BothRoles(
             String id,
-            CoordinatorProcess coordinator,
+            UpgradingCoordinator coordinator,
             NodeProcess node,
             @Nullable RedisStart redisStart) {
         this.redisStart = redisStart;
@@ -40,8 +40,8 @@ final class BothRoles implements ServerCommand.Running {
         MemoryBudget memory = settings.node().newMemoryBudget();
         RedisConfig redis = settings.redis();
         UsersGate gate = redis == null ? UsersGate.open() : UsersGate.closed();
-        CoordinatorProcess coordinator =
-                CoordinatorProcess.start(settings.coordinator(), memory, gate, onFailure);
+        UpgradingCoordinator coordinator =
+                new UpgradingCoordinator(settings.coordinator(), memory, gate, onFailure);
         RedisStart redisStart = redis == null
                 ? null
                 : RedisStart.prepare(

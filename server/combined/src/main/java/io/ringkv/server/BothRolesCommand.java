@@ -8,6 +8,7 @@ import io.ringkv.protocol.Port;
 import io.ringkv.runtime.process.Address;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.ListenOptions.Listen;
+import io.ringkv.runtime.process.LogSetup;
 import io.ringkv.runtime.process.Problems;
 import io.ringkv.runtime.process.ServerCommand;
 import io.ringkv.runtime.process.ServerDirectory;
@@ -23,10 +24,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -177,21 +176,11 @@ public final class BothRolesCommand implements ServerCommand {
     @Override
     public Running start(Consumer<Throwable> onFailure) throws Exception {
         BothSettings checked = settings();
+        LogSetup.startAsync(checked.node().listen().logFormat());
         ServerDirectory.prepareForBoth(checked.dataDir());
-        boolean needsSecret =
-                !listen.hasSecretFile() && checked.coordinator().peers().isEmpty();
-        Optional<Path> secret =
-                needsSecret ? OwnSecret.loadOrCreate(checked.dataDir()) : Optional.empty();
-        return BothRoles.start(secret.map(this::withSecret).orElse(checked), onFailure);
-    }
-
-    private BothSettings withSecret(Path file) {
-        listen.useSecretFile(file);
-        Problems problems = new Problems();
-        readOptions(problems);
-        if (!problems.isEmpty()) {
-            throw new ServerMain.OperatorError(String.join("; ", problems.all()), null);
+        if (checked.coordinator().peers().isEmpty()) {
+            checked.node().listen().serverSecret().keepIn(checked.dataDir());
         }
-        return settings();
+        return BothRoles.start(checked, onFailure);
     }
 }

@@ -4,6 +4,7 @@ import io.ringkv.coordinator.server.LocalCoordinator;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.runtime.process.ServerSecret;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,12 +31,14 @@ final class EmbeddedCoordinator implements AutoCloseable {
             int count,
             @Nullable Path metadata,
             boolean isInMemory,
+            ServerSecret secret,
             ServerThreads threads)
             throws IOException {
         this.nodes = nodes;
         this.isInMemory = isInMemory;
         this.threads = threads;
-        server = new LocalCoordinator(Math.min(REPLICAS_MAX, count), metadata, threads::fail);
+        server = new LocalCoordinator(
+                Math.min(REPLICAS_MAX, count), metadata, secret.text(), threads::fail);
     }
 
     int port() {

@@ -1,11 +1,12 @@
 package io.ringkv.embedded;
 
 import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.OwnerOnlyFiles;
+import io.ringkv.runtime.process.ServerSecret;
 
 import org.jspecify.annotations.Nullable;
 
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,20 +102,22 @@ public final class EmbeddedRingKv implements AutoCloseable {
         // A node that returns empty takes many seconds to get its slots back, so several nodes
         // always have files.
         boolean isInMemory = settings.directory == null && settings.nodes == 1;
-        NodeTemplate template = new NodeTemplate(settings.options, settings.nodes, isInMemory);
+        ServerSecret secret = ServerSecret.random();
+        NodeTemplate template = new NodeTemplate(
+                settings.options, settings.nodes, isInMemory, settings.directory == null, secret);
         // Most of a first start is the loading of classes, so this runs beside that of the
         // coordinator.
         CompletableFuture<Boolean> checked = threads.start(template::check);
         directory = ClusterDirectory.open(settings.directory, settings.nodes);
         EmbeddedCoordinator started = new EmbeddedCoordinator(
-                nodes, settings.nodes, directory.metadataFile(), isInMemory, threads);
+                nodes, settings.nodes, directory.metadataFile(), isInMemory, secret, threads);
         coordinator = started;
         ServerThreads.join(checked);
         started.awaitCreated();
         // All are created first, so that a failed start leaves a directory that still has the right
         // number.
         for (int number = 1; number <= settings.nodes; number++) {
-            Path data = Files.createDirectories(directory.ofNode(number));
+            Path data = OwnerOnlyFiles.createDirectories(directory.ofNode(number));
             nodes.add(new EmbeddedNode(template, data, started, threads));
         }
         for (EmbeddedNode node : nodes) {

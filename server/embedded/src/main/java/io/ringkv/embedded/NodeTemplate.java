@@ -8,6 +8,7 @@ import io.ringkv.runtime.process.Address;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.LogFormat;
 import io.ringkv.runtime.process.Problems;
+import io.ringkv.runtime.process.ServerSecret;
 import io.ringkv.runtime.stats.SlowLog;
 
 import picocli.CommandLine;
@@ -26,9 +27,19 @@ final class NodeTemplate {
 
     private final List<String> options;
     private final Heap heap;
+    private final ServerSecret secret;
 
-    /** @throws IllegalArgumentException if an option is wrong */
-    NodeTemplate(List<String> given, int nodes, boolean inMemory) {
+    /**
+     * @param isTemporary whether the data is deleted when the cluster closes, so that no sync can save anything
+     * @throws IllegalArgumentException if an option is wrong
+     */
+    NodeTemplate(
+            List<String> given,
+            int nodes,
+            boolean inMemory,
+            boolean isTemporary,
+            ServerSecret secret) {
+        this.secret = secret;
         for (String word : given) {
             if (OWN_OPTIONS.contains(word.split("=", 2)[0])) {
                 throw new IllegalArgumentException(
@@ -37,6 +48,9 @@ final class NodeTemplate {
         }
         options = new ArrayList<>(given);
         options.addAll(List.of("--shards=1", inMemory ? "--store=memory" : "--store=log"));
+        if (isTemporary && given.stream().noneMatch(word -> word.startsWith("--durability"))) {
+            options.add("--durability=os");
+        }
         // The other half is the application's.
         heap = new Heap(
                 Math.max(HEAP_BYTES_MIN, Runtime.getRuntime().maxMemory() / 2 / nodes), true);
@@ -65,7 +79,8 @@ final class NodeTemplate {
                         port,
                         null,
                         directory,
-                        "",
+                        secret,
+                        null,
                         LogFormat.TEXT,
                         SlowLog.SLOW_AFTER,
                         new ListenOptions.Http(Address.LOOPBACK, 0, List.of()),

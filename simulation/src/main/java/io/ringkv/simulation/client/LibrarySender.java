@@ -65,8 +65,8 @@ public final class LibrarySender implements RequestSender {
     }
 
     @Override
-    public void accepted(long now, long connection, boolean fromLoopback) {
-        core.accepted(now, connection, fromLoopback);
+    public void accepted(long now, long connection) {
+        core.accepted(now, connection);
     }
 
     @Override

@@ -91,7 +91,7 @@ final class ScriptedNodes implements Network {
     }
 
     private void register(int node) {
-        core.accepted(now, node, true);
+        core.accepted(now, node);
         request(
                 node,
                 Request.builder(Verb.HELLO)

@@ -312,7 +312,7 @@ public final class SimNetwork {
             }
             local.other = remote;
             endpoints.put(remote.id, remote);
-            to.deliver(actor -> actor.accepted(to.clock(), remote.id, true));
+            to.deliver(actor -> actor.accepted(to.clock(), remote.id));
             route(to, host, () -> {
                 if (local.open) {
                     host.deliver(actor -> actor.connected(host.clock(), local.id));

@@ -454,7 +454,7 @@ public final class Script {
         }
 
         @Override
-        public void accepted(long now, long connection, boolean fromLoopback) {}
+        public void accepted(long now, long connection) {}
 
         @Override
         public void request(long now, long connection, long sequence, Request pending) {}

@@ -52,11 +52,6 @@ public final class NodeCore implements Actor, DiskEvents {
     }
 
     @Override
-    public void accepted(long now, long connection, boolean fromLoopback) {
-        parts.handshakes.accepted(connection, fromLoopback);
-    }
-
-    @Override
     public void request(long now, long connection, long sequence, Request request) {
         router.request(now, connection, sequence, request);
     }

@@ -6,11 +6,11 @@ import io.ringkv.node.store.DiskSpace;
 import io.ringkv.node.store.StoreErrors;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.runtime.process.DirectoryLock;
+import io.ringkv.runtime.process.OwnerOnlyFiles;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -66,7 +66,7 @@ public final class DataDirectory implements AutoCloseable {
      */
     public static DataDirectory open(Path directory, OpenOptions options) {
         try {
-            Files.createDirectories(directory);
+            OwnerOnlyFiles.createDirectories(directory);
         } catch (IOException e) {
             throw StoreErrors.of("create the data directory", directory, e);
         }
@@ -148,6 +148,11 @@ public final class DataDirectory implements AutoCloseable {
         if (identity.clusterId() == null) {
             save(identity.inCluster(clusterId));
         }
+    }
+
+    /** Whether the node has joined a cluster that had an earlier format, as far as it knows. */
+    public synchronized boolean isOlderThan(int format) {
+        return identity.clusterId() != null && identityFile.clusterFormat() < format;
     }
 
     /** Raises the directory's format to the cluster's, so that earlier versions refuse it. */

@@ -51,6 +51,10 @@ final class IdentityFile {
         SmallFile.write(file, encode(identity, format).getBytes(StandardCharsets.UTF_8));
     }
 
+    int clusterFormat() {
+        return clusterFormat;
+    }
+
     /** Raises the format permanently, from the next save on. Returns whether it was lower. */
     boolean raiseFormat(int format) {
         boolean isRaised = format >= Formats.COLLECTIONS && format > clusterFormat;

@@ -4,6 +4,7 @@ import io.ringkv.hashing.Shards;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.store.StoreErrors;
 import io.ringkv.runtime.process.AtomicFile;
+import io.ringkv.runtime.process.OwnerOnlyFiles;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -81,7 +82,7 @@ public final class ShardDirectories {
 
     private static void create(Path directory) {
         try {
-            Files.createDirectories(directory);
+            OwnerOnlyFiles.createDirectories(directory);
             AtomicFile.syncDirectory(directory.toAbsolutePath().getParent());
         } catch (IOException e) {
             throw StoreErrors.of("create the directory", directory, e);

@@ -7,6 +7,7 @@ import io.ringkv.node.store.StoreKind;
 import io.ringkv.node.store.SyncMark;
 import io.ringkv.node.store.rocksdb.LogScan;
 import io.ringkv.runtime.process.AtomicFile;
+import io.ringkv.runtime.process.OwnerOnlyFiles;
 
 import org.jspecify.annotations.Nullable;
 
@@ -94,7 +95,7 @@ final class StoreDirectory {
     Path beginCopy() {
         deleteCopy();
         try {
-            return Files.createDirectories(copy);
+            return OwnerOnlyFiles.createDirectories(copy);
         } catch (IOException e) {
             throw StoreErrors.of("create the directory", copy, e);
         }
@@ -143,7 +144,7 @@ final class StoreDirectory {
 
     void create(String dataId) {
         try {
-            Files.createDirectories(storeDir);
+            OwnerOnlyFiles.createDirectories(storeDir);
             SmallFile.write(
                     storeDir.resolve(DATA_ID_FILE), dataId.getBytes(StandardCharsets.US_ASCII));
             AtomicFile.syncDirectory(dataDir);
@@ -187,7 +188,7 @@ final class StoreDirectory {
     /** Moves the whole store aside and deletes nothing. */
     Path moveToQuarantine(String dataId) {
         try {
-            Files.createDirectories(quarantine);
+            OwnerOnlyFiles.createDirectories(quarantine);
             Path target = quarantine.resolve(dataId);
             for (int n = 2; Files.exists(target); n++) {
                 target = quarantine.resolve(dataId + "-" + n);

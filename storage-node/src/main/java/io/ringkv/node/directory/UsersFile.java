@@ -40,8 +40,8 @@ final class UsersFile {
                 throw new StoreException(
                         Kind.CORRUPT,
                         "the users saved in " + file + " are damaged. Remove the file while a"
-                                + " coordinator runs, which sends them again; until then this node lets"
-                                + " anybody in without a password");
+                                + " coordinator runs, which sends them again; until then this node admits"
+                                + " nobody");
             }
             return Optional.of(users);
         } catch (NoSuchFileException e) {

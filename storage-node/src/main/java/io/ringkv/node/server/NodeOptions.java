@@ -100,11 +100,11 @@ public final class NodeOptions {
 
     @Option(
             names = "--durability",
-            defaultValue = "interval",
+            defaultValue = "fsync",
             paramLabel = "os|interval|fsync",
             description =
-                    "When a write counts as durable on this node (default: ${DEFAULT-VALUE}).")
-    private String durability = "interval";
+                    "When this node acknowledges a write: fsync once it is on the disk; interval at once, with a sync every 100 ms; os at once, leaving the sync to the system (default: ${DEFAULT-VALUE}).")
+    private String durability = "fsync";
 
     @Option(
             names = "--reads",

@@ -2,6 +2,8 @@ package io.ringkv.node.server;
 
 import io.ringkv.http.HttpPort;
 import io.ringkv.http.console.HistorySampler;
+import io.ringkv.node.core.config.Durability;
+import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.directory.ShardDirectories;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.server.sync.SyncClients;
@@ -10,9 +12,12 @@ import io.ringkv.node.store.StoreKind;
 import io.ringkv.node.warmup.LoopLoad;
 import io.ringkv.node.warmup.ScratchSettings;
 import io.ringkv.node.warmup.WarmUp;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.runtime.AccessPolicy;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.ShardGroup;
 import io.ringkv.runtime.UsersGate;
@@ -21,6 +26,7 @@ import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.ServerCommand;
 import io.ringkv.runtime.process.ServerMain;
 import io.ringkv.runtime.tls.ServerTls;
+import io.ringkv.runtime.upgrade.OpenServers;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,6 +34,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -62,9 +69,24 @@ public final class NodeProcess implements ServerCommand.Running {
         this.settings = settings;
         this.openStore = openStore;
         ListenOptions.Listen listen = settings.listen();
+        DataDirectory directory = openStore.directory();
+        AccessPolicy access = AccessPolicy.of(listen, usersGate);
+        if (directory.isOlderThan(Formats.SAFE_DEFAULTS)) {
+            access.olderServers().useFormat(Formats.SAFE_DEFAULTS - 1);
+            // Behind a closed gate the users are about to change, and the server's coordinator
+            // checks them then.
+            if (!usersGate.isClosed()) {
+                OpenServers.refuseIfOpen(
+                        listen,
+                        settings.redisPorts().anonymous() == null
+                                ? settings.redisPorts().hosts()
+                                : List.of(),
+                        directory.savedUsers().map(Users::decode).orElse(Users.NONE));
+            }
+        }
         ShardDirectories directories = new ShardDirectories(listen.dataDir());
         count = ShardCount.choose(settings, directories, openStore.directory().isNew());
-        group = new ShardGroup(memory, usersGate);
+        group = new ShardGroup(memory, access);
         Shard.Opened first =
                 Shard.Opened.of(settings, group, 0, openStore, listen.dataDir(), onFailure);
         loop = first.loop();
@@ -149,6 +171,12 @@ public final class NodeProcess implements ServerCommand.Running {
             OpenStore store = process.openStore;
             if (!store.newlyCreated().isEmpty()) {
                 LOG.info("{} starts with {}", store.directory().nodeId(), store.newlyCreated());
+            }
+            if (store.directory().isNew()
+                    && !store.isInMemory()
+                    && settings.durability() == Durability.FSYNC) {
+                SyncCost.noticeFor(settings.listen().dataDir(), System::nanoTime)
+                        .ifPresent(LOG::warn);
             }
             return process;
         } catch (StoreException e) {

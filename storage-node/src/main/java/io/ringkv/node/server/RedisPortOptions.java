@@ -1,6 +1,7 @@
 package io.ringkv.node.server;
 
 import io.ringkv.protocol.Port;
+import io.ringkv.protocol.access.AnonymousAccess;
 import io.ringkv.runtime.UnixSocket;
 import io.ringkv.runtime.process.ListenOptions.ClientCertificates;
 import io.ringkv.runtime.process.ListenOptions.Listen;
@@ -29,9 +30,13 @@ public final class RedisPortOptions {
 
     @Option(
             names = "--hide-cluster",
+            arity = "0..1",
+            fallbackValue = "true",
+            defaultValue = "true",
+            paramLabel = "true|false",
             description =
-                    "Makes the Redis port refuse CLUSTER as a single Redis does, so that clients that probe for a cluster stay in standalone mode.")
-    private boolean hideCluster;
+                    "Whether the Redis port refuses CLUSTER as a single Redis does, so that clients that probe for a cluster stay in standalone mode (default: ${DEFAULT-VALUE}).")
+    private boolean hideCluster = true;
 
     @Option(
             names = "--redis-port-if-free",
@@ -47,9 +52,12 @@ public final class RedisPortOptions {
 
     @Option(
             names = "--redis-protected-mode",
+            arity = "0..1",
+            fallbackValue = "true",
+            paramLabel = "true|false",
             description =
-                    "Makes those ports refuse other machines while the default user has no password.")
-    private boolean protectedMode;
+                    "Whether those ports refuse other machines while the default user has no password (default: as --anonymous says).")
+    private @Nullable Boolean protectedMode;
 
     @Option(
             names = "--redis-tls-port",
@@ -165,7 +173,9 @@ public final class RedisPortOptions {
                 standalone,
                 redisPortIfFree,
                 hideCluster,
-                protectedMode,
+                protectedMode == null
+                        ? null
+                        : protectedMode ? AnonymousAccess.LOCAL : AnonymousAccess.ANYBODY,
                 secure,
                 secure == 0 ? null : tls(problems),
                 unixSocket(problems),

@@ -1,6 +1,7 @@
 package io.ringkv.node.server;
 
 import io.ringkv.protocol.Port;
+import io.ringkv.protocol.access.AnonymousAccess;
 import io.ringkv.runtime.ClientPort;
 import io.ringkv.runtime.PortKind;
 import io.ringkv.runtime.ServerLoop;
@@ -17,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The open ports of a node that speak only RESP. Only a port that the user asked for must be free: a default port that
@@ -44,7 +46,7 @@ record RedisPorts(int standalone, int secure, int cluster, int replica) {
             int standalone,
             boolean standaloneIfFree,
             boolean hidesCluster,
-            boolean isProtected,
+            @Nullable AnonymousAccess anonymous,
             int secure,
             @Nullable Tls tls,
             @Nullable UnixSocket socket,
@@ -63,9 +65,9 @@ record RedisPorts(int standalone, int secure, int cluster, int replica) {
         PortKind kind = wanted.hidesCluster() ? PortKind.REDIS_WITHOUT_CLUSTER : PortKind.REDIS;
         String hostOption = wanted.hosts().isEmpty() ? "--host" : "--redis-host";
         ClientPort plain =
-                new ClientPort(kind, hostOption, "--redis-port", wanted.isProtected(), null, null);
-        ClientPort secure = new ClientPort(
-                kind, hostOption, "--redis-tls-port", wanted.isProtected(), tls, null);
+                new ClientPort(kind, hostOption, "--redis-port", wanted.anonymous(), null, null);
+        ClientPort secure =
+                new ClientPort(kind, hostOption, "--redis-tls-port", wanted.anonymous(), tls, null);
         RedisPorts ports = new RedisPorts(
                 openOptional(
                         loop,
@@ -145,7 +147,10 @@ record RedisPorts(int standalone, int secure, int cluster, int replica) {
                         ? settings.listen().host()
                         : String.join(" ", wanted.hosts()),
                 "protected-mode",
-                wanted.isProtected() && standalone + secure > 0 ? "yes" : "no",
+                Objects.requireNonNullElse(wanted.anonymous(), settings.listen().anonymous())
+                                == AnonymousAccess.ANYBODY
+                        ? "no"
+                        : "yes",
                 "unixsocket",
                 socket == null ? "" : socket.file().toString(),
                 "unixsocketperm",

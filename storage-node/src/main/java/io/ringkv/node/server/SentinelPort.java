@@ -1,9 +1,11 @@
 package io.ringkv.node.server;
 
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.access.AnonymousAccess;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.View;
 import io.ringkv.redis.sentinel.SentinelActor;
+import io.ringkv.runtime.ClientPort;
 import io.ringkv.runtime.PortKind;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.ShardGroup;
@@ -61,7 +63,14 @@ final class SentinelPort implements AutoCloseable {
                 onFailure);
         loop.useTls(tls);
         try {
-            loop.bind(settings.listen().host(), requested.port, PortKind.SENTINEL);
+            // Without a login, a Sentinel tells only the addresses of nodes.
+            loop.bind(
+                    settings.listen().host(),
+                    requested.port,
+                    false,
+                    ClientPort.of(
+                            PortKind.SENTINEL,
+                            requested.needsLogin ? null : AnonymousAccess.ANYBODY));
             return new SentinelPort(requested, loop);
         } catch (IOException taken) {
             loop.close();

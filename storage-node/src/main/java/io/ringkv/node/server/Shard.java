@@ -14,6 +14,7 @@ import io.ringkv.node.port.Journal;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.server.search.SearchThreads;
 import io.ringkv.node.shared.SharedState;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
@@ -129,7 +130,10 @@ final class Shard {
         Users users = store.directory()
                 .savedUsers()
                 .map(Users::decode)
-                .orElse(saved.epoch() > 0 ? Users.NONE : Users.UNKNOWN);
+                .orElse(
+                        saved.epoch() > 0 && saved.format() < Formats.COLLECTIONS
+                                ? Users.NONE
+                                : Users.UNKNOWN);
         search.deleteAllExcept(users.indexes());
         core.restore(users);
         diskWatch = new DiskWatch(store, loop, disk, opened.guard, settings.storeReserveBytes());

@@ -34,15 +34,12 @@ final class FixedCoordinator implements Actor {
     public void request(long now, long connection, long sequence, Request request) {
         Reply reply = switch (request.verb()) {
             case HELLO ->
-                secret.admits(Hello.of(request).token(), false) ? Reply.ok() : secret.refusal();
+                secret.admits(Hello.of(request).token()) ? Reply.ok() : ClusterSecret.REFUSAL;
             case SUBSCRIBE_VIEW, GET_VIEW -> ViewReplies.view(view, 0);
             default -> Reply.ok().with("epoch", view.epoch()).with("format", view.format());
         };
         network.sendReply(connection, sequence, reply);
     }
-
-    @Override
-    public void accepted(long now, long connection, boolean fromLoopback) {}
 
     @Override
     public void connected(long now, long connection) {}

@@ -16,7 +16,7 @@ class DuplicateNodeTest {
     private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2"));
 
     private Reply helloFromDuplicate() {
-        node.turn(() -> node.core.accepted(node.now(), DUPLICATE_CONNECTION, true));
+        node.turn(() -> node.core.accepted(node.now(), DUPLICATE_CONNECTION));
         return node.send(DUPLICATE_CONNECTION, Messages.hello("n2", 77));
     }
 

@@ -178,7 +178,7 @@ class ReplicaTest {
     void an_earlier_incarnation_of_the_primary_is_refused() {
         node.handshake("n2", 202);
         node.disconnect(node.to("n2"));
-        node.turn(() -> node.core.accepted(node.now(), 203, true));
+        node.turn(() -> node.core.accepted(node.now(), 203));
         node.send(203, Messages.hello("n2", 99));
         assertThat(node.send(203, termBump(0, 5, 0, 0)).items()).hasSize(1);
     }

@@ -283,7 +283,7 @@ public final class ScriptedNode implements NodeDisk {
     }
 
     public Reply handshake(String id, long incarnation, long connection) {
-        turn(() -> core.accepted(now, connection, true));
+        turn(() -> core.accepted(now, connection));
         return send(connection, Messages.hello(id, incarnation));
     }
 

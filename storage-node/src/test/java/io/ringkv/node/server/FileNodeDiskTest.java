@@ -181,7 +181,7 @@ class FileNodeDiskTest {
         public void start(long now) {}
 
         @Override
-        public void accepted(long now, long connection, boolean fromLoopback) {}
+        public void accepted(long now, long connection) {}
 
         @Override
         public void request(long now, long connection, long sequence, Request request) {}

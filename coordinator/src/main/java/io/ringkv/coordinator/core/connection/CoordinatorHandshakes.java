@@ -26,7 +26,7 @@ public final class CoordinatorHandshakes {
     private final Network network;
     private final Metadata metadata;
     private final MetadataLog log;
-    private final Set<Long> loopback = new LinkedHashSet<>();
+
     private final Set<Long> nodes = new LinkedHashSet<>();
     private final Set<Long> coordinators = new LinkedHashSet<>();
     private String savedCluster = "";
@@ -49,14 +49,8 @@ public final class CoordinatorHandshakes {
         return metadata.created() ? metadata.view().clusterId() : savedCluster;
     }
 
-    public void accepted(long connection, boolean fromLoopback) {
-        if (fromLoopback) {
-            loopback.add(connection);
-        }
-    }
-
     public void disconnected(long connection) {
-        loopback.remove(connection);
+
         nodes.remove(connection);
         coordinators.remove(connection);
     }
@@ -71,7 +65,7 @@ public final class CoordinatorHandshakes {
     }
 
     public void hello(long connection, long sequence, Hello request) {
-        Reply refusal = refusal(connection, request);
+        Reply refusal = refusal(request);
         if (refusal != null) {
             network.sendReply(connection, sequence, refusal);
             return;
@@ -105,11 +99,13 @@ public final class CoordinatorHandshakes {
                 .with("name", metadata.view().clusterName())
                 .with("epoch", metadata.view().epoch())
                 .with("format", Formats.NEWEST)
+                .with("enabled-format", metadata.view().format())
+                .with("default-cross-slot", config.crossSlot().toString())
                 .with("line", Limits.DEFAULT.lineBytesMax())
                 .with("key", Limits.DEFAULT.keyBytesMax());
     }
 
-    private @Nullable Reply refusal(long connection, Hello request) {
+    private @Nullable Reply refusal(Hello request) {
         String cluster = request.cluster();
         if (cluster != null && !cluster().isEmpty() && !cluster.equals(cluster())) {
             return Reply.error(
@@ -119,9 +115,8 @@ public final class CoordinatorHandshakes {
         if (!request.isFromServer()) {
             return null;
         }
-        ClusterSecret secret = new ClusterSecret(config.secret());
-        return secret.admits(request.token(), loopback.contains(connection))
+        return new ClusterSecret(config.secret()).admits(request.token())
                 ? null
-                : secret.refusal();
+                : ClusterSecret.REFUSAL;
     }
 }

@@ -11,6 +11,9 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.CrossSlot;
+import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
@@ -33,15 +36,27 @@ public final class FormatUpgrade implements ConnectionOwner {
     private final Metadata metadata;
     private final NodeStates nodeStates;
     private final Supplier<String> self;
-    private final Map<String, Integer> coordinators = new TreeMap<>();
+    private final CrossSlot ownCrossSlot;
+
+    /** The option {@code --cross-slot} of each other coordinator that supports the newest format. */
+    private final Map<String, CrossSlot> coordinators = new TreeMap<>();
+
     private String queriedId = "";
     private long queryConnection = -1;
     private long nextQueryAt;
     private boolean sawFormation;
 
-    /** @param self returns the id of this coordinator */
+    /**
+     * @param self returns the id of this coordinator
+     * @param ownCrossSlot its option {@code --cross-slot}
+     */
     public FormatUpgrade(
-            Network network, Metadata metadata, NodeStates nodeStates, Supplier<String> self) {
+            Network network,
+            Metadata metadata,
+            NodeStates nodeStates,
+            Supplier<String> self,
+            CrossSlot ownCrossSlot) {
+        this.ownCrossSlot = ownCrossSlot;
         this.network = network;
         this.metadata = metadata;
         this.nodeStates = nodeStates;
@@ -71,7 +86,7 @@ public final class FormatUpgrade implements ConnectionOwner {
     }
 
     /**
-     * Returns the record that raises the format, or none.
+     * Returns the records that raise the format, or none.
      *
      * @param isAboutToForm whether a new cluster waits for no more nodes, which might be older
      * @param initial the setting of a new cluster, which only the newest format can store
@@ -82,15 +97,27 @@ public final class FormatUpgrade implements ConnectionOwner {
         if (!isUpgradePending || !outdatedMembers().isEmpty()) {
             return List.of();
         }
-        MetadataRecord raised = new MetadataRecord.FormatRaised(Formats.NEWEST);
+        List<MetadataRecord> records = new ArrayList<>();
+        records.add(new MetadataRecord.FormatRaised(Formats.NEWEST));
+        Users users = metadata.users();
+        Users withSetting = users.with(users.settings().orElse(Setting.CROSS_SLOT, crossSlot()));
+        if (withSetting.version() != users.version()) {
+            records.add(new MetadataRecord.UsersChanged(withSetting));
+        }
         // A new cluster forms in the first format, and may take a write or change its leader before
         // it gets here.
         boolean isNew = metadata.view().format() == Formats.FIRST
                 && (sawFormation || !metadata.writesSeen());
         Target target = metadata.target().withReplicas(metadata.view().replicas());
-        return isNew && !initial.equals(target.colocation())
-                ? List.of(raised, new MetadataRecord.TargetSet(target.withColocation(initial)))
-                : List.of(raised);
+        if (isNew && !initial.equals(target.colocation())) {
+            records.add(new MetadataRecord.TargetSet(target.withColocation(initial)));
+        }
+        return records;
+    }
+
+    /** Any coordinator may lead at that moment, so the option of one is enough. */
+    private CrossSlot crossSlot() {
+        return coordinators.containsValue(CrossSlot.RELAXED) ? CrossSlot.RELAXED : ownCrossSlot;
     }
 
     /** Returns the members that are not known to support the newest format. */
@@ -105,8 +132,8 @@ public final class FormatUpgrade implements ConnectionOwner {
             }
         }
         for (Coordinator other : metadata.view().coordinators()) {
-            boolean supportsNewest = other.id().equals(self.get())
-                    || coordinators.getOrDefault(other.id(), 0) >= Formats.NEWEST;
+            boolean supportsNewest =
+                    other.id().equals(self.get()) || coordinators.containsKey(other.id());
             if (!supportsNewest) {
                 outdatedMembers.add(other.id());
             }
@@ -143,7 +170,8 @@ public final class FormatUpgrade implements ConnectionOwner {
         if (reply.isOk()) {
             int format = (int) reply.longField("format", Formats.FIRST);
             if (format >= Formats.NEWEST) {
-                coordinators.put(queriedId, format);
+                coordinators.put(
+                        queriedId, CrossSlot.reportedAs(reply.field("default-cross-slot")));
                 // A new cluster refuses most commands until every coordinator has been queried.
                 nextQueryAt = 0;
             }

@@ -1,7 +1,6 @@
 package io.ringkv.coordinator.core.membership;
 
 import io.ringkv.coordinator.core.liveness.NodeStates;
-import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
@@ -111,7 +110,7 @@ public final class LeaderMaintenance {
         if (config.crossSlot() == CrossSlot.RELAXED) {
             return List.of(created);
         }
-        Colocation colocation = config.colocation();
+
         return List.of(
                 created,
                 new MetadataRecord.FormatRaised(Formats.NEWEST),
@@ -119,10 +118,7 @@ public final class LeaderMaintenance {
                         Setting.CROSS_SLOT, config.crossSlot().toString()))),
                 new MetadataRecord.TargetSet(Target.NONE
                         .withReplicas(config.replicas())
-                        .withColocation(
-                                colocation.isAuto()
-                                        ? colocation.withState(Colocation.State.STRICT)
-                                        : colocation)));
+                        .withColocation(config.colocation())));
     }
 
     private void failOverStuckNodes() {

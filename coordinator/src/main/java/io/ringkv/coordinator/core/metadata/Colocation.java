@@ -17,19 +17,23 @@ public record Colocation(State state, int reversals, boolean isByCapacity) {
     public static final Colocation ON = new Colocation(State.ON, 0, false);
     public static final Colocation AUTO = new Colocation(State.UNDECIDED, 0, true);
 
+    /** Like {@link #AUTO}, but database 0 starts colocated, and only its size spreads it. */
+    public static final Colocation PREFERRED = new Colocation(State.STRICT, 0, true);
+
     /** The last decision: the first two are an operator's, and the others belong to {@code auto}.
      * The metadata log stores these names. */
     public enum State {
         OFF(false, "colocation is off"),
         ON(true, "colocation is on"),
-        UNDECIDED(false, "cross-slot transactions have not dominated yet"),
+        UNDECIDED(false, "cross-slot transactions or pipelines have not dominated yet"),
         KEPT(true, "colocation was on before it was set to auto"),
-        DOMINATED(true, "cross-slot transactions dominated its requests"),
-        STRICT(true, "cross-slot is strict"),
+        DOMINATED(true, "cross-slot transactions or pipelines dominated its requests"),
+        STRICT(true, "the cluster started that way"),
         RELAXED(false, "cross-slot was set to relaxed"),
-        QUIET(false, "cross-slot transactions stopped"),
+        QUIET(false, "cross-slot transactions and pipelines stopped"),
         SATURATED(false, "other requests saturated its primary"),
         TOO_LARGE(false, "it needed 80 % of the capacity of one of its nodes"),
+        DISPLACED(false, TOO_LARGE.reason),
         OUTGROWN(false, "the cluster got more nodes than replicas");
 
         private final boolean isColocated;
@@ -43,6 +47,11 @@ public record Colocation(State state, int reversals, boolean isByCapacity) {
 
     public boolean isColocated() {
         return state.isColocated;
+    }
+
+    /** Whether the cluster started colocated, so that the load does not decide. */
+    public boolean isPreferred() {
+        return state == State.STRICT || state == State.DISPLACED;
     }
 
     /** Returns a clause that can follow "because". */

@@ -14,7 +14,7 @@ import io.ringkv.protocol.view.SlotSet;
  * @param epochJump random number for this run of the process, by which its first change raises the epoch; 0 for no jump
  * @param slots the slots of a new cluster: all of them, except in simulations, where each slot costs time
  * @param colocation the setting of a new cluster
- * @param crossSlot the setting of a new cluster
+ * @param crossSlot the setting of a new cluster, and of one that is upgraded without it
  */
 public record CoordinatorConfig(
         String clusterId,

@@ -62,9 +62,10 @@ final class ColocationPolicy {
     }
 
     /** Whether it is too soon to colocate again. The estimate of a capacity may differ between the two placements. */
-    boolean isBackingOff(boolean isStrict) {
+    boolean isBackingOff() {
         return (current.state() == State.TOO_LARGE
-                        || current.state() == State.SATURATED && !isStrict)
+                        || current.state() == State.DISPLACED
+                        || current.state() == State.SATURATED)
                 && seconds < patience(current.reversals() - 1);
     }
 
@@ -78,11 +79,11 @@ final class ColocationPolicy {
      * @param fits whether database 0 fits on one replica set, and could move there now
      * @param isSmall whether it has so little data that a wrong decision is quickly undone
      */
-    Colocation decideWhileSpread(boolean isStrict, BooleanSupplier fits, BooleanSupplier isSmall) {
-        if (!current.isAuto() || isBackingOff(isStrict)) {
+    Colocation decideWhileSpread(BooleanSupplier fits, BooleanSupplier isSmall) {
+        if (!current.isAuto() || isBackingOff()) {
             return current;
         }
-        if (isStrict) {
+        if (current.isPreferred()) {
             return fits.getAsBoolean() ? current.withState(State.STRICT) : current;
         }
         boolean colocates = dominantSeconds
@@ -93,6 +94,7 @@ final class ColocationPolicy {
     }
 
     /**
+     * @param isStrict a cluster that started colocated is spread once its operator gives up strict, which has no other use
      * @param outgrown why database 0 no longer fits; null if it does
      * @param isCheap whether it could spread now, and would copy little
      */
@@ -104,11 +106,8 @@ final class ColocationPolicy {
         if (outgrown != null) {
             return current.withState(outgrown);
         }
-        if (isStrict) {
-            return current.withState(State.STRICT);
-        }
-        if (current.state() == State.STRICT) {
-            return current.withState(State.RELAXED);
+        if (current.isPreferred()) {
+            return isStrict ? current : current.withState(State.RELAXED);
         }
         if (saturatedSeconds >= SATURATED_SECONDS) {
             return current.withState(State.SATURATED);

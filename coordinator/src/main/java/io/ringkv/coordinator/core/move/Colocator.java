@@ -7,6 +7,7 @@ import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.hashing.Shards;
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
@@ -92,9 +93,7 @@ public final class Colocator {
                         reasonToSpread(isDue),
                         () -> isDue && isSettled(now) && size.copiesLittle())
                 : policy.decideWhileSpread(
-                        isStrict(),
-                        () -> isDue && isSettled(now) && size.obstacle() == null,
-                        size::isSmall);
+                        () -> isDue && isSettled(now) && size.obstacle() == null, size::isSmall);
         return next.equals(known)
                 ? List.of()
                 : List.of(new MetadataRecord.TargetSet(metadata.target().withColocation(next)));
@@ -109,7 +108,12 @@ public final class Colocator {
         if (size.hasTooManyNodes()) {
             return Colocation.State.OUTGROWN;
         }
-        return isDue && size.isTooLarge() ? Colocation.State.TOO_LARGE : null;
+        if (!isDue || !size.isTooLarge()) {
+            return null;
+        }
+        return known.isPreferred() && metadata.view().format() >= Formats.SAFE_DEFAULTS
+                ? Colocation.State.DISPLACED
+                : Colocation.State.TOO_LARGE;
     }
 
     private void sample() {
@@ -117,7 +121,7 @@ public final class Colocator {
         if (metadata.target().members().size() > 1) {
             policy.sample(load());
         }
-        obstacle = !known.isColocated() && (isStrict() || policy.transactionsDominate())
+        obstacle = !known.isColocated() && (known.isPreferred() || policy.transactionsDominate())
                 ? findObstacle()
                 : null;
         if (isMoving && hasArrived()) {
@@ -157,7 +161,7 @@ public final class Colocator {
             return known.reason();
         }
 
-        if (policy.isBackingOff(isStrict())) {
+        if (policy.isBackingOff()) {
             return known.reason() + " the last time";
         }
         if (!canMove()) {
@@ -211,11 +215,11 @@ public final class Colocator {
     /** Returns what happened and why; null if there is nothing to say. */
     @Nullable
     String note() {
-        if (isStrict()) {
-            return strictNote();
+        if (known.isPreferred()) {
+            return preferredNote();
         }
         if (obstacle != null) {
-            return "cross-slot transactions dominate database 0, but it stays spread, because "
+            return "cross-slot transactions or pipelines dominate database 0, but it stays spread, because "
                     + obstacle;
         }
 
@@ -223,7 +227,7 @@ public final class Colocator {
     }
 
     /** Says what the guarantees of one Redis cost in this placement. On a single shard they cost nothing. */
-    private @Nullable String strictNote() {
+    private @Nullable String preferredNote() {
         if (metadata.target().members().size() <= 1) {
             return null;
         }
@@ -240,7 +244,7 @@ public final class Colocator {
         Reply status = health.with(
                 "cross-slot", metadata.users().settings().crossSlot().toString());
         String note = note();
-        Item item = obstacle == null || isStrict()
+        Item item = obstacle == null || known.isPreferred()
                 ? Item.of("NOTE")
                 : Item.of("NOTE").with("colocation", "blocked");
         return note == null ? status : status.withItem(item.withText(note));

@@ -9,22 +9,12 @@ import io.ringkv.protocol.view.Member;
 
 import java.util.stream.Stream;
 
-/**
- * Warns operators while access is unrestricted, which matters less if all ports are on loopback; and while access
- * control can be bypassed because there is no cluster secret.
- */
+/** Warns operators while there are no users. */
 public final class AccessWarnings {
     private final Metadata metadata;
-    private final boolean hasSecret;
 
-    public AccessWarnings(Metadata metadata, String secret) {
+    public AccessWarnings(Metadata metadata) {
         this.metadata = metadata;
-        this.hasSecret = !secret.isEmpty();
-    }
-
-    /** Whether these users restrict access, but a local program could bypass them because there is no secret. */
-    boolean canBeBypassed(Users users) {
-        return !hasSecret && !users.isUnprotected();
     }
 
     public boolean isUnrestricted() {
@@ -32,9 +22,7 @@ public final class AccessWarnings {
     }
 
     public Reply addedTo(Reply status) {
-        if (canBeBypassed(metadata.users())) {
-            return status.withItem(Item.of("NOTE").withText(Users.NO_SECRET_WARNING));
-        }
+
         if (!isUnrestricted()) {
             return status;
         }

@@ -39,7 +39,7 @@ public final class UserChanges {
     private final Proposals proposals;
     private final FormatUpgrade formatUpgrade;
     private final UserPropagation propagation;
-    private final AccessWarnings accessWarnings;
+
     private final Colocation initialColocation;
 
     public UserChanges(
@@ -48,10 +48,9 @@ public final class UserChanges {
             Proposals proposals,
             FormatUpgrade formatUpgrade,
             UserPropagation propagation,
-            AccessWarnings accessWarnings,
             Colocation initialColocation) {
         this.initialColocation = initialColocation;
-        this.accessWarnings = accessWarnings;
+
         this.metadata = metadata;
         this.nodeStates = nodeStates;
         this.proposals = proposals;
@@ -229,8 +228,6 @@ public final class UserChanges {
                             + " another administrator: SET_USER admin on ~* +@all >PASSWORD");
         }
         Reply done = reply.with("users", users.version());
-        return new Decision(
-                List.of(new MetadataRecord.UsersChanged(users)),
-                accessWarnings.canBeBypassed(users) ? done.with("secret", "none") : done);
+        return new Decision(List.of(new MetadataRecord.UsersChanged(users)), done);
     }
 }

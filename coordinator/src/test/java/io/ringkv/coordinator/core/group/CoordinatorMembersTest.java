@@ -288,7 +288,7 @@ class CoordinatorMembersTest {
 
     private void announce(Coordinator waiting, int logPort) {
         long connection = 60L + logPort;
-        coordinator.core.accepted(coordinator.now(), connection, true);
+        coordinator.core.accepted(coordinator.now(), connection);
         Request hello = CoordinatorHello.waiting("", new LogMember(waiting, logPort));
         assertThat(coordinator.send(connection, hello).isOk()).isTrue();
     }

@@ -13,7 +13,10 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.CrossSlot;
+import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.scripted.ScriptedNetwork;
+import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 
@@ -51,6 +54,29 @@ class FormatUpgradeTest {
         upgradeNode(2);
         assertThat(coordinator.view().format()).isEqualTo(Formats.NEWEST);
         assertThat(status()).doesNotContain("not known to be upgraded");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STRICT, strict, STRICT", "RELAXED, strict, RELAXED", "STRICT, relaxed, RELAXED"})
+    void the_upgrade_stores_strict_unless_any_coordinator_is_relaxed(
+            CrossSlot own, String ofOther, CrossSlot stored) {
+        Cluster cluster = Cluster.formed(1, 1);
+        cluster.apply(List.of(
+                new MetadataRecord.FormatRaised(5),
+                new MetadataRecord.CoordinatorsChanged(List.of(
+                        new Coordinator("c1", "h1", 5000), new Coordinator("c2", "h2", 5000)))));
+        cluster.nodeStates.of("n1").format = Formats.NEWEST;
+        FormatUpgrade upgrade = new FormatUpgrade(
+                new ScriptedNetwork(), cluster.metadata, cluster.nodeStates, () -> "c1", own);
+        assertThat(cluster.metadata.users().settings().crossSlot()).isEqualTo(CrossSlot.RELAXED);
+
+        upgrade.tickAsLeader(0);
+        upgrade.reply(
+                0, Reply.ok().with("format", Formats.NEWEST).with("default-cross-slot", ofOther));
+        cluster.apply(upgrade.upgradeRecords(false, Colocation.AUTO));
+
+        assertThat(cluster.metadata.users().settings().values())
+                .containsEntry(Setting.CROSS_SLOT, stored.toString());
     }
 
     @Test
@@ -163,7 +189,11 @@ class FormatUpgradeTest {
         }
         cluster.nodeStates.of("n1").format = Formats.NEWEST;
         FormatUpgrade upgrade = new FormatUpgrade(
-                new ScriptedNetwork(), cluster.metadata, cluster.nodeStates, () -> "c1");
+                new ScriptedNetwork(),
+                cluster.metadata,
+                cluster.nodeStates,
+                () -> "c1",
+                CrossSlot.STRICT);
         upgrade.tickAsLeader(0);
 
         cluster.apply(upgrade.upgradeRecords(false, Colocation.AUTO));

@@ -74,7 +74,7 @@ class RegistrationTest {
     @Test
     void a_registration_whose_connection_broke_before_the_commit_does_not_block_the_next() {
         coordinator.disconnect(1);
-        coordinator.core.accepted(coordinator.now(), 10, true);
+        coordinator.core.accepted(coordinator.now(), 10);
         Request hello = Request.builder(Verb.HELLO)
                 .option(Option.ROLE, "node")
                 .argument("1")

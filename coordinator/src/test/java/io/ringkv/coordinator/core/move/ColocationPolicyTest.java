@@ -19,7 +19,7 @@ class ColocationPolicyTest {
     private ColocationPolicy policy = new ColocationPolicy(current);
     private boolean isFullyReplicated = true;
     private boolean isCheap = true;
-    private boolean isStrict;
+    private boolean isStrict = true;
     private boolean isSmall;
 
     private void restart(Colocation colocation) {
@@ -33,8 +33,7 @@ class ColocationPolicyTest {
             Colocation next = current.isColocated()
                     ? policy.decideWhileColocated(
                             isStrict, isFullyReplicated ? null : State.OUTGROWN, () -> isCheap)
-                    : policy.decideWhileSpread(
-                            isStrict, () -> isFullyReplicated && isCheap, () -> isSmall);
+                    : policy.decideWhileSpread(() -> isFullyReplicated && isCheap, () -> isSmall);
             if (!next.equals(current)) {
                 restart(next);
             }
@@ -134,8 +133,17 @@ class ColocationPolicyTest {
     }
 
     @Test
-    void strict_colocates_under_any_load_until_it_is_switched_off() {
-        isStrict = true;
+    void a_cluster_that_started_colocated_returns_once_it_fits_again() {
+        restart(Colocation.PREFERRED.withState(State.DISPLACED));
+
+        assertThat(after(599, ShardLoad.NONE)).isEqualTo(State.DISPLACED);
+        assertThat(after(1, ShardLoad.NONE)).isEqualTo(State.STRICT);
+        assertThat(after(DAY, SATURATING)).isEqualTo(State.STRICT);
+    }
+
+    @Test
+    void no_load_spreads_a_cluster_that_started_colocated_until_it_is_relaxed() {
+        restart(Colocation.PREFERRED);
         assertThat(after(1, ShardLoad.NONE)).isEqualTo(State.STRICT);
         assertThat(after(1_000, new ShardLoad(0, 100_000, 100))).isEqualTo(State.STRICT);
         assertThat(current.reversals()).isZero();

@@ -80,7 +80,7 @@ class CommandRelayTest {
         }
 
         @Override
-        public void accepted(long now, long connection, boolean fromLoopback) {}
+        public void accepted(long now, long connection) {}
 
         @Override
         public void connected(long now, long connection) {}

@@ -12,9 +12,11 @@ import io.ringkv.protocol.access.PasswordRule;
 import io.ringkv.protocol.access.StoredPassword;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.actor.ClusterSecret;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +55,7 @@ public final class PasswordRequests {
     private record Waiter(Client client, Consumer<@Nullable StoredPassword> onChecked) {}
 
     private final PasswordWorker worker;
+    private final ClusterSecret secret;
     private final VerifiedPasswordCache verified = new VerifiedPasswordCache();
     /**
      * The logins that wait for each pending password check. After a restart, many clients log in with the same
@@ -65,7 +68,8 @@ public final class PasswordRequests {
 
     private int joined;
 
-    public PasswordRequests(PasswordWorker worker) {
+    public PasswordRequests(PasswordWorker worker, ClusterSecret secret) {
+        this.secret = secret;
         this.worker = worker;
     }
 
@@ -100,7 +104,9 @@ public final class PasswordRequests {
         }
         User user = enabledUser(login, name);
         if (user != null && user.nopass()) {
-            client.respond(loggedIn(login, user));
+            boolean isAdmitted = !login.needsPassword()
+                    || secret.admits(new String(password, StandardCharsets.UTF_8));
+            client.respond(isAdmitted ? loggedIn(login, user) : refused(login, "password"));
             return;
         }
         byte[] digest = PasswordRule.digestOf(password);
@@ -120,7 +126,7 @@ public final class PasswordRequests {
                                     && matching != null
                                     && currentUser.passwords().contains(matching)
                             ? loggedIn(login, currentUser)
-                            : refused(reason));
+                            : refused(login, reason));
         });
         if (!check(attempt, stored, digest, waiter)) {
             refuseAsBusy(client);
@@ -185,11 +191,12 @@ public final class PasswordRequests {
         return Reply.ok().with("user", user.name());
     }
 
-    private Reply refused(String reason) {
+    private Reply refused(Login login, String reason) {
         failures.merge(reason, 1L, Long::sum);
         return Reply.error(
                 ErrorCode.NOT_LOGGED_IN,
-                "wrong user name or password, or the user is disabled; the connection's login is unchanged");
+                login.loginError(
+                        "wrong user name or password, or the user is disabled; the connection's login is unchanged"));
     }
 
     private static Reply busy() {

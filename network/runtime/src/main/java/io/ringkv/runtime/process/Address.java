@@ -45,6 +45,11 @@ public record Address(String host, int port) {
         return host.equals("0.0.0.0") || host.equals("::") || host.equals("*");
     }
 
+    /** Whether only this machine can reach the host. */
+    public static boolean isLoopback(String host) {
+        return host.equals("localhost") || host.equals("::1") || host.startsWith("127.");
+    }
+
     /** Whether both are the same text, or name the same machine and port. May block on a DNS lookup. */
     public boolean isSameAs(Address other) {
         if (KubernetesNames.isSameHost(host, other.host) || port != other.port) {

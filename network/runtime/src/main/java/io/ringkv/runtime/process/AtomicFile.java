@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /** Replaces a small file atomically: after a crash it has either the old or the new bytes. */
 public final class AtomicFile {
@@ -20,13 +19,7 @@ public final class AtomicFile {
     public static void writeForOwner(Path file, byte[] bytes) throws IOException {
         Path temporary = temporary(file);
         Files.deleteIfExists(temporary);
-        // Do not query the FileStore, which cannot be found in a chroot.
-        if (temporary.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createFile(
-                    temporary,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------")));
-        }
+        Files.createFile(temporary, OwnerOnlyFiles.ofFile(temporary));
         write(file, bytes);
     }
 

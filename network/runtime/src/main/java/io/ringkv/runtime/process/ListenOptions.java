@@ -1,6 +1,7 @@
 package io.ringkv.runtime.process;
 
 import io.ringkv.protocol.Port;
+import io.ringkv.protocol.access.AnonymousAccess;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,7 @@ import picocli.CommandLine.Option;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The options of every server: where it listens, how others reach it, where its files are, and how it logs. A picocli
@@ -64,10 +66,19 @@ public final class ListenOptions {
     @Option(
             names = "--secret-file",
             paramLabel = "FILE",
-            description = "File with the cluster secret, the same for all servers. Without it, only"
-                    + " servers of this machine are accepted. Clients need none.")
+            description =
+                    "File with the cluster secret, the same for all servers. Clients need none (default: a generated"
+                            + " file that this user's servers on this machine share, ~/.local/state/ringkv/secret).")
     @Nullable
     String secretFile;
+
+    @Option(
+            names = "--anonymous",
+            paramLabel = "nobody|local|anybody",
+            description =
+                    "Who may use the ports without a password, while the default user has none. The default, local, is Redis' protected mode.")
+    @Nullable
+    String anonymous;
 
     @Option(
             names = "--config",
@@ -190,6 +201,7 @@ public final class ListenOptions {
      * The values of these options.
      *
      * @param advertise null for the address that the server listens on
+     * @param givenAnonymous null for the default
      * @param tls null if TLS is disabled for clients
      */
     public record Listen(
@@ -197,11 +209,20 @@ public final class ListenOptions {
             int port,
             @Nullable Address advertise,
             Path dataDir,
-            String secret,
+            ServerSecret serverSecret,
+            @Nullable AnonymousAccess givenAnonymous,
             LogFormat logFormat,
             Duration slowAfter,
             Http http,
             @Nullable Tls tls) {
+        public String secret() {
+            return serverSecret.text();
+        }
+
+        public AnonymousAccess anonymous() {
+            return Objects.requireNonNullElse(givenAnonymous, AnonymousAccess.LOCAL);
+        }
+
         /** Returns the address to advertise, once the port is known. */
         public Address advertisedAddress(int boundPort) {
             return advertise == null ? new Address(host, boundPort) : advertise;
@@ -218,21 +239,13 @@ public final class ListenOptions {
                     rolePort,
                     roleAddress,
                     dataDir.resolve(part),
-                    secret,
+                    serverSecret,
+                    givenAnonymous,
                     logFormat,
                     slowAfter,
                     rolePort == port ? http : http.forSecondServer(),
                     tls);
         }
-    }
-
-    public boolean hasSecretFile() {
-        return secretFile != null;
-    }
-
-    /** Makes the next {@code read} take the cluster secret from this file. */
-    public void useSecretFile(Path file) {
-        secretFile = file.toString();
     }
 
     public Listen read(Problems problems, int defaultPort) {
@@ -268,7 +281,12 @@ public final class ListenOptions {
                 problems.number("--port", port == null ? "" + byDefault.port() : port, 0, 65_535),
                 advertised,
                 problems.directory("--data-dir", dataDir == null ? dirByDefault : dataDir),
-                problems.secret("--secret-file", secretFile),
+                secretFile == null
+                        ? ServerSecret.shared()
+                        : ServerSecret.given(problems.secret("--secret-file", secretFile)),
+                anonymous == null
+                        ? null
+                        : problems.enumValue("--anonymous", anonymous, AnonymousAccess.class),
                 problems.enumValue("--log-format", logFormat, LogFormat.class),
                 slowAfter.equals("0")
                         ? Duration.ZERO
@@ -283,11 +301,7 @@ public final class ListenOptions {
     }
 
     private @Nullable Tls tls(Problems problems) {
-        if (tlsRequired && secretFile == null) {
-            problems.add(
-                    TLS_REQUIRED
-                            + " needs --secret-file: servers authenticate each other with certificates derived from the cluster secret");
-        }
+
         if (tlsCert == null && tlsKey == null) {
             if (tlsRequired || tlsClientCa != null) {
                 problems.add((tlsRequired ? TLS_REQUIRED : "--tls-client-ca")

@@ -126,11 +126,8 @@ public final class Problems {
         }
     }
 
-    /** Returns the secret in a file, without the white space around it; empty if no file is given. */
-    public String secret(String option, @Nullable String file) {
-        if (file == null) {
-            return "";
-        }
+    /** Returns the secret in a file, without the white space around it. */
+    public String secret(String option, String file) {
         try {
             String secret = WhiteSpace.strip(String.join("\n", TextLines.of(Path.of(file))));
             if (!secret.matches("[!-~]{1,256}")) {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -67,7 +66,7 @@ public final class ServerDirectory {
 
     private static void prepare(Path directory, Role role, List<Role> others) {
         try {
-            createForOwner(directory);
+            OwnerOnlyFiles.createDirectories(directory);
         } catch (IOException e) {
             throw unusable(directory, "created", e);
         }
@@ -82,24 +81,10 @@ public final class ServerDirectory {
         if (!role.isMarkedIn(directory)) {
             refuseForeignFiles(directory, role, names(directory));
         }
-    }
-
-    /** Other users of the machine must not read the values. A directory that exists keeps its permissions. */
-    private static void createForOwner(Path directory) throws IOException {
-        Path parent = directory.toAbsolutePath().getParent();
-        if (parent == null || Files.isDirectory(directory)) {
-            return;
-        }
-        if (!Files.isDirectory(parent)) {
-            Files.createDirectories(parent);
-        }
-        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createDirectories(
-                    directory,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rwx------")));
-        } else {
-            Files.createDirectories(directory);
+        try {
+            OwnerOnlyFiles.restrictSubdirectories(directory, FILE_SYSTEM_ENTRIES);
+        } catch (IOException e) {
+            throw unusable(directory, "closed to other users", e);
         }
     }
 

@@ -54,7 +54,7 @@ final class PeerTls implements Outgoing {
     /** @param always whether every server is dialled with TLS, and not only those that require it */
     PeerTls(String secret, boolean always, Executor thread) {
         this.secret = secret;
-        this.refused = new RefusedServers(new ClusterSecret(secret));
+        this.refused = new RefusedServers();
         this.always = always;
         this.thread = thread;
     }
@@ -114,9 +114,7 @@ final class PeerTls implements Outgoing {
 
     @Override
     public @Nullable Reply refusal(@Nullable Throwable failure) {
-        return HandshakeProblem.isSecretMismatch(failure)
-                ? new ClusterSecret(secret).refusal()
-                : null;
+        return HandshakeProblem.isSecretMismatch(failure) ? ClusterSecret.REFUSAL : null;
     }
 
     @Override

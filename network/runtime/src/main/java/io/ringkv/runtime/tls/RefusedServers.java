@@ -19,12 +19,7 @@ import java.net.InetSocketAddress;
 final class RefusedServers {
     private static final Logger LOG = LoggerFactory.getLogger("io.ringkv.transport");
 
-    private final ClusterSecret secret;
     private final RepeatedLogFilter logFilter = new RepeatedLogFilter();
-
-    RefusedServers(ClusterSecret secret) {
-        this.secret = secret;
-    }
 
     /** Returns a handler that observes the result of one connection's handshake. */
     ChannelHandler newHandler() {
@@ -50,7 +45,7 @@ final class RefusedServers {
                         ? "refusing a server at " + host + ": "
                         : "a server at " + host
                                 + " did not finish its TLS handshake; it has stopped, or ")
-                + secret.refusal().text();
+                + ClusterSecret.REFUSAL.text();
         if (logFilter.shouldLog(System.nanoTime(), what)) {
             LOG.warn(what);
         }

@@ -102,7 +102,7 @@ public final class SentinelActor implements Actor {
     }
 
     @Override
-    public void accepted(long now, long connection, boolean fromLoopback) {
+    public void accepted(long now, long connection) {
         refresh();
     }
 

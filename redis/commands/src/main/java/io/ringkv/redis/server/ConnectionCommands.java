@@ -118,7 +118,7 @@ public final class ConnectionCommands {
             }
         }
         if (auth == null && !call.login().isAuthenticated()) {
-            throw new RespException(HELLO_NEEDS_LOGIN);
+            throw new RespException(call.login().loginError(HELLO_NEEDS_LOGIN));
         }
         String mode = client.usesSentinel()
                 ? "sentinel"
@@ -184,7 +184,9 @@ public final class ConnectionCommands {
             call.ok();
             return;
         }
-        if (call.count() == 2 && call.login().users().defaultUser().nopass()) {
+        if (call.count() == 2
+                && call.login().users().defaultUser().nopass()
+                && !call.login().needsPassword()) {
             throw new RespException("ERR AUTH <password> called without any password configured for"
                     + " the default user. Are you sure your configuration is correct?");
         }

@@ -66,7 +66,9 @@ final class CommandGuard {
             return "LOADING " + Login.USERS_UNKNOWN;
         }
         if (!login.isAuthenticated()) {
-            return args.command().has(Flag.NO_AUTH) ? null : "NOAUTH Authentication required.";
+            return args.command().has(Flag.NO_AUTH)
+                    ? null
+                    : login.loginError("NOAUTH Authentication required.");
         }
         if (login.waitsForLoad() && !args.command().has(Flag.LOADING) && !client.usesSentinel()) {
             return "LOADING " + Login.LOADING;

@@ -29,7 +29,7 @@ public final class CallReplies {
             case "LOADING" -> ErrorCode.STARTING;
             case "OOM" -> ErrorCode.DISK_FULL;
             case "UNKNOWN" -> ErrorCode.TIMEOUT;
-            case "NOAUTH", "WRONGPASS" -> ErrorCode.NOT_LOGGED_IN;
+            case "NOAUTH", "WRONGPASS", "DENIED" -> ErrorCode.NOT_LOGGED_IN;
             case "NOPERM" -> ErrorCode.NOT_AUTHORIZED;
             default -> ErrorCode.COMMAND_FAILED;
         };

@@ -1,11 +1,13 @@
 package io.ringkv.server.redis;
 
 import io.ringkv.protocol.access.RedisParameter;
+import io.ringkv.runtime.process.Address;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Translates the directives that say where Redis listens into the options of the node's Redis ports. */
 final class ListenerDirectives {
@@ -23,19 +25,41 @@ final class ListenerDirectives {
 
     void apply() {
         refuseIfOnlyMainPortIsOpen();
-        port(directives.take("port"));
+        Directive port = directives.take("port");
+        port(port);
         bind(directives.takeLast("bind"));
-        options.set("--hide-cluster", true, null);
-        options.set(
-                "--redis-protected-mode",
-                directives.takeChoice("protected-mode", "yes", "no").equals("yes"),
-                null);
+        // Redis' default would otherwise outrank --anonymous.
+        if (directives.has("protected-mode") || options.given("--anonymous") == null) {
+            options.set(
+                    "--redis-protected-mode",
+                    directives.takeChoice("protected-mode", "yes", "no").equals("yes"),
+                    null);
+        }
+        if (!admitsThisMachine(port)) {
+            options.set("--anonymous", "nobody", null);
+        }
         options.set("--unixsocket", directives.take("unixsocket"));
         Directive mode = directives.take("unixsocketperm");
         if (mode != null && !mode.value().equals("0")) {
             options.set("--unixsocketperm", mode);
         }
         tls(directives.take("tls-port"));
+    }
+
+    /**
+     * Whether Redis would serve any program of this machine. If it relies on a socket's permissions, on client certificates
+     * or on its addresses instead, RingKV's own ports must not be a way around them.
+     */
+    private boolean admitsThisMachine(@Nullable Directive port) {
+        if (options.value("--redis-port").equals("0")) {
+            return options.given("--port") != null && port == null;
+        }
+        String hosts = options.value("--redis-host");
+        return hosts.isEmpty()
+                || Stream.of(hosts.split(","))
+                        .map(host -> host.replaceFirst("^-", ""))
+                        .anyMatch(host -> Address.isLoopback(host)
+                                || host.matches("\\*|0\\.0\\.0\\.0|::[*0]?"));
     }
 
     /** With {@code --port} and no Redis port, a directive that keeps other machines out would protect nothing. */
@@ -46,7 +70,7 @@ final class ListenerDirectives {
                 || directives.has("port")
                 || directives.has("tls-port")
                 || host == null
-                || host.matches("localhost|127\\..*|::1")) {
+                || Address.isLoopback(host)) {
             return;
         }
         directives

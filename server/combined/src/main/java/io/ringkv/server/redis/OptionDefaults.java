@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** Gives the options of a parsed command values, unless the command line, a variable or {@code --config} has set them. */
@@ -30,6 +31,11 @@ final class OptionDefaults {
                 || command.defaultValueProvider() instanceof LayeredDefaults layers
                         && layers.defaultValue(option) != null;
         return isGiven ? String.valueOf(option.<Object>getValue()) : null;
+    }
+
+    /** Returns the option's value from any source; empty if it has none. */
+    String value(String name) {
+        return Objects.toString(command.findOption(name).getValue(), "");
     }
 
     /** @param from the directive that asks for the value; null if it is Redis' default */

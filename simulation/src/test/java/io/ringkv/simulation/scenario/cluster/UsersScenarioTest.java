@@ -10,7 +10,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.simulation.cluster.SimCoordinators;
 import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.scenario.Script;
@@ -148,15 +147,6 @@ class UsersScenarioTest {
         coordinators.member(follower).loseDisk();
         coordinators.start(follower);
         assertNeverServesAnonymously(follower, Request.of(Verb.LIST_USERS));
-    }
-
-    @Test
-    void operators_are_warned_that_users_need_a_cluster_secret() {
-        assertThat(disableAnonymousAccess().field("secret")).isEqualTo("none");
-        Reply status =
-                script.call(script.cluster().coordinators().first(), Request.of(Verb.STATUS));
-        assertThat(status.items())
-                .anyMatch(item -> item.line().text().equals(Users.NO_SECRET_WARNING));
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import io.ringkv.protocol.index.IndexDefinition;
 import io.ringkv.protocol.index.Indexes;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.process.OwnerOnlyFiles;
 import io.ringkv.search.document.Stemmers;
 import io.ringkv.search.index.IndexStore;
 import io.ringkv.search.lucene.HeapShares;
@@ -90,6 +91,11 @@ public final class SearchThreads implements SearchPort, AutoCloseable {
 
     @Override
     public IndexStore openStore(IndexDefinition definition, Schema schema) {
+        try {
+            OwnerOnlyFiles.createDirectories(directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         long heapBytes = loop.memory().budget().limitAlone(Purpose.INDEXES) / shards;
         return LuceneStores.open(
                 directoryOf(definition),

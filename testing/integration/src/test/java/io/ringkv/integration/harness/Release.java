@@ -23,7 +23,9 @@ public enum Release {
     /** Commit 309fdcc0, format 3. It includes the jar of the embedded server, without its shaded libraries. */
     V0_3_0("0.3.0"),
     /** Commit aa28b9af, format 4. */
-    V0_4_0("0.4.0");
+    V0_4_0("0.4.0"),
+    /** Commit d93f439b, format 5. */
+    V0_5_0("0.5.0");
 
     private final String version;
 

@@ -9,6 +9,7 @@ import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.LogFormat;
 import io.ringkv.runtime.process.Problems;
+import io.ringkv.runtime.process.ServerSecret;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,7 +54,8 @@ public final class HeapLimits {
                 0,
                 null,
                 Path.of(""),
-                "",
+                ServerSecret.random(),
+                null,
                 LogFormat.TEXT,
                 Duration.ZERO,
                 new ListenOptions.Http("127.0.0.1", 0, List.of()),

@@ -27,7 +27,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -56,7 +55,7 @@ class Format4DataTest {
                         .isTrue();
                 byte[] applied = row(store, Slots.of(counter), counter).value();
                 assertThat(Integer.parseInt(new String(applied, StandardCharsets.UTF_8)))
-                        .isLessThan(lastAcknowledgedTicket(dir));
+                        .isLessThan(ReleasedData.lastAcknowledged(dir, "ticket"));
                 assertThat(deltaRows(store)).isGreaterThan(1);
             }
         }
@@ -77,11 +76,6 @@ class Format4DataTest {
         return count;
     }
 
-    private static int lastAcknowledgedTicket(Path dir) throws IOException {
-        return Integer.parseInt(
-                Files.readString(dir.resolve("last-acknowledged-ticket")).strip());
-    }
-
     @Test
     void the_data_directories_have_every_key_transaction_function_user_and_setting()
             throws IOException {
@@ -98,22 +92,12 @@ class Format4DataTest {
                 assertThat(wire.call("GETDEL", "after-the-stop")).isEqualTo(ReleasedData.bulk("1"));
                 assertThat(wire.call("CONFIG", "GET", "slowlog-max-len"))
                         .endsWith(ReleasedData.bulk("77"));
-                assertHasTickets(wire, lastAcknowledgedTicket(cluster.dir()));
+                ReleasedData.assertHasTickets(wire, cluster.dir());
                 assertHasEverything(wire, KEYS + 2);
             }
             cluster.restore();
             kv(cluster, "verify");
         }
-    }
-
-    private static void assertHasTickets(RespWire wire, int acknowledged) throws IOException {
-        int issued = Integer.parseInt(
-                ReleasedData.strings(wire.call("GET", "issued")).get(0));
-        assertThat(issued).isGreaterThanOrEqualTo(acknowledged);
-        assertThat(ReleasedData.strings(wire.call("ZRANGE", "tickets", "0", "-1")))
-                .isEqualTo(IntStream.rangeClosed(1, issued)
-                        .mapToObj(i -> "ticket-" + i)
-                        .toList());
     }
 
     @Test
@@ -147,6 +131,9 @@ class Format4DataTest {
 
     private static void assertHasEverything(RespWire wire, int otherKeys) throws IOException {
         ReleasedData.assertHasValuesOfRedis8(wire);
+        assertThat(wire.call("SELECT", "3")).isEqualTo("+OK\r\n");
+        ReleasedData.assertHasHalfSurrogatePairs(wire, "cut");
+        assertThat(wire.call("JSON.GET", "emptied")).isEqualTo(ReleasedData.bulk("{}"));
         ReleasedData.assertHasCollections(wire);
         ReleasedData.assertHasStrings(wire, otherKeys);
     }

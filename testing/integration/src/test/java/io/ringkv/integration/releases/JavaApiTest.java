@@ -24,12 +24,12 @@ class JavaApiTest {
 
     @BeforeAll
     static void install() throws IOException {
-        Release.V0_4_0.install(home);
+        Release.V0_5_0.install(home);
         released = JavaApi.installedIn(home);
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"V0_2_0", "V0_3_0", "V0_4_0"})
+    @EnumSource(names = {"V0_2_0", "V0_3_0", "V0_4_0", "V0_5_0"})
     void this_build_is_compatible_with_the_released_api(Release release, @TempDir Path dir)
             throws Exception {
         release.install(dir);

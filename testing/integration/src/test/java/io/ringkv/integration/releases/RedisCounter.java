@@ -9,6 +9,7 @@ import io.ringkv.integration.harness.Tool;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -19,6 +20,7 @@ final class RedisCounter implements AutoCloseable {
     private static final long PAUSE_NANOS = 4_000_000L;
 
     private final List<RealServer> nodes;
+    private final String prefix = "counter:" + UUID.randomUUID() + ":";
     private final long[] lastSum = new long[KEYS];
     private final int[] attemptsSinceLastAck = new int[KEYS];
     private final AtomicInteger acknowledged = new AtomicInteger();
@@ -49,7 +51,7 @@ final class RedisCounter implements AutoCloseable {
     private void increment(RespWire wire, int key) throws IOException {
         attemptsSinceLastAck[key]++;
         long sentAt = System.nanoTime();
-        String reply = wire.call("INCR", "counter:" + key);
+        String reply = wire.call("INCR", prefix + key);
         if (reply.startsWith(":")) {
             long sum = Long.parseLong(reply.substring(1).strip());
             assertThat(sum)

@@ -7,6 +7,6 @@ import java.io.IOException;
 /** The clients of the latest release. */
 class ReleasedClientsTest extends ReleasedClientsTestBase {
     ReleasedClientsTest() throws IOException {
-        super(Release.V0_4_0);
+        super(Release.V0_5_0);
     }
 }

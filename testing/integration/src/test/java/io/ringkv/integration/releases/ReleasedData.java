@@ -2,9 +2,13 @@ package io.ringkv.integration.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RespWire;
+import io.ringkv.integration.harness.Tool;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -17,6 +21,9 @@ final class ReleasedData {
 
     /** The keys of database 0 that {@link #assertHasCollections} checks. */
     static final int SMALL_COLLECTIONS = 7;
+
+    /** Documents that later releases refuse or delete. */
+    private static final List<String> ONLY_IN_0_4_0 = List.of("cut", "emptied");
 
     private static final int NUMBERED_KEYS = 300;
     private static final int ELEMENTS = 2_000;
@@ -113,8 +120,8 @@ final class ReleasedData {
 
         assertThat(wire.call("SELECT", "3")).isEqualTo(OK);
         assertThat(strings(wire.call("KEYS", "*")))
-                .containsExactlyInAnyOrder(
-                        "", "seen", "sessions", "tokens", "order", "cut", "emptied", "sparse");
+                .filteredOn(key -> !ONLY_IN_0_4_0.contains(key))
+                .containsExactlyInAnyOrder("", "seen", "sessions", "tokens", "order", "sparse");
         assertThat(wire.call("GET", "")).isEqualTo(bulk("of the empty key"));
         assertThat(wire.call("BITPOS", "sparse", "1")).isEqualTo(":80000000\r\n");
 
@@ -129,8 +136,6 @@ final class ReleasedData {
         assertThat(wire.call("JSON.GET", "order"))
                 .isEqualTo(bulk("{\"id\":7,\"items\":[{\"name\":\"tea\",\"price\":4.5},"
                         + "{\"name\":\"pot\",\"price\":25}],\"note\":null}"));
-        assertThat(wire.call("JSON.GET", "emptied")).isEqualTo(bulk("{}"));
-        assertHasHalfSurrogatePairs(wire, "cut");
 
         Stream<String> items = IntStream.rangeClosed(1, 500).mapToObj(i -> "item-" + i);
         assertThat(wire.call(Stream.concat(Stream.of("BF.MEXISTS", "seen", "added-later"), items)
@@ -143,6 +148,54 @@ final class ReleasedData {
         assertThat(wire.call("HGET", "tokens", "kept")).isEqualTo(bulk("a"));
         assertThat(wire.call("SELECT", "4")).startsWith("-NOPERM");
         assertThat(wire.call("RESET")).isEqualTo("+RESET\r\n");
+    }
+
+    /** Checks what releases since 0.5.0 have. */
+    static void assertHasIndexesAndPagedDocuments(RespWire wire) throws IOException {
+        assertThat(wire.call("SELECT", "5")).isEqualTo(OK);
+        assertThat(wire.call("JSON.GET", "paged", "$[19999:20002]"))
+                .isEqualTo(bulk("[19999,-1,20001]"));
+        assertThat(wire.call("JSON.ARRLEN", "paged", ".")).isEqualTo(":30000\r\n");
+
+        assertThat(wire.call("SELECT", "0")).isEqualTo(OK);
+        Await.until(
+                "the index has both documents",
+                Tool.TIMEOUT,
+                () -> wire.call("FT.SEARCH", "drinks", "leaves", "NOCONTENT").contains(":2\r\n"));
+        assertThat(strings(wire.call("FT.SEARCH", "teas", "@kind:{green}", "NOCONTENT")))
+                .containsExactly("tea:1");
+        assertThat(strings(wire.call(
+                        "FT.SEARCH",
+                        "teas",
+                        "*=>[KNN 1 @taste $v]",
+                        "PARAMS",
+                        "2",
+                        "v",
+                        "BBBB",
+                        "NOCONTENT",
+                        "DIALECT",
+                        "2")))
+                .containsExactly("tea:2");
+
+        assertThat(wire.call("AUTH", "auditor", "secret")).isEqualTo(OK);
+        assertThat(wire.call("GET", "counter")).startsWith("-NOPERM");
+        assertThat(wire.call("RESET")).isEqualTo("+RESET\r\n");
+        assertThat(wire.call("ACL", "DRYRUN", "auditor", "INCR", "counter")).isEqualTo(OK);
+    }
+
+    /** Checks the tickets that transactions issued until the nodes were killed. */
+    static void assertHasTickets(RespWire wire, Path dir) throws IOException {
+        int issued = Integer.parseInt(strings(wire.call("GET", "issued")).get(0));
+        assertThat(issued).isGreaterThanOrEqualTo(lastAcknowledged(dir, "ticket"));
+        assertThat(strings(wire.call("ZRANGE", "tickets", "0", "-1")))
+                .isEqualTo(IntStream.rangeClosed(1, issued)
+                        .mapToObj(i -> "ticket-" + i)
+                        .toList());
+    }
+
+    static int lastAcknowledged(Path dir, String what) throws IOException {
+        return Integer.parseInt(
+                Files.readString(dir.resolve("last-acknowledged-" + what)).strip());
     }
 
     /** Release 0.4.0 accepted such a document. */

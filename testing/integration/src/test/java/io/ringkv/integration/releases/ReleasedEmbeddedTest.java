@@ -18,6 +18,12 @@ class ReleasedEmbeddedTest {
     private Path home;
 
     @Test
+    void a_program_of_0_5_0_opens_the_directory_that_it_wrote() throws IOException {
+        assertFindsItsData(Release.V0_5_0);
+    }
+
+    @Test
+    @Tag("full")
     void a_program_of_0_4_0_opens_the_directory_that_it_wrote() throws IOException {
         assertFindsItsData(Release.V0_4_0);
     }

@@ -14,6 +14,7 @@ import io.ringkv.integration.harness.Sentinels;
 import io.ringkv.integration.harness.Tool;
 import io.ringkv.integration.harness.Wire;
 import io.ringkv.integration.harness.Writers;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 
@@ -31,6 +32,7 @@ import java.util.Map;
 @Tag("process")
 class UpgradeTest {
     private static final String EXPIRING = "PUT --ttl=1m expires soon";
+    private static final String AS_SERVER = "HELLO --role=coordinator 1";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** Starts each server with the old jars, until a marker file with its name says that it is upgraded. */
@@ -71,11 +73,17 @@ class UpgradeTest {
         void upgrade(RealServer server) throws IOException {
             Files.createFile(dir.resolve("upgraded-" + server.name()));
             assertThat(server.stop(TIMEOUT)).isZero();
-            if (server.name().equals("coordinator")) {
+            if (server.name().startsWith("c")) {
                 server.start();
             } else {
                 server.start("--sentinel-port=" + sentinels.portOf(server.name()));
             }
+        }
+
+        void downgrade(RealServer server) throws IOException {
+            Files.delete(dir.resolve("upgraded-" + server.name()));
+            assertThat(server.stop(TIMEOUT)).isZero();
+            server.start();
         }
     }
 
@@ -85,6 +93,77 @@ class UpgradeTest {
     }
 
     @Test
+    void
+            servers_of_0_5_0_without_a_secret_go_back_until_the_last_is_upgraded_and_are_then_strict_and_closed()
+                    throws Exception {
+        Machines machines = new Machines(Release.V0_5_0);
+        try (RealCluster cluster = RealCluster.start(3, 3, RealCluster.Options.NONE, machines);
+                Bank bank = new Bank(cluster.nodes())) {
+            RealServer first = cluster.nodes().get(0);
+            List<RealServer> trial = List.of(cluster.coordinator(), first);
+            upgradeUnderLoad(cluster, machines, trial);
+            for (RealServer server : List.of(first, cluster.coordinator())) {
+                machines.downgrade(server);
+                cluster.awaitHealthy();
+                assertThat(Await.result("the server is back", TIMEOUT, () -> version(server)))
+                        .isEqualTo("0.5.0");
+                bank.awaitMore();
+            }
+            upgradeUnderLoad(cluster, machines, cluster.all().subList(0, 5));
+            assertThat(cluster.status().field("cross-slot")).isEqualTo("relaxed");
+
+            try (Wire withoutSecret = first.wire()) {
+                assertThat(withoutSecret.call(AS_SERVER).isOk()).isTrue();
+                upgradeUnderLoad(cluster, machines, cluster.nodes().subList(2, 3));
+                assertThat(withoutSecret.readToEnd()).isEmpty();
+            }
+            for (RealServer server : cluster.all()) {
+                Await.until(
+                        server.name() + " requires the secret",
+                        TIMEOUT,
+                        () -> ask(server, AS_SERVER).isError(ErrorCode.NOT_AUTHORIZED));
+            }
+            // The change commits only if the coordinators have found each other again.
+            Await.until(
+                    "a change of the metadata",
+                    TIMEOUT,
+                    () -> ask(first, "SET_CONFIG timeout 1000").isOk());
+            assertThat(cluster.status().field("cross-slot")).isEqualTo("strict");
+            bank.awaitMore();
+            bank.stop();
+            bank.audit(cluster.dir(), first, List.of());
+            assertCannotGoBack(cluster, first);
+        }
+    }
+
+    @Test
+    void a_server_of_0_5_0_that_was_open_to_other_machines_is_not_upgraded_without_a_decision()
+            throws Exception {
+        Machines machines = new Machines(Release.V0_5_0);
+        try (RealCluster cluster = RealCluster.start(1, RealCluster.Options.NONE, machines)) {
+            assertThat(ask(cluster.nodes().get(0), "PUT k v").isOk()).isTrue();
+            RealServer.abort(cluster.all());
+            for (RealServer server : cluster.all()) {
+                Files.createFile(cluster.dir().resolve("upgraded-" + server.name()));
+                // With port 0, nothing listens there.
+                server.start("--http-host=0.0.0.0", "--http-port=0");
+                server.awaitExit(TIMEOUT);
+                assertThat(server.logText())
+                        .contains(
+                                "without a password",
+                                "CONFIG SET requirepass",
+                                "--anonymous anybody");
+            }
+            cluster.all()
+                    .forEach(server -> server.start(
+                            "--http-host=0.0.0.0", "--http-port=0", "--anonymous=anybody"));
+            cluster.awaitHealthy();
+            assertThat(ask(cluster.nodes().get(0), "GET k").block()).asString().isEqualTo("v");
+        }
+    }
+
+    @Test
+    @Tag("full")
     void servers_of_0_4_0_with_shards_are_upgraded_one_by_one_under_transactions()
             throws Exception {
         upgradeUnderTransactions(
@@ -255,7 +334,8 @@ class UpgradeTest {
                 assertThat(version(server)).isEqualTo(machines.release.version());
                 machines.upgrade(server);
                 cluster.awaitHealthy();
-                assertThat(version(server)).isNotEqualTo(machines.release.version());
+                assertThat(Await.result("the server is back", TIMEOUT, () -> version(server)))
+                        .isNotEqualTo(machines.release.version());
                 counter.awaitMore(100);
                 writers.awaitMore(300);
             }

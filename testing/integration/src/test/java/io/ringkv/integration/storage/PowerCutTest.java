@@ -8,13 +8,17 @@ import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.SimulatedMachines;
 import io.ringkv.integration.harness.Tool;
+import io.ringkv.integration.harness.Wire;
 import io.ringkv.integration.harness.Writers;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -29,17 +33,60 @@ class PowerCutTest {
 
     private SimulatedMachines power;
 
-    private RealCluster cluster(String durability, String... embedded) throws IOException {
+    private RealCluster intervalCluster(String... embedded) throws IOException {
         power = new SimulatedMachines(embedded);
         return RealCluster.start(
                 3,
-                new RealCluster.Options(Map.of(), List.of(), List.of("--durability=" + durability)),
+                new RealCluster.Options(Map.of(), List.of(), List.of("--durability=interval")),
                 power);
     }
 
     @Test
-    void withFsyncAcknowledgedWritesSurvivePowerCutsOfOneAndOfAllMachines() throws IOException {
-        try (RealCluster cluster = cluster("fsync");
+    void byDefaultAStandaloneServerLosesNothingInAPowerCut() throws IOException {
+        power = new SimulatedMachines();
+        Path dir = Files.createTempDirectory("ringkv-power");
+        power.prepare(dir, List.of("s1"));
+        int port = Tool.freePort();
+        List<String> command = new ArrayList<>(power.launcher("s1"));
+        command.addAll(List.of(
+                Tool.KV,
+                "server",
+                "--data-dir=s1",
+                "--port=" + port,
+                "--coordinator-port=" + Tool.freePort(),
+                "--log-port=" + Tool.freePort()));
+        List<RealServer> alone = List.of(new RealServer("s1", port, dir, command));
+        try {
+            alone.get(0).start();
+            awaitServing(alone.get(0));
+            try (Writers writers = new Writers(alone, 4, KEYS)) {
+                writers.awaitMore(2_000);
+                power.cut(alone);
+                writers.close();
+                power.restore(alone);
+                awaitServing(alone.get(0));
+
+                assertThat(writers.check()).isEqualTo(KEYS);
+            }
+        } finally {
+            RealServer.abort(alone);
+            power.close();
+            Tool.delete(dir);
+        }
+    }
+
+    private static void awaitServing(RealServer server) {
+        Await.until("the server serves", TIMEOUT, () -> {
+            try (Wire wire = server.wire()) {
+                return !wire.call("GET serves").isError();
+            }
+        });
+    }
+
+    @Test
+    void byDefaultAcknowledgedWritesSurvivePowerCutsOfOneAndOfAllMachines() throws IOException {
+        power = new SimulatedMachines();
+        try (RealCluster cluster = RealCluster.start(3, RealCluster.Options.NONE, power);
                 Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(500);
             List<RealServer> one = cluster.nodes().subList(1, 2);
@@ -65,7 +112,7 @@ class PowerCutTest {
 
     @Test
     void withIntervalDurabilityOnePowerCutLosesNothingAndATotalOneIsReported() throws IOException {
-        try (RealCluster cluster = cluster("interval")) {
+        try (RealCluster cluster = intervalCluster()) {
             try (Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
                 writers.awaitMore(500);
                 // Two nodes are a majority, which would lose writes if they trusted their disks.
@@ -101,7 +148,7 @@ class PowerCutTest {
     @Test
     @Tag("full")
     void aDiskThatIsRemountedWithoutARebootIsSuspect() throws IOException {
-        try (RealCluster cluster = cluster("interval", "coordinator", "n3");
+        try (RealCluster cluster = intervalCluster("coordinator", "n3");
                 Writers writers = new Writers(cluster.nodes(), 4, KEYS)) {
             writers.awaitMore(500);
             RealServer killed = cluster.nodes().get(0);

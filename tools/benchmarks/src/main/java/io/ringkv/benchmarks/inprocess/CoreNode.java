@@ -141,7 +141,7 @@ final class CoreNode implements Network, NodeDisk {
             CoreNode to = cluster.node(host.charAt(1) - '0');
             cluster.add(new Link(id, this, to));
             to.events.add(() -> {
-                to.core.accepted(cluster.now(), id, true);
+                to.core.accepted(cluster.now(), id);
                 events.add(() -> core.connected(cluster.now(), id));
             });
         }

@@ -34,12 +34,14 @@ final class FirstStart {
         List<ServerProcess> started = startCoordinators(coordinators, replicas);
         if (started.stream().allMatch(ServerProcess::isRunning)) {
             startNodes(nodes, started.stream().map(ServerProcess::port).toList());
+            launcher.slowDiskWarning("n1").ifPresent(log);
         }
     }
 
     /** Starts processes with both roles. */
     void run(int servers) throws IOException {
         startTogether(servers, "s%d", launcher::server);
+        launcher.slowDiskWarning("s1").ifPresent(log);
     }
 
     private List<ServerProcess> startCoordinators(int count, int replicas) throws IOException {

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -42,6 +43,8 @@ final class Launcher {
 
     private final Path dir;
     /** The length of each log when this launcher started its server. */
+    private static final String SLOW_DISK = "a sync of this disk takes";
+
     private final Map<String, Long> logOffsets = new TreeMap<>();
 
     Launcher(Path dir) {
@@ -130,6 +133,14 @@ final class Launcher {
         return logged(name).stream()
                 .filter(line -> line.startsWith(READY))
                 .reduce("", (earlier, later) -> later);
+    }
+
+    /** Returns the warning of a node whose disk syncs slowly, without the prefix of its log. */
+    Optional<String> slowDiskWarning(String name) {
+        return logged(name).stream()
+                .filter(line -> line.contains(SLOW_DISK))
+                .map(line -> line.substring(line.indexOf(SLOW_DISK)).strip())
+                .findFirst();
     }
 
     /** Whether a server exited because it could not bind its port. */

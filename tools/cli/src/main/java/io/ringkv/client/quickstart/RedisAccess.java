@@ -26,7 +26,7 @@ record RedisAccess(ServerProcess node, int port) {
                 .filter(isTaken.negate())
                 .findFirst()
                 .orElse(0);
-        return List.of("--redis-port=" + port, "--redis-port-if-free", "--hide-cluster");
+        return List.of("--redis-port=" + port, "--redis-port-if-free");
     }
 
     static RedisAccess of(StartedServers servers, Launcher launcher) {

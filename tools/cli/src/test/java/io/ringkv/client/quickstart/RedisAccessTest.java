@@ -51,8 +51,7 @@ class RedisAccessTest {
 
     @Test
     void the_redis_port_gets_another_number_if_the_default_is_taken() throws IOException {
-        assertThat(RedisAccess.optionsOf("n1", port -> port <= 6380))
-                .contains("--redis-port=6381", "--hide-cluster");
+        assertThat(RedisAccess.optionsOf("n1", port -> port <= 6380)).contains("--redis-port=6381");
         assertThat(after("ready node n1 on 127.0.0.1:5001; Redis port 6381\n").command())
                 .isEqualTo("redis-cli -p 6381");
     }

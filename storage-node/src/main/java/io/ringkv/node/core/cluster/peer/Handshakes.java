@@ -29,7 +29,7 @@ public final class Handshakes {
     private final Network network;
     private final Map<Long, InboundPeer> inboundByConnection = new LinkedHashMap<>();
     private final Map<String, InboundPeer> newestByNode = new LinkedHashMap<>();
-    private final Set<Long> loopback = new LinkedHashSet<>();
+
     private final Set<Long> coordinators = new LinkedHashSet<>();
     private final ClusterClock clock;
     private final CoordinatorRedirect redirect;
@@ -51,15 +51,9 @@ public final class Handshakes {
         this.network = ports.network();
     }
 
-    public void accepted(long connection, boolean fromLoopback) {
-        if (fromLoopback) {
-            loopback.add(connection);
-        }
-    }
-
     public void disconnected(long connection) {
         lastChecked = null;
-        loopback.remove(connection);
+
         coordinators.remove(connection);
         InboundPeer closed = inboundByConnection.remove(connection);
         if (closed != null) {
@@ -96,7 +90,7 @@ public final class Handshakes {
             network.sendReply(connection, sequence, clientReply(now, connection, request));
             return;
         }
-        Reply refusal = refusal(connection, request);
+        Reply refusal = refusal(request);
         if (refusal == null && redirect.isForCoordinator(request)) {
             refusal = redirect.redirect();
         }
@@ -149,7 +143,7 @@ public final class Handshakes {
                 .with("string", config.bounds().strings(views.view().format()).lengthMax());
     }
 
-    private @Nullable Reply refusal(long connection, Hello request) {
+    private @Nullable Reply refusal(Hello request) {
         String cluster = request.cluster();
         String ownCluster = views.epoch() > 0 ? views.view().clusterId() : config.clusterId();
         if (cluster != null && !ownCluster.isEmpty() && !cluster.equals(ownCluster)) {
@@ -164,10 +158,9 @@ public final class Handshakes {
                             + "; correct the address in use, or the one that " + to
                             + " advertises");
         }
-        ClusterSecret secret = new ClusterSecret(config.secret());
-        return secret.admits(request.token(), loopback.contains(connection))
+        return new ClusterSecret(config.secret()).admits(request.token())
                 ? rejectDuplicateNode(request)
-                : secret.refusal();
+                : ClusterSecret.REFUSAL;
     }
 
     /**

@@ -140,6 +140,10 @@ public final class DataRequests implements LongOperations.Listener {
         }
         if (!operation.isForwarded()) {
             combined.handOver(operation.slot(), operation.connection());
+            if (request.isOrdered() && !request.isCrossSlot()) {
+                long connection = operation.connection();
+                load.countOrdered(connection, operation.slot(), ordered.newestOpenSlot(connection));
+            }
         }
         // Only simple requests are batched. Others may take long or get an immediate reply, which
         // their connection must know before it reads more requests.

@@ -17,6 +17,10 @@ public final class LoadMeter {
     private long startedAt;
     private long cpuNanosAtStart;
 
+    // The newest ordered request of this turn
+    private long lastConnection;
+    private int lastSlot = -1;
+
     LoadMeter(LongSupplier cpuNanos) {
         this.cpuNanos = cpuNanos;
     }
@@ -24,6 +28,27 @@ public final class LoadMeter {
     /** Counts on the client's node, which sees a transaction once, however often it is retried; or in the consistency group. */
     void countTransaction(int slot) {
         transactions += slot < Slots.COUNT ? 1 : 0;
+    }
+
+    /**
+     * Counts an ordered request as a transaction if it follows one for another slot in its pipeline, because it would have
+     * to wait for that one while database 0 is spread. Call it on the client's node.
+     *
+     * @param openSlot the slot of the connection's newest request that has no reply yet; -1 if there is none
+     */
+    void countOrdered(long connection, int slot, int openSlot) {
+        // A request that is executed at once is never open, but its client has no reply before the
+        // turn ends.
+        int previous = lastSlot >= 0 && connection == lastConnection ? lastSlot : openSlot;
+        if (previous >= 0 && previous != slot) {
+            countTransaction(slot);
+        }
+        lastConnection = connection;
+        lastSlot = slot;
+    }
+
+    void endTurn() {
+        lastSlot = -1;
     }
 
     /** Counts on the primary. */

@@ -58,6 +58,8 @@ final class OrderedRequests {
         /** The number of requests that wait or are in flight. */
         int open;
 
+        int newestSlot = -1;
+
         // Where those in flight have gone, and in which view
         int destination;
         long epoch;
@@ -92,6 +94,7 @@ final class OrderedRequests {
 
         Operation track(Operation operation) {
             open++;
+            newestSlot = operation.slot();
             long sequence = operation.sequence();
             return operation.replyingTo(reply -> complete(sequence, reply));
         }
@@ -202,6 +205,12 @@ final class OrderedRequests {
             }
         }
         return localGroup.executeTogether(now, writes, role, this::needsNoPipeline);
+    }
+
+    /** Returns -1 if the connection has all its replies. */
+    int newestOpenSlot(long connection) {
+        Pipeline pipeline = pipelines.isEmpty() ? null : pipelines.get(connection);
+        return pipeline == null ? -1 : pipeline.newestSlot;
     }
 
     private boolean canFailOver() {

@@ -258,5 +258,6 @@ public final class RequestPath implements StatsSource {
         held.requeueRestarted(now);
         numbers.endTurn(now);
         cache.shrink();
+        load.endTurn();
     }
 }

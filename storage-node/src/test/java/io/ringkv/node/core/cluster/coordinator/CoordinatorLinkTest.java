@@ -185,7 +185,7 @@ class CoordinatorLinkTest {
 
     @Test
     void a_node_that_mistakes_this_node_for_a_coordinator_is_redirected() {
-        node.turn(() -> node.core.accepted(node.now(), 909, true));
+        node.turn(() -> node.core.accepted(node.now(), 909));
         Reply first = node.send(909, helloToCoordinator());
         assertThat(first.errorCode()).isEqualTo("NOT_LEADER");
         assertThat(first.field("addr")).isEqualTo("coordinator:5000");

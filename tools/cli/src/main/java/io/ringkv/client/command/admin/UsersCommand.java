@@ -9,7 +9,6 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Users;
 
 import org.jspecify.annotations.Nullable;
 
@@ -104,9 +103,7 @@ public final class UsersCommand extends InspectCommand {
     }
 
     private void printWarnings(Reply changed) {
-        if ("none".equals(changed.field("secret"))) {
-            warn(Users.NO_SECRET_WARNING);
-        }
+
         String missing = changed.field("missing");
         if (missing != null) {
             warn("the change is made, and these nodes have not confirmed it: " + missing

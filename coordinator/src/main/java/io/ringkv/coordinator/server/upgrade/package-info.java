@@ -1,0 +1,5 @@
+/** What only the rolling upgrade from format 5 needs. */
+@NullMarked
+package io.ringkv.coordinator.server.upgrade;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,50 @@
+package io.ringkv.runtime;
+
+import io.ringkv.protocol.access.AnonymousAccess;
+import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.actor.ClusterSecret;
+import io.ringkv.runtime.process.ListenOptions.Listen;
+import io.ringkv.runtime.process.ServerSecret;
+import io.ringkv.runtime.upgrade.ServersWithoutSecret;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whom a server admits. The clients of all its listeners, HTTP included, get their {@link Login} here.
+ *
+ * @param anonymous applies to each port that has no rule of its own
+ */
+public record AccessPolicy(
+        AnonymousAccess anonymous,
+        ClusterSecret secret,
+        UsersGate usersGate,
+        ServersWithoutSecret olderServers) {
+
+    public static AccessPolicy of(Listen listen, UsersGate usersGate) {
+        return of(listen.anonymous(), listen.serverSecret(), usersGate);
+    }
+
+    /** Returns the policy of a loop that belongs to no configured server. */
+    static AccessPolicy byDefault() {
+        return of(AnonymousAccess.LOCAL, ServerSecret.random(), UsersGate.open());
+    }
+
+    private static AccessPolicy of(
+            AnonymousAccess anonymous, ServerSecret secret, UsersGate usersGate) {
+        return new AccessPolicy(
+                anonymous,
+                new ClusterSecret(secret.text()),
+                usersGate,
+                new ServersWithoutSecret(secret));
+    }
+
+    AccessPolicy withOpenGate() {
+        return new AccessPolicy(anonymous, secret, UsersGate.open(), olderServers);
+    }
+
+    /** @param ofPort null if the port has no rule of its own */
+    Login newLogin(Users users, @Nullable AnonymousAccess ofPort, boolean isLocal) {
+        return new Login(users, ofPort == null ? anonymous : ofPort, isLocal);
+    }
+}
