@@ -7,7 +7,7 @@ ENV PATH=/opt/ringkv/bin:$PATH RINGKV_REDIS_DIR=/data
 USER ringkv
 WORKDIR /var/lib/ringkv
 VOLUME /var/lib/ringkv /data
-# For a server with --redis-port 6379 --hide-cluster.
+# For a server with --redis-port 6379.
 EXPOSE 6379
 ENTRYPOINT ["/opt/ringkv/bin/kv"]
 CMD ["--help"]

@@ -34,19 +34,19 @@ services:
     <<: *member
     command: >
       node --id n1 --port 5001 --host 0.0.0.0 --advertise 127.0.0.1:5001 --http-host 0.0.0.0
-      --coordinator 127.0.0.1:5000 --data-dir /var/lib/ringkv/data --redis-port 6379 --hide-cluster
+      --coordinator 127.0.0.1:5000 --data-dir /var/lib/ringkv/data --redis-port 6379
     volumes: ["n1:/var/lib/ringkv"]
   n2:
     <<: *member
     command: >
       node --id n2 --port 5002 --host 0.0.0.0 --advertise 127.0.0.1:5002 --http-host 0.0.0.0
-      --coordinator 127.0.0.1:5000 --data-dir /var/lib/ringkv/data --redis-port 6380 --hide-cluster
+      --coordinator 127.0.0.1:5000 --data-dir /var/lib/ringkv/data --redis-port 6380
     volumes: ["n2:/var/lib/ringkv"]
   n3:
     <<: *member
     command: >
       node --id n3 --port 5003 --host 0.0.0.0 --advertise 127.0.0.1:5003 --http-host 0.0.0.0
-      --coordinator 127.0.0.1:5000 --data-dir /var/lib/ringkv/data --redis-port 6381 --hide-cluster
+      --coordinator 127.0.0.1:5000 --data-dir /var/lib/ringkv/data --redis-port 6381
     volumes: ["n3:/var/lib/ringkv"]
 
 volumes: { coordinator: {}, n1: {}, n2: {}, n3: {} }
