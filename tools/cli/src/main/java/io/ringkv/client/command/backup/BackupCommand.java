@@ -236,7 +236,7 @@ public final class BackupCommand extends InspectCommand {
     private void create(Cluster cluster, Storage storage) {
         TransferProgress transfer = new TransferProgress(options(), "saved");
         BackupCreator.Created created = new BackupCreator(
-                        storage, cluster.view().clusterId(), transfer::print)
+                        storage, cluster.view().clusterId(), false, transfer::print)
                 .create(
                         incremental ? ChronoUnit.FOREVER.getDuration() : Duration.ZERO,
                         () -> BackupSnapshot.of(options()),

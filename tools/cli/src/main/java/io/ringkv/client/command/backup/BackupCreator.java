@@ -25,9 +25,11 @@ final class BackupCreator {
 
     private final Storage storage;
     private final String cluster;
+    private final boolean isScheduled;
     private final Consumer<String> warn;
 
-    BackupCreator(Storage storage, String cluster, Consumer<String> warn) {
+    BackupCreator(Storage storage, String cluster, boolean isScheduled, Consumer<String> warn) {
+        this.isScheduled = isScheduled;
         this.storage = storage;
         this.cluster = cluster;
         this.warn = warn;
@@ -90,11 +92,15 @@ final class BackupCreator {
         return List.of();
     }
 
-    private static @Nullable String obstacle(List<StoredBackup> links, Instant now, Duration ageMax)
+    private @Nullable String obstacle(List<StoredBackup> links, Instant now, Duration ageMax)
             throws IOException {
         StoredBackup last = links.get(links.size() - 1);
         if (last.manifest().filesOf(Manifest.DataFile.INDEX).isEmpty()) {
             return last.folder() + " is from an older version";
+        }
+        // Retention keeps such a chain for ever.
+        if (isScheduled && !links.stream().allMatch(link -> link.manifest().isScheduled())) {
+            return last.folder() + " does not belong to the schedule";
         }
         if (!nameOf(last).started().isBefore(now)) {
             return last.folder() + " is ahead of this machine's clock";
@@ -133,7 +139,7 @@ final class BackupCreator {
                 writer.add(page);
                 progress.accept(writer.keys());
             }
-            return new Created(name, writer.finish(snapshot.beginReply()));
+            return new Created(name, writer.finish(snapshot.beginReply(), isScheduled));
         }
     }
 

@@ -153,7 +153,7 @@ final class BackupWriter implements AutoCloseable {
     }
 
     /** @param beginReply the reply to BACKUP BEGIN */
-    synchronized Manifest finish(Reply beginReply) throws IOException {
+    synchronized Manifest finish(Reply beginReply, boolean isScheduled) throws IOException {
         requireOpen();
         for (DataFileWriter file : openFiles.values()) {
             files.add(file.finish());
@@ -173,6 +173,7 @@ final class BackupWriter implements AutoCloseable {
                 beginReply.longField("at-ms", 0),
                 beginReply.longField("held-us", 0),
                 CrossSlot.reportedAs(beginReply.field("cross-slot")),
+                isScheduled,
                 parent == null ? null : new Manifest.Parent(parent.folder(), parent.sha256()),
                 databases,
                 files);

@@ -27,6 +27,7 @@ import java.util.Map;
  * @param atMs the snapshot time, in Unix milliseconds
  * @param heldMicros how long writes were paused
  * @param crossSlot the setting of the cluster
+ * @param isScheduled whether a server has made it, so that {@link Retention} may delete it
  * @param parent the backup that an incremental one adds to; null for a full backup
  * @param databases all keys at the snapshot, also those that earlier backups of the chain store
  */
@@ -38,6 +39,7 @@ record Manifest(
         long atMs,
         long heldMicros,
         CrossSlot crossSlot,
+        boolean isScheduled,
         @Nullable Parent parent,
         List<Database> databases,
         List<DataFile> files) {
@@ -90,6 +92,7 @@ record Manifest(
         document.put("at-ms", atMs);
         document.put("held-us", heldMicros);
         document.put("cross-slot", crossSlot.toString());
+        document.put("scheduled", isScheduled);
         if (parent != null) {
             document.put("parent", parent.folder);
             document.put("parent-sha256", parent.sha256);
@@ -166,6 +169,7 @@ record Manifest(
                 number(document, "at-ms"),
                 number(document, "held-us"),
                 CrossSlot.reportedAs(text(document, "cross-slot")),
+                text(document, "scheduled").equals("true"),
                 document.containsKey("parent")
                         ? new Parent(text(document, "parent"), text(document, "parent-sha256"))
                         : null,

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Deletes a cluster's old backups. It deletes whole chains, and only those that had ended before a backup that is known to be
+ * Deletes the old backups of a cluster's schedule, and none that somebody has made by hand. It deletes whole chains, and only those that had ended before a backup that is known to be
  * good. So two servers that do it at once cannot delete each other's last backup.
  */
 final class Retention {
@@ -95,6 +95,9 @@ final class Retention {
             } catch (IOException e) {
                 log.accept(e.getMessage() + "; its owner is unknown, so delete its chain by hand");
                 break;
+            }
+            if (backup != null && !backup.manifest().isScheduled()) {
+                return List.of();
             }
             String owner = backup == null
                     ? ownerOfIncomplete(folder)

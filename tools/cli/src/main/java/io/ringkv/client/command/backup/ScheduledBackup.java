@@ -103,7 +103,7 @@ public final class ScheduledBackup {
     private boolean backUp(Storage storage, ServerTls tls, Duration chainAgeMax)
             throws IOException {
         BackupCreator.Created created = new BackupCreator(
-                        storage, job.access().cluster(), this::log)
+                        storage, job.access().cluster(), true, this::log)
                 .create(
                         chainAgeMax,
                         () -> new BackupSnapshot(

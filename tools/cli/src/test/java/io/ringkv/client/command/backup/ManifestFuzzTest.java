@@ -24,6 +24,7 @@ class ManifestFuzzTest {
             1_700_000_000_000L,
             700,
             CrossSlot.STRICT,
+            true,
             new Manifest.Parent("earlier", "cd"),
             List.of(new Manifest.Database(0, 2, "00ff")),
             List.of(new Manifest.DataFile("db0-0001.jsonl.gz", 0, 2, 90, "ab")));

@@ -32,6 +32,11 @@ class RetentionTest {
     }
 
     private String add(int daysAgo, int chainDaysAgo, String cluster) throws IOException {
+        return add(daysAgo, chainDaysAgo, cluster, true);
+    }
+
+    private String add(int daysAgo, int chainDaysAgo, String cluster, boolean isScheduled)
+            throws IOException {
         Path folder =
                 Files.createDirectory(dir.resolve(name(daysAgo, chainDaysAgo).toString()));
         Files.write(
@@ -44,6 +49,7 @@ class RetentionTest {
                                 1,
                                 1,
                                 CrossSlot.RELAXED,
+                                isScheduled,
                                 null,
                                 List.of(),
                                 List.of())
@@ -119,6 +125,18 @@ class RetentionTest {
     void an_abandoned_backup_is_deleted_but_one_in_progress_keeps_its_chain() throws IOException {
         addIncomplete(12, 12, "own", Instant.EPOCH);
         List<String> kept = List.of(add(10, 10, "own"), addIncomplete(9, 10, "own", NOW));
+        assertThat(foldersAfter(name(0, 0))).isEqualTo(kept);
+    }
+
+    @Test
+    void a_chain_with_a_backup_that_was_made_by_hand_stays_whole() throws IOException {
+        add(20, 20, "own");
+        List<String> kept = List.of(
+                add(15, 15, "own", false),
+                add(12, 12, "own"),
+                add(11, 12, "own", false),
+                add(10, 12, "own"),
+                add(0, 0, "own"));
         assertThat(foldersAfter(name(0, 0))).isEqualTo(kept);
     }
 }
