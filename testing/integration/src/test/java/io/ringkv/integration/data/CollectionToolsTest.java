@@ -74,6 +74,22 @@ class CollectionToolsTest extends SharedClusterTestBase {
         return result.out();
     }
 
+    @Test
+    void an_export_of_everything_does_not_omit_a_database() {
+        out(kv("", "call", "SET", "first", "v"));
+        assertThat(out(kv("", "export"))).contains("first");
+        out(kv("", "--database=3", "call", "RPUSH", "other", "v"));
+
+        Tool.Result refused = kv("", "export");
+
+        assertThat(refused.exitCode()).isEqualTo(4);
+        assertThat(refused.out()).isEmpty();
+        assertThat(refused.err()).contains("outside database 0, in 3;", "--database");
+        assertThat(out(kv("", "--database=0", "export"))).contains("first");
+        assertThat(out(kv("", "export", "fir"))).contains("first");
+        assertThat(out(kv("", "export", "--match=f*"))).contains("first");
+    }
+
     /** Keeps the queue a run of consecutive numbers, while all its pages are replaced. */
     private static void turnQueue(AtomicBoolean stop) {
         try (SeededCollections writer = new SeededCollections(node.port(), 0)) {

@@ -9,6 +9,7 @@ import io.ringkv.client.command.rdb.RdbExport;
 import io.ringkv.hashing.Slots;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.OptionKind;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
@@ -32,7 +34,8 @@ import java.util.stream.IntStream;
             "",
             "Each page of a thousand keys is up to date when it is read. Writes that happen",
             "meanwhile may be in the file or not. Only jsonl, resp and rdb hold collections.",
-            "An RDB file has all databases, unless --database names one.",
+            "An RDB file has all databases, unless --database names one. The other formats",
+            "hold one, and need --database or a PREFIX if databases 1-15 have keys.",
             "",
             "Examples:",
             "  kv export > all.jsonl",
@@ -77,18 +80,14 @@ public final class ExportCommand extends InspectCommand {
                     "--format=aof can only be loaded; write --format=rdb for a file that Redis starts with");
         }
         RdbTarget rdbTarget = rdbTarget();
-        Request.Builder scan = selection.scan().option(Option.VALUES);
+        Request.Builder scan = withAllTypes(cluster, selection.scan()).option(Option.VALUES);
         Duration timeout = LargeValues.timeout(options().requestTimeout(), cluster);
         scan.option(Option.TIMEOUT, timeout.toMillis() + "ms");
-        // Older servers have only strings, and would refuse the option.
-        boolean hasCollections = cluster.view().format() >= Formats.COLLECTIONS;
-        if (!scan.build().has(Option.TYPE) && hasCollections) {
-            scan.option(Option.TYPE, OptionKind.ANY_TYPE);
-        }
         TransferProgress transfer = new TransferProgress(options(), "exported");
         if (fileFormat == FileFormat.rdb) {
             exportRdb(cluster, scan, timeout, rdbTarget, transfer);
         } else {
+            refuseToOmitDatabases(cluster);
             exportText(cluster, scan, timeout, transfer);
         }
         return ExitCode.OK;
@@ -104,6 +103,46 @@ public final class ExportCommand extends InspectCommand {
                             + " version from 7.0 on; write it like --target=valkey-9.1");
         }
         return parsed;
+    }
+
+    /** The text formats hold one database, and a file without the others would look complete. */
+    private void refuseToOmitDatabases(Cluster cluster) {
+        if (options().namesDatabase()
+                || selection.hasPrefix()
+                || cluster.view().format() == Formats.FIRST) {
+            return;
+        }
+        List<String> others = IntStream.range(1, Slots.DATABASES)
+                .filter(database -> hasSelectedKey(cluster, database))
+                .mapToObj(Integer::toString)
+                .toList();
+        if (!others.isEmpty()) {
+            throw new CommandException(
+                    ExitCode.REJECTED,
+                    "--format=" + fileFormat
+                            + " holds one database, but there are keys outside database 0, in "
+                            + String.join(", ", others)
+                            + "; nothing was exported. Export each with --database, or all with --format=rdb");
+        }
+    }
+
+    private boolean hasSelectedKey(Cluster cluster, int database) {
+        Request.Builder scan = withAllTypes(cluster, selection.scan()).option(Option.DB, database);
+        // A user who is confined to some databases exports all that it may read.
+        if (cluster.send(scan.option(Option.LIMIT, 1).build()).isError(ErrorCode.NOT_AUTHORIZED)) {
+            return false;
+        }
+        KeyPages pages = new KeyPages(cluster, scan, "", "");
+        pages.forEach(1, page -> {});
+        return pages.count() > 0;
+    }
+
+    private static Request.Builder withAllTypes(Cluster cluster, Request.Builder scan) {
+        // Older servers have only strings, and would refuse the option.
+        boolean hasCollections = cluster.view().format() >= Formats.COLLECTIONS;
+        return hasCollections && !scan.build().has(Option.TYPE)
+                ? scan.option(Option.TYPE, OptionKind.ANY_TYPE)
+                : scan;
     }
 
     private void exportText(

@@ -55,6 +55,10 @@ final class KeySelection {
         return after == null ? "" : KeyText.of(KeyText.parse(after));
     }
 
+    boolean hasPrefix() {
+        return prefix != null;
+    }
+
     boolean isEverything() {
         return prefix == null
                 && match == null
