@@ -293,7 +293,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                                 + " read-match=6 read-repaired=0 read-not-comparable=0");
             case BACKUP ->
                 help(
-                        "BACKUP BEGIN | BACKUP --pos=n [--format=n] READ id | BACKUP SAVED [at-ms] | BACKUP START | BACKUP RUN | BACKUP STATUS | BACKUP FOLLOW target | BACKUP CHANGES|KEEP|UNFOLLOW id",
+                        "BACKUP BEGIN | BACKUP --pos=n [--format=n] READ id | BACKUP SAVED [at-ms] | BACKUP START|RUN [FILE] | BACKUP STATUS | BACKUP FOLLOW target | BACKUP CHANGES|KEEP|UNFOLLOW id",
                         "Takes a consistent snapshot on all nodes, for kv backup. READ then fetches the parts of each node that BEGIN lists, starting at 0, until a reply has last=1."
                                 + " SAVED records a completed backup. START has the servers make one, RUN also waits for it, and STATUS shows their schedule."
                                 + " FOLLOW is like BEGIN, and each CHANGES then returns later writes as commands for a target such as redis-7.4.",

@@ -2,7 +2,9 @@ package io.ringkv.coordinator.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -32,8 +34,21 @@ class InitialLoadTest {
     }
 
     @Test
-    void aClusterThatMayHaveTakenWritesRefuses() {
-        assertThat(announce(ScriptedCoordinator.ofThree(), "s1").text())
-                .contains("has already formed");
+    void aClusterThatWasNeverWrittenToAccepts() {
+        assertThat(announce(ScriptedCoordinator.ofThree(), "s1").isError(ErrorCode.BAD_ARGUMENT))
+                .isFalse();
+    }
+
+    @Test
+    void aClusterThatHasTakenAWriteRefuses() {
+        ScriptedCoordinator coordinator = ScriptedCoordinator.ofThree();
+        coordinator.setHeartbeat(
+                1,
+                ScriptedCoordinator.heartbeat("n1", 1).toBuilder()
+                        .option(Option.WRITES, 1)
+                        .build());
+        coordinator.seconds(1);
+
+        assertThat(announce(coordinator, "s1").text()).contains("has been written to");
     }
 }

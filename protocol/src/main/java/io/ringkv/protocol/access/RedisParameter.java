@@ -75,7 +75,10 @@ public record RedisParameter(boolean isAlwaysHarmless, Pattern harmless, String 
     static {
         ignore(OTHERS, ONE_WORD, "");
         ignore("appendonly", "yes|no", "every write is logged");
-        ignore("save", "[0-9 ]*", "every write is logged; for backups, see kv backup schedule");
+        ignore(
+                "save",
+                "[0-9 ]*",
+                "every write is logged, and only SAVE and BGSAVE write a snapshot; for backups, see kv backup schedule");
         ignore("daemonize", "yes|no", "the server stays in the foreground");
         ignore("logfile", ONE_WORD, "the log goes to the standard error");
         ignore("loglevel", ONE_WORD, "see kv log-level");
@@ -135,7 +138,7 @@ public record RedisParameter(boolean isAlwaysHarmless, Pattern harmless, String 
                 "dir dbfilename appenddirname appendfilename include",
                 NONE,
                 "start the server with --data-dir, and load the files of Redis with kv load");
-        restrict("appendfsync", "everysec|no", "start the server with --durability fsync");
+        ignore("appendfsync", "always|everysec|no", "see --durability");
         restrict("databases", "[1-9]|1[0-6]", "RingKV has the databases 0 to 15");
         restrict(
                 "replicaof slaveof",

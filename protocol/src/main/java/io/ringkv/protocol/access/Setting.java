@@ -33,8 +33,11 @@ public enum Setting {
     BACKUP_FULL_INTERVAL("86400", period()),
     BACKUP_RETENTION("604800", period()),
 
-    /** The server that is loading the files of Redis into this new cluster. It is not listed. */
+    /** The server that is loading the files of Redis into this empty cluster. It is not listed. */
     INITIAL_LOAD("", Setting::serverId),
+
+    /** See {@link AppliedLines}. It is not listed. */
+    APPLIED_LINES("", AppliedLines::parse),
 
     // These record the progress of the BackupSchedule, and are not listed.
     BACKUP_SAVED_AT("0", integer(0, Long.MAX_VALUE / 2)),
@@ -132,6 +135,7 @@ public enum Setting {
             case NOTIFY_KEYSPACE_EVENTS -> Formats.MESSAGES;
             case CROSS_SLOT -> Formats.CONSISTENCY_GROUPS;
             case INITIAL_LOAD, RDB_TARGET -> Formats.REDIS_FILES;
+            case APPLIED_LINES -> Formats.SAFE_DEFAULTS;
             default -> Formats.SETTINGS;
         };
     }

@@ -15,7 +15,9 @@ public enum SyncOption {
     /** It has sent {@code PSYNC}, and expects a replication id before the file. */
     PSYNC,
     /** It has a capability that came with Redis 8. */
-    REDIS_8;
+    REDIS_8,
+    /** The node itself wants the file, without the length or the mark of a reply. */
+    BARE;
 
     public static String text(Collection<SyncOption> options) {
         return options.stream().map(SyncOption::name).collect(Collectors.joining(",", "[", "]"));

@@ -177,6 +177,9 @@ public final class BothRolesCommand implements ServerCommand {
     public Running start(Consumer<Throwable> onFailure) throws Exception {
         BothSettings checked = settings();
         LogSetup.startAsync(checked.node().listen().logFormat());
+        if (redis != null) {
+            redis.files().requireDir(checked.dataDir());
+        }
         ServerDirectory.prepareForBoth(checked.dataDir());
         if (checked.coordinator().peers().isEmpty()) {
             checked.node().listen().serverSecret().keepIn(checked.dataDir());

@@ -12,6 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import picocli.CommandLine;
+
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -64,7 +66,7 @@ class RedisDirectivesTest {
         assertThat(config.users())
                 .containsExactly(Map.entry("default", List.of("resetpass", ">--$ecret")));
         assertThat(config.settings()).containsExactly(Map.entry(Setting.MAXMEMORY, "268435456"));
-        assertThat(config.notes()).hasSize(2).allMatch(note -> note.contains("has no effect here"));
+        assertThat(config.notes()).singleElement().asString().contains("save has no effect here");
         assertThat(option("--redis-port")).isEqualTo("6379");
         assertThat(option("--redis-host")).isEqualTo("*,-::*");
         assertThat(option("--redis-protected-mode")).isEqualTo("true");
@@ -93,7 +95,8 @@ class RedisDirectivesTest {
             hz 10                                      | --host=127.0.0.2    | --redis-host           | null
             protected-mode yes                         | --protected-mode=no | --redis-protected-mode | false
             APPENDFSYNC Always                         | --id=s1             | --durability           | fsync
-            appendonly no;appendfsync no               | --id=s1             | --durability           | interval
+            appendonly no;appendfsync always           | --id=s1             | --durability           | fsync
+            appendonly no                              | --durability=fsync  | --durability           | fsync
             unixsocketperm 0                           | --id=s1             | --unixsocketperm       | 700
             tls-ciphers HIGH;tls-cert-file missing.pem | --id=s1             | --redis-tls-cert       | null
             """)
@@ -117,6 +120,8 @@ class RedisDirectivesTest {
             aclfile DIR/missing                         | missing cannot be read
             include DIR/missing                         | missing cannot be read
             include DIR/redis.conf                      | does a file include itself
+            dbfilename a/b.rdb                          | not a path
+            dir ""                                      | needs a directory
             protected-mode maybe                        | must be one of yes, no
             bind ""                                     | write port 0
             bind ::*                                    | line 1: bind: --redis-host=::* has every IPv6 address
@@ -223,14 +228,82 @@ class RedisDirectivesTest {
                 .doesNotContain(">old");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "hz 10, fsync",
+        "appendonly yes, fsync",
+        "appendonly no;appendonly yes, fsync",
+        "appendonly no, interval",
+        "appendonly yes;appendfsync everysec, interval",
+        "appendfsync no, interval"
+    })
+    void onlyAnExplicitLineLowersTheDurability(String lines, String durability) throws IOException {
+        command = new BothRolesCommand();
+        new CommandLine(command);
+        String byDefault = option("--durability");
+
+        accept(file(lines));
+
+        assertThat(option("--durability"))
+                .isEqualTo(durability.equals("fsync") ? byDefault : durability);
+    }
+
+    private void write(String name, String text) throws IOException {
+        Path file = dir.resolve(name);
+        Files.createDirectories(Objects.requireNonNull(file.getParent()));
+        Files.writeString(file, text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "dir DIR/data;include conf.d/*.conf",
+                "dir DIR;dir data;include conf.d/auth.conf",
+                "dir DIR;include data/conf.d/[!b-z]uth.conf;dir data",
+                "include DIR/*/*/auth.conf",
+                "include DIR/d?ta/conf.d/*"
+            })
+    void anIncludeIsAPatternBelowTheCurrentDir(String lines) throws IOException {
+        write("data/conf.d/auth.conf", "requirepass pw");
+        write("data/conf.d/.hidden.conf", "malformed");
+        write("data/conf.d/folder.conf/other", "malformed");
+        write("data/other/file", "malformed");
+
+        assertThat(accept(file(lines)).users().get("default")).contains(">pw");
+    }
+
     @Test
-    void theDataFileThatRedisWouldLoadIsPreferred() throws IOException {
-        assertThat(accept(file("dir DIR;dbfilename a.rdb")).dataFiles())
-                .first()
-                .isEqualTo(dir.resolve("a.rdb"));
-        assertThat(accept(file("dir DIR;appendonly yes")).dataFiles())
-                .first()
-                .isEqualTo(dir.resolve("appendonlydir/appendonly.aof.manifest"));
-        assertThat(command.settings().dataDir()).isEqualTo(dir.resolve("ringkv-s1"));
+    void otherRelativePathsStartAtTheLastDir() throws IOException {
+        write("data/sub/users.acl", "user app on");
+
+        RedisConfig config = accept(file("aclfile users.acl;unixsocket s;dir DIR/data;dir sub"));
+
+        Path last = dir.toRealPath().resolve("data/sub");
+        assertThat(config.users()).containsKey("app");
+        assertThat(option("--unixsocket")).isEqualTo(last.resolve("s").toString());
+        assertThat(command.settings().dataDir()).isEqualTo(last.resolve("ringkv-s1"));
+    }
+
+    @Test
+    void quotesInAnAclFileAreOrdinaryCharacters() throws IOException {
+        write("users.acl", "user q on  >\"s3cret\" >it's ~\"app:*\" +@all\r\n");
+
+        assertThat(accept(file("aclfile DIR/users.acl")).users().get("q"))
+                .containsExactly("reset", "on", ">\"s3cret\"", ">it's", "~\"app:*\"", "+@all");
+    }
+
+    @Test
+    void anOptionAndItsValuesInOneArgumentAreSplitLikeALine() {
+        RedisConfig config =
+                accept("--requirepass \"p w\"", "--save \"\"", "--user app on >p=q ~* +@all");
+
+        assertThat(config.users().get("default")).contains(">p w");
+        assertThat(config.users().get("app")).containsExactly("reset", "on", ">p=q", "~*", "+@all");
+        assertThat(accept("--requirepass=\"p w\"").users().get("default")).contains(">\"p w\"");
+        assertThat(problems("--requirepass \"s3cret"))
+                .singleElement()
+                .asString()
+                .contains("a quote is not closed")
+                .doesNotContain("s3cret");
     }
 }

@@ -415,8 +415,12 @@ final class NodeParts {
                 copySources);
         liveCopies =
                 new LiveCopies(config, ports, views, peers, backups, copySources, users::users);
-        backupSchedule =
-                new ScheduleRequests(views, users, clock, ports.shared().backupDestinations());
+        backupSchedule = new ScheduleRequests(
+                views,
+                users,
+                clock,
+                ports.shared().backupDestinations(),
+                ports.shared().snapshotSaves());
         subscriptions = new Subscriptions(
                 config, ports, views, peers, primaryRoles, roleTable, rows, requests);
         coordinator.trackUsersVersion(users::onVersion, () -> users.users().version());

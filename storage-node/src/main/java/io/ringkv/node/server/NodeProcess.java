@@ -18,6 +18,8 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.runtime.AccessPolicy;
+import io.ringkv.protocol.view.View;
+import io.ringkv.redis.state.SnapshotSaves;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.ShardGroup;
 import io.ringkv.runtime.UsersGate;
@@ -33,6 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +60,7 @@ public final class NodeProcess implements ServerCommand.Running {
     private final HistorySampler history;
     private final WarmUp warmUp;
     private final BackupRunner backups;
+    private final SyncClients syncClients;
 
     /** Opens the ports. */
     private NodeProcess(
@@ -98,7 +102,10 @@ public final class NodeProcess implements ServerCommand.Running {
             redisPorts = RedisPorts.open(loop, settings, redisTls);
             loop.activity()
                     .server()
-                    .useStartParameters(redisPorts.parameters(settings, loop.boundPort()));
+                    .useStartParameters(redisPorts.parameters(
+                            settings,
+                            loop.boundPort(),
+                            openStore.directory().kind() == StoreKind.MEMORY));
             sentinel = SentinelPort.open(settings, group, tls, onFailure);
         } catch (IOException e) {
             loop.close();
@@ -114,7 +121,7 @@ public final class NodeProcess implements ServerCommand.Running {
                 sentinel.port(),
                 redisPorts.replica(),
                 new SecureRandom().nextLong(1, 1L << 62),
-                new SharedState(memory, settings.backupDestinations()),
+                new SharedState(memory, settings.backupDestinations(), snapshotSaves()),
                 event -> {
                     JOURNAL.info(event);
                     loop.activity().addEvent(event);
@@ -130,7 +137,7 @@ public final class NodeProcess implements ServerCommand.Running {
                 loop, () -> openStore.directory().disk().usage().usable());
         backups = new BackupRunner(
                 settings, openStore.directory().nodeId(), loop, shards::currentView);
-        SyncClients syncClients = new SyncClients(new SyncClients.Node(
+        syncClients = new SyncClients(new SyncClients.Node(
                 openStore.directory().nodeId(),
                 listen,
                 settings.backupMemoryMib(),
@@ -268,6 +275,19 @@ public final class NodeProcess implements ServerCommand.Running {
     public boolean isReadyFor(long usersVersion) {
         return shards.currentView().formed()
                 && group.loops().stream().allMatch(each -> each.users().version() >= usersVersion);
+    }
+
+    public View view() {
+        return shards.currentView();
+    }
+
+    public SnapshotSaves snapshotSaves() {
+        return loop.activity().server().snapshotSaves();
+    }
+
+    /** Writes an RDB file with a consistent snapshot of the whole cluster. */
+    public void writeSnapshot(OutputStream out) throws IOException, InterruptedException {
+        syncClients.writeSnapshot(out);
     }
 
     public int port() {

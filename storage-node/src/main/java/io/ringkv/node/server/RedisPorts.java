@@ -1,5 +1,6 @@
 package io.ringkv.node.server;
 
+import io.ringkv.node.core.config.Durability;
 import io.ringkv.protocol.Port;
 import io.ringkv.protocol.access.AnonymousAccess;
 import io.ringkv.runtime.ClientPort;
@@ -133,7 +134,7 @@ record RedisPorts(int standalone, int secure, int cluster, int replica) {
     }
 
     /** Returns what {@code CONFIG GET} reports about the node's options. */
-    Map<String, String> parameters(NodeSettings settings, int mainPort) {
+    Map<String, String> parameters(NodeSettings settings, int mainPort, boolean isInMemory) {
         Requested wanted = settings.redisPorts();
         UnixSocket socket = wanted.socket();
         boolean hasOnlyMainPort = standalone == 0 && secure == 0 && socket == null;
@@ -157,8 +158,10 @@ record RedisPorts(int standalone, int secure, int cluster, int replica) {
                 Integer.toOctalString(socket == null ? 0 : socket.mode()),
                 "proto-max-bulk-len",
                 Integer.toString(settings.limits().valueBytesMax()),
+                "appendonly",
+                isInMemory ? "no" : "yes",
                 "appendfsync",
-                switch (settings.durability()) {
+                switch (isInMemory ? Durability.OS : settings.durability()) {
                     case FSYNC -> "always";
                     case INTERVAL -> "everysec";
                     case OS -> "no";

@@ -2,6 +2,7 @@ package io.ringkv.node.shared;
 
 import io.ringkv.protocol.access.BackupDestination;
 import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.redis.state.SnapshotSaves;
 
 import java.util.List;
 
@@ -10,17 +11,22 @@ public record SharedState(
         SharedSubscriptions subscriptions,
         SharedEpoch epoch,
         SharedStoreBytes storeBytes,
-        List<BackupDestination> backupDestinations) {
+        List<BackupDestination> backupDestinations,
+        SnapshotSaves snapshotSaves) {
     public SharedState(MemoryBudget memory) {
-        this(memory, List.of());
+        this(memory, List.of(), new SnapshotSaves());
     }
 
     /** @param backupDestinations where the process may write backups */
-    public SharedState(MemoryBudget memory, List<BackupDestination> backupDestinations) {
+    public SharedState(
+            MemoryBudget memory,
+            List<BackupDestination> backupDestinations,
+            SnapshotSaves snapshotSaves) {
         this(
                 new SharedSubscriptions(memory),
                 new SharedEpoch(),
                 new SharedStoreBytes(),
-                backupDestinations);
+                backupDestinations,
+                snapshotSaves);
     }
 }

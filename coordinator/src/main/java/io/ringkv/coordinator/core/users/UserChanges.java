@@ -12,6 +12,7 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.AppliedLines;
 import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.protocol.access.Setting;
@@ -120,7 +121,8 @@ public final class UserChanges {
 
     private Decision decideSetting(Request request) {
         try {
-            Users next = metadata.users().with(metadata.users().settings().with(request));
+            Settings current = metadata.users().settings();
+            Users next = metadata.users().with(AppliedLines.merge(current, current.with(request)));
             requireCapacity(next.settings());
             // A new cluster gets the newest format only when it forms, which is too late for a
             // load.
@@ -142,7 +144,10 @@ public final class UserChanges {
         }
     }
 
-    /** A load may flush the cluster, so only one server can start one, and only before any write was possible. */
+    /**
+     * A load may flush the cluster, so only one server can start one, and only if nothing was ever written. Writes are known
+     * only from heartbeats, so that server also counts the keys once all nodes refuse clients.
+     */
     private boolean startsLoad(Settings next) {
         Settings current = metadata.users().settings();
         if (!next.isLoading() || next.loadingServer().equals(current.loadingServer())) {
@@ -152,8 +157,11 @@ public final class UserChanges {
             throw new IllegalArgumentException(
                     current.loadingServer() + " is loading its files of Redis");
         }
-        if (metadata.view().formed()) {
-            throw new IllegalArgumentException("the cluster has already formed");
+        if (metadata.writesSeen()
+                || nodeStates.anyWrites()
+                || !metadata.users().libraries().isEmpty()
+                || !metadata.users().indexes().all().isEmpty()) {
+            throw new IllegalArgumentException("the cluster has been written to");
         }
         return true;
     }

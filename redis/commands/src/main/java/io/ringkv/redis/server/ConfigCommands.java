@@ -34,6 +34,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -62,12 +63,15 @@ public final class ConfigCommands {
     private static final Pattern PATH =
             Pattern.compile(".*(file|filename|dir|dirname)|unixsocket|loadmodule|include");
 
+    /** The values of {@code appendonly} and {@code appendfsync}, from the weakest. */
+    private static final List<String> DURABILITIES = List.of("no", "everysec", "always", "yes");
+
     private ConfigCommands() {}
 
     /** Returns the parameters of Redis that cannot change. Some clients set them to these values when they connect. */
     private static Map<String, String> fixedParameters(ClientState client) {
         Map<String, String> parameters = new TreeMap<>(client.server().startParameters());
-        parameters.put("appendonly", "yes");
+        parameters.putAll(client.server().snapshotSaves().parameters());
         parameters.put("cluster-enabled", client.clusterMode() ? "yes" : "no");
         parameters.put("databases", Integer.toString(Slots.DATABASES));
         parameters.put("save", "");
@@ -187,8 +191,15 @@ public final class ConfigCommands {
             throw new IllegalArgumentException("can't set protected config");
         }
         String refusal = parameter.refusal(value);
-        if (refusal != null
-                && !value.equalsIgnoreCase(fixedParameters(call.client()).get(name))) {
+        String actual = fixedParameters(call.client()).get(name);
+        if (refusal == null
+                && (name.equals("appendonly") || name.equals("appendfsync"))
+                && DURABILITIES.indexOf(call.option(i + 1))
+                        > DURABILITIES.indexOf(Objects.requireNonNullElse(actual, "no"))) {
+            throw new IllegalArgumentException(
+                    "can't set immutable config: this server is less durable; start it with --durability fsync and a store on disk");
+        }
+        if (refusal != null && !value.equalsIgnoreCase(actual)) {
             throw new IllegalArgumentException(
                     parameter.isAlwaysHarmless()
                             ? refusal

@@ -40,10 +40,10 @@ public final class ServerCommands {
             session("BGSAVE [SCHEDULE]", -1, ServerCommands::bgsave)
                     .flags(ADMIN, NOSCRIPT)
                     .summary(
-                            "Starts a backup, to the schedule's destination or else into a node's data directory."),
+                            "Starts to write dir/dbfilename on a server that replaces a Redis, and otherwise a backup."),
             session("SAVE", 1, call -> call.sendAndPause(backup("RUN"), ReplyHandlers.OK))
                     .flags(ADMIN, NOSCRIPT, NO_MULTI)
-                    .summary("Makes a backup like BGSAVE, and waits until it is complete."),
+                    .summary("Saves like BGSAVE, and waits until that is complete."),
             session(
                             "LASTSAVE",
                             1,
@@ -51,7 +51,7 @@ public final class ServerCommands {
                                     out -> out.integer(call.client().server().lastSaveSeconds())))
                     .flags(LOADING, STALE, FAST, DANGEROUS)
                     .summary(
-                            "Returns the time of the last good backup in seconds since 1970, or else that of the node's start."),
+                            "Returns the time of the last good save in seconds since 1970, or else that of the node's start."),
             session("ROLE", 1, call -> call.reply(out -> role(call.client(), out)))
                     .flags(NOSCRIPT, LOADING, STALE, FAST, UNRESTRICTED)
                     .summary(
@@ -83,7 +83,7 @@ public final class ServerCommands {
         if (call.count() > 2 || call.count() == 2 && !call.option(1).equals("schedule")) {
             throw RespException.syntax();
         }
-        boolean isRunning = call.client().server().backups().hasPendingRequest();
+        boolean isRunning = call.client().server().isSaving();
         if (isRunning && call.count() == 1) {
             throw new RespException("ERR Background save already in progress");
         }
@@ -94,7 +94,10 @@ public final class ServerCommands {
     }
 
     private static List<Request> backup(String subcommand) {
-        return List.of(Request.builder(Verb.BACKUP).argument(subcommand).build());
+        return List.of(Request.builder(Verb.BACKUP)
+                .argument(subcommand)
+                .argument("FILE")
+                .build());
     }
 
     private static void role(ClientState client, RespWriter out) {

@@ -6,7 +6,6 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.BackupSchedule;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.state.AclLog;
@@ -226,15 +225,14 @@ public final class InfoCommand {
         absent("mem_clients_slaves", "mem_aof_buffer", "active_defrag_running");
     }
 
-    /** Backups take the place of RDB files. A node rewrites no AOF, so tools that wait for that need not. */
+    /** A node rewrites no AOF, so tools that wait for that need not. */
     private void persistence() {
         field("loading", client.server().isLoading() ? 1 : 0);
         field("async_loading", 0);
         field("rdb_changes_since_last_save", node.number("writes"));
-        BackupSchedule backups = client.server().backups();
-        field("rdb_bgsave_in_progress", backups.hasPendingRequest() ? 1 : 0);
+        field("rdb_bgsave_in_progress", client.server().isSaving() ? 1 : 0);
         field("rdb_last_save_time", client.server().lastSaveSeconds());
-        field("rdb_last_bgsave_status", backups.error().isEmpty() ? "ok" : "err");
+        field("rdb_last_bgsave_status", client.server().hasSaveFailed() ? "err" : "ok");
         absent(
                 "aof_rewrite_in_progress",
                 "aof_rewrite_scheduled",

@@ -24,6 +24,7 @@ public final class ServerState {
     private final Map<String, Long> rejections = new TreeMap<>();
     private final AclLog aclLog = new AclLog();
     private final LatencyMonitor latency = new LatencyMonitor();
+    private final SnapshotSaves snapshotSaves = new SnapshotSaves();
     private final long startedAtMs;
 
     private volatile NodeReport atReset = NodeReport.EMPTY;
@@ -68,9 +69,25 @@ public final class ServerState {
         return backups;
     }
 
-    /** Returns the time of the last good backup. As in Redis, the start of the process stands in while there is none. */
+    public SnapshotSaves snapshotSaves() {
+        return snapshotSaves;
+    }
+
+    public boolean isSaving() {
+        return backups.hasPendingRequest() || snapshotSaves.isInProgress();
+    }
+
+    public boolean hasSaveFailed() {
+        return !backups.error().isEmpty() || !snapshotSaves.error().isEmpty();
+    }
+
+    /**
+     * Returns the time of the last good save. A server with an RDB file counts only that, because backup jobs copy it once this
+     * time advances. As in Redis, the start of the process stands in while there is none.
+     */
     public long lastSaveSeconds() {
-        long savedAtMs = backups.savedAtMs();
+        long savedAtMs =
+                snapshotSaves.isEnabled() ? snapshotSaves.savedAtMs() : backups.savedAtMs();
         return (savedAtMs > 0 ? savedAtMs : startedAtMs) / 1000;
     }
 

@@ -1,7 +1,10 @@
 package io.ringkv.server.redis;
 
+import io.ringkv.node.server.NodeProcess;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.AppliedLines;
 import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.PasswordRule;
 import io.ringkv.protocol.access.Setting;
@@ -25,11 +28,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
  * Applies the users and settings that have changed in the configuration since this server last applied it. The others keep what
- * the cluster has, because a restart of one server must not undo a {@code CONFIG SET} or an {@code ACL SETUSER}.
+ * the cluster has, because a restart of one server must not undo a {@code CONFIG SET} or an {@code ACL SETUSER}. For the
+ * same reason, a server with a new data directory skips the {@link AppliedLines} of the cluster.
  */
 final class AppliedDirectives {
     private static final Logger LOG = LoggerFactory.getLogger(AppliedDirectives.class);
@@ -39,6 +44,8 @@ final class AppliedDirectives {
 
     /** Present while the default user has the permissions of a line of its own. */
     private static final String DEFAULT_RESTRICTED = "default-restricted";
+
+    private static final int DIGESTS_PER_REQUEST = 256;
 
     private final Path file;
     private final MetadataClient cluster;
@@ -62,6 +69,66 @@ final class AppliedDirectives {
     /** Whether no earlier start has got as far as running its node. */
     boolean isFirstStart() {
         return isFirstStart;
+    }
+
+    /** At the first start, counts the lines that another server has applied as this server's own. */
+    void adoptLinesOfCluster(RedisConfig config, NodeProcess node)
+            throws BadRuleException, InterruptedException {
+        if (!isFirstStart || config.users().isEmpty() && config.settings().isEmpty()) {
+            return;
+        }
+        List<String> ofCluster = AppliedLines.of(cluster.currentUsers().settings());
+        if (ofCluster.isEmpty()) {
+            return;
+        }
+        while (!node.view().formed()) {
+            cluster.pause("the node has not joined its cluster yet");
+        }
+        Map<String, String> shared = sharedDigests(config, node);
+        lines(config, applied.getProperty(SALT)).forEach((name, value) -> {
+            if (ofCluster.contains(shared.get(name))) {
+                applied.put(name, value);
+            }
+        });
+    }
+
+    /** Adds this server's lines to those of the cluster. During an upgrade, it waits until all members can store them. */
+    void shareLines(RedisConfig config, NodeProcess node)
+            throws BadRuleException, InterruptedException {
+        while (!node.view().formed() || node.view().format() < Formats.SAFE_DEFAULTS) {
+            Thread.sleep(MetadataClient.POLL.toMillis());
+        }
+        List<String> missing = new ArrayList<>(sharedDigests(config, node).values());
+        missing.removeAll(AppliedLines.of(cluster.users().settings()));
+        for (int from = 0; from < missing.size(); from += DIGESTS_PER_REQUEST) {
+            List<String> part =
+                    missing.subList(from, Math.min(missing.size(), from + DIGESTS_PER_REQUEST));
+            cluster.change(
+                    MetadataClient.set(Setting.APPLIED_LINES, String.join(",", part)),
+                    "record the applied lines");
+        }
+    }
+
+    /** The cluster's id is the salt, so that all servers get the same digests. */
+    private static Map<String, String> sharedDigests(RedisConfig config, NodeProcess node)
+            throws BadRuleException {
+        Map<String, String> lines = lines(config, node.view().clusterId());
+        lines.replaceAll((name, value) ->
+                digest(name + " " + value).substring(0, AppliedLines.DIGEST_CHARS));
+        return lines;
+    }
+
+    /** Returns the users and settings in the form of {@link #applied}. */
+    private static Map<String, String> lines(RedisConfig config, String salt)
+            throws BadRuleException {
+        Map<String, String> lines = new TreeMap<>();
+        for (Map.Entry<String, List<String>> user : config.users().entrySet()) {
+            lines.put(
+                    USER + user.getKey(),
+                    digest(String.join(" ", hashed(salt, user.getKey(), user.getValue()))));
+        }
+        config.settings().forEach((setting, value) -> lines.put(SETTING + setting, value));
+        return lines;
     }
 
     void applyUsers(RedisConfig config) throws BadRuleException, InterruptedException, IOException {
@@ -88,8 +155,13 @@ final class AppliedDirectives {
     }
 
     private List<String> hashed(String name, List<String> rules) throws BadRuleException {
-        String salt = digest(applied.getProperty(SALT) + name).substring(0, 32);
-        return PasswordRule.hashed(rules, digest -> PasswordHash.of(digest, salt));
+        return hashed(applied.getProperty(SALT), name, rules);
+    }
+
+    private static List<String> hashed(String salt, String name, List<String> rules)
+            throws BadRuleException {
+        String ofUser = digest(salt + name).substring(0, 32);
+        return PasswordRule.hashed(rules, digest -> PasswordHash.of(digest, ofUser));
     }
 
     private void save() throws IOException {

@@ -43,11 +43,6 @@ final class Directives {
         return last;
     }
 
-    String takeValue(String name, String byDefault) {
-        Directive last = take(name);
-        return last == null ? byDefault : last.value();
-    }
-
     /** @param choices in lower case; the first is the default */
     String takeChoice(String name, String... choices) {
         Directive last = take(name);
@@ -66,13 +61,19 @@ final class Directives {
         return remaining.stream().anyMatch(directive -> directive.name().equals(name));
     }
 
-    /** Whether the last one of this name has this value. It is not taken. */
-    boolean has(String name, String value) {
+    /** Returns the last one of this name without taking it; null if there is none. */
+    @Nullable
+    Directive peek(String name) {
         return remaining.stream()
                 .filter(directive -> directive.name().equals(name))
                 .reduce((earlier, later) -> later)
-                .filter(last -> last.value().equalsIgnoreCase(value))
-                .isPresent();
+                .orElse(null);
+    }
+
+    /** Whether the last one of this name has this value. It is not taken. */
+    boolean has(String name, String value) {
+        Directive last = peek(name);
+        return last != null && last.value().equalsIgnoreCase(value);
     }
 
     void refuse(Directive directive, String problem) {

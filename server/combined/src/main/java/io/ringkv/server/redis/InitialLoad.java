@@ -1,16 +1,21 @@
 package io.ringkv.server.redis;
 
+import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.server.NodeProcess;
 import io.ringkv.node.server.NodeSettings;
+import io.ringkv.protocol.Option;
+import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Eviction;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.Setting;
 import io.ringkv.runtime.auth.PasswordHash;
 import io.ringkv.runtime.process.Address;
-import io.ringkv.runtime.process.FileProblem;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.NodeAccess;
+import io.ringkv.runtime.process.ServerDirectory;
 import io.ringkv.runtime.process.ServerMain;
 import io.ringkv.runtime.process.ToolProcess;
 
@@ -21,16 +26,14 @@ import org.slf4j.LoggerFactory;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Loads the files of Redis into a new cluster, by running {@code kv load} as a temporary user. The setting {@code initial-load}
- * names this server from before the cluster forms until the load is complete. It makes all nodes refuse other clients, and
- * makes the next start begin again.
+ * Loads the files of Redis into a cluster that was never written to, by running {@code kv load} as a temporary user. The setting
+ * {@code initial-load} names this server until the load is complete. It makes all nodes refuse other clients, and makes the next
+ * start begin again. A file that is neither {@linkplain KnownFiles known} nor loaded stops the server.
  */
 final class InitialLoad implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(InitialLoad.class);
@@ -39,60 +42,92 @@ final class InitialLoad implements AutoCloseable {
     private static final String KV = "io.ringkv.client.command.Kv";
 
     private final String id;
-    private final RedisConfig config;
+    private final RedisFiles files;
+    private final KnownFiles known;
     private final NodeSettings settings;
     private final MetadataClient cluster;
     private final String password = PasswordHash.randomHex(24);
     private volatile @Nullable Process process;
-    private boolean isFirstAttempt;
+
+    /** Whether the node has never run, so that the server either forms its cluster or joins one. */
+    private final boolean isNewNode;
+
+    private @Nullable Path unannounced;
     private boolean isLoaded;
 
-    InitialLoad(String id, RedisConfig config, NodeSettings settings, MetadataClient cluster) {
+    InitialLoad(
+            String id,
+            RedisFiles files,
+            KnownFiles known,
+            NodeSettings settings,
+            MetadataClient cluster) {
         this.id = id;
-        this.config = config;
+        this.files = files;
+        this.known = known;
         this.settings = settings;
         this.cluster = cluster;
+        isNewNode = !ServerDirectory.hasServerFiles(settings.listen().dataDir());
     }
 
-    /** Call it before the node starts, and so before it can form a cluster. */
-    void announce() throws InterruptedException {
-        Path file = dataFile();
+    /** Call it before the node starts. */
+    void findFile() throws IOException, InterruptedException {
+        Path file = known.toLoad();
+        Path log = files.log();
+        if (file == null && log != null && !known.has(log)) {
+            throw new ServerMain.OperatorError(
+                    "there is no " + files.snapshot() + ", and " + log
+                            + " may be outdated, because appendonly is off. Add appendonly yes to load it, or move it away to start without it",
+                    null);
+        }
         if (file == null) {
+            LOG.info("there is no data of Redis to load in {}", files.dir().toAbsolutePath());
+        } else if (known.has(file)) {
             LOG.info(
-                    "there is no data of Redis to load: found none of {}",
-                    config.dataFiles().stream().map(Path::toAbsolutePath).toList());
+                    "{} is not loaded, because it has not changed since this server last saw it",
+                    file);
+        } else {
+            unannounced = file;
+        }
+        // No client may write to a new cluster first. But the cluster of an older node would
+        // wait for that node to confirm the change.
+        if (isNewNode) {
+            announce();
+        }
+    }
+
+    /** Call it before clients are admitted. */
+    void announce() throws IOException, InterruptedException {
+        Path file = unannounced;
+        unannounced = null;
+        if (file == null || cluster.currentUsers().settings().loadingServer().equals(id)) {
             return;
         }
         ListenOptions.Tls tls = settings.listen().tls();
         if (tls != null && tls.required()) {
+            if (!isNewNode && known.isSavedByNeighbor(file)) {
+                return;
+            }
             throw new ServerMain.OperatorError(
                     file
-                            + " cannot be loaded with --tls-required; add that option after the first start, or move the file away and use kv load",
+                            + " cannot be loaded with --tls-required; add that option after the load, or move the file away and use kv load",
                     null);
         }
-        isFirstAttempt = !cluster.users().settings().isLoading();
+        known.setUnchecked(true);
         String refusal = cluster.tryChange(MetadataClient.set(Setting.INITIAL_LOAD, id));
         if (refusal != null) {
-            LOG.warn("{} is not loaded: {}. If its data is missing, use kv load", file, refusal);
+            skipOrExit(file, refusal);
         }
     }
 
-    /** Returns null if Redis has left no data. */
-    private @Nullable Path dataFile() {
-        for (Path file : config.dataFiles()) {
-            try {
-                Files.newInputStream(file).close();
-                return file.toAbsolutePath();
-            } catch (NoSuchFileException e) {
-                LOG.debug("there is no {}", file);
-            } catch (IOException e) {
-                throw new ServerMain.OperatorError(
-                        "the data of Redis in " + file + " cannot be read: "
-                                + FileProblem.whyAndWhatToDo(e),
-                        e);
-            }
+    private void skipOrExit(Path file, String reason) throws IOException {
+        if (!isNewNode && !known.isSavedByNeighbor(file)) {
+            throw new ServerMain.OperatorError(
+                    file + " is new to this server, but cannot be loaded: " + reason
+                            + ". Move it away, start the server, and add its keys with kv load. To serve only that file, delete RingKV's data directories instead",
+                    null);
         }
-        return null;
+        LOG.warn("{} is not loaded: {}. If its data is missing, use kv load", file, reason);
+        known.addAll();
     }
 
     /** Loads the data if it is up to this server, and otherwise waits for the server that does. */
@@ -105,8 +140,6 @@ final class InitialLoad implements AutoCloseable {
         }
         if (isOwn()) {
             load(node);
-            isLoaded = true;
-            warnIfAboveLimit(node);
             return;
         }
         LOG.info(
@@ -121,56 +154,100 @@ final class InitialLoad implements AutoCloseable {
         return cluster.users().settings().loadingServer().equals(id);
     }
 
-    /** Admits the clients, if this server has loaded its files. */
-    void finish() throws InterruptedException {
+    /** Admits the clients, if this server has loaded its files. Call it once the settings are applied. */
+    void finish(NodeProcess node) throws InterruptedException {
         if (isLoaded) {
-            cluster.change(MetadataClient.set(Setting.INITIAL_LOAD, ""), "finish the load");
+            requireRoom(node);
+            admitClients();
             LOG.info("the data of Redis is loaded, and clients are served");
         }
     }
 
-    private void warnIfAboveLimit(NodeProcess node) {
-        long limit = Long.parseLong(config.settings().getOrDefault(Setting.MAXMEMORY, "0"));
-        long used = node.submit(Request.of(Verb.STATS)).join().items().stream()
+    private void admitClients() throws InterruptedException {
+        cluster.change(MetadataClient.set(Setting.INITIAL_LOAD, ""), "finish the load");
+    }
+
+    /** Some data takes more space than in Redis, and the limit applies as soon as the load ends. */
+    private void requireRoom(NodeProcess node) throws InterruptedException {
+        StoreLimit limit = settings.storeLimit()
+                .with(cluster.users().settings().with(Setting.INITIAL_LOAD, null), false);
+        long used = ask(node, Request.builder(Verb.STATS)).items().stream()
                 .filter(item -> item.word(0).equals("store-bytes"))
                 .mapToLong(item -> Long.parseLong(item.word(1)))
                 .sum();
-        if (limit > 0 && used > limit) {
-            LOG.warn(
-                    "the data takes {} bytes here, but maxmemory is {}; keys will be evicted or writes refused until you raise it",
-                    used,
-                    limit);
+        if (used <= limit.bytesMax()) {
+            return;
         }
+        String problem =
+                "the data takes " + used + " bytes here, but maxmemory is " + limit.bytesMax();
+        if (limit.eviction() != Eviction.NOEVICTION && !files.partial()) {
+            throw failure(problem
+                    + ", so keys would be evicted; raise it, or add --partial to accept that");
+        }
+        LOG.warn("{}; keys will be evicted or writes refused until you raise it", problem);
+    }
+
+    private Reply ask(NodeProcess node, Request.Builder request) throws InterruptedException {
+        Reply reply = cluster.call(node::submit, request.build());
+        if (reply.isError()) {
+            throw failure("the data cannot be measured: " + reply.text());
+        }
+        return reply;
+    }
+
+    private boolean hasKeys(NodeProcess node) throws InterruptedException {
+        for (int database = 0; database < Slots.DATABASES; database++) {
+            if (ask(node, Request.builder(Verb.COUNT).option(Option.DB, database))
+                            .longField("keys", 0)
+                    > 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void load(NodeProcess node) throws IOException, InterruptedException {
-        Path file = dataFile();
+        Path file = known.toLoad();
         if (file == null) {
             throw failure("the files of Redis are gone, and their load is incomplete");
         }
+        awaitNode(node);
+        boolean isFirstAttempt = known.isUnchecked();
+        if (isFirstAttempt && hasKeys(node)) {
+            admitClients();
+            skipOrExit(file, "the cluster has been written to");
+            return;
+        }
+        known.setUnchecked(false);
+        known.addAll();
         LOG.info("loading {}", file);
         String hash = PasswordHash.ofGenerated(password).text();
         cluster.change(
                 MetadataClient.setUser(
                         Login.LOADER, List.of("on", "#" + hash, "~*", "+@all", "-@admin")),
                 "start the load");
-        while (!node.isReadyFor(cluster.version())) {
-            cluster.pause("the cluster has not formed yet");
-        }
+        awaitNode(node);
         if (!isFirstAttempt) {
             kv(node, file, "call", "FLUSHALL");
             kv(node, file, "call", "FUNCTION", "FLUSH");
         }
-        boolean isSnapshot = file.equals(config.snapshot().toAbsolutePath());
+        boolean isSnapshot = file.equals(files.snapshot());
         kv(
                 node,
                 file,
                 "load",
                 file.toString(),
                 "--format=" + (isSnapshot ? "rdb" : "aof"),
-                "--partial=" + config.partial(),
-                "--allow-truncated=" + config.allowsTruncation());
+                "--partial=" + files.partial(),
+                "--allow-truncated=" + files.allowsTruncation());
         deleteUser();
+        isLoaded = true;
+    }
+
+    private void awaitNode(NodeProcess node) throws InterruptedException {
+        while (!node.isReadyFor(cluster.version())) {
+            cluster.pause("the cluster has not formed yet");
+        }
     }
 
     private void deleteUser() throws InterruptedException {

@@ -15,9 +15,11 @@ import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /** Changes the cluster's users and settings through the coordinator of this process, and waits until that is possible. */
 final class MetadataClient {
@@ -53,24 +55,36 @@ final class MetadataClient {
     /** Returns why the cluster refuses the change; null once it is made. Repeating it must be harmless. */
     @Nullable
     String tryChange(Request.Builder change) throws InterruptedException {
-        Request request = change.build();
+        Reply reply = call(coordinator::submit, change.build());
+        if (!reply.isOk()) {
+            return reply.text();
+        }
+        version = Math.max(version, reply.longField("users", 0));
+        return null;
+    }
+
+    /** Repeats a request until it succeeds, or fails for good. */
+    Reply call(Function<Request, CompletableFuture<Reply>> server, Request request)
+            throws InterruptedException {
         while (true) {
             try {
-                Reply reply = coordinator
-                        .submit(request)
-                        .get(REPLY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-                if (reply.isOk()) {
-                    version = Math.max(version, reply.longField("users", 0));
-                    return null;
-                }
-                if (reply.errorClass() == ErrorClass.FATAL) {
-                    return reply.text();
+                Reply reply =
+                        server.apply(request).get(REPLY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+                if (!reply.isError() || reply.errorClass() == ErrorClass.FATAL) {
+                    return reply;
                 }
                 pause(reply.text());
             } catch (ExecutionException | TimeoutException e) {
-                pause("the coordinator does not reply");
+                pause("this server does not reply to its own request");
             }
         }
+    }
+
+    /** Like {@link #users}, with all changes that the leader has made so far. */
+    Users currentUsers() throws InterruptedException {
+        // This setting never decreases, so the leader only replies with its version.
+        change(set(Setting.BACKUP_REQUESTED, "0"), "read the settings");
+        return users();
     }
 
     /** Like {@link #tryChange}, for a change without which the server must not run. */

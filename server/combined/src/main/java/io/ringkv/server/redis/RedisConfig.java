@@ -6,8 +6,6 @@ import io.ringkv.runtime.process.Problems;
 
 import picocli.CommandLine.Model.CommandSpec;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -20,74 +18,51 @@ import java.util.TreeSet;
  *
  * @param users the rules of each declared user, with their passwords
  * @param admitsAnonymous whether those leave the default user without a password
- * @param snapshot the one of the data files that is an RDB file
- * @param dataFiles where Redis may have left its data, in the order of preference
- * @param partial whether data that cannot be loaded is left out
- * @param allowsTruncation whether an append-only file may end in the middle of a command
  * @param notes lines for the log, about directives that have no effect
  */
 public record RedisConfig(
         Map<String, List<String>> users,
         boolean admitsAnonymous,
         Map<Setting, String> settings,
-        Path snapshot,
-        List<Path> dataFiles,
-        boolean partial,
-        boolean allowsTruncation,
+        RedisFiles files,
         List<String> notes) {
     /** Applies each directive, notes that it has no effect, or adds a problem. */
     static RedisConfig of(
             Directives directives,
+            RedisFiles files,
             CommandSpec command,
             String dataDirName,
-            boolean partial,
             Problems problems) {
         List<String> notes = new ArrayList<>();
         OptionDefaults options = new OptionDefaults(command, problems, notes::add);
         new ListenerDirectives(directives, options, notes::add).apply();
         UserDirectives users = new UserDirectives(directives, problems, notes::add);
         Map<String, List<String>> rules = users.read();
-        Path dir = Path.of(directives.takeValue("dir", "")).normalize();
-        if (!Files.isDirectory(dir.toAbsolutePath())) {
-            notes.add("the directory " + dir
-                    + " does not exist, so there is no data of Redis to load");
+        if (files.missingDir() != null) {
+            notes.add("the directory " + files.missingDir() + " does not exist");
         }
-        options.set("--data-dir", dir.resolve(dataDirName).toString(), null);
-        Path snapshot = dir.resolve(directives.takeValue("dbfilename", "dump.rdb"));
-        List<Path> dataFiles = dataFiles(directives, dir, snapshot);
-        boolean allowsTruncation =
-                directives.takeChoice("aof-load-truncated", "yes", "no").equals("yes");
-        durability(directives, options, notes);
+        options.set("--data-dir", files.dir().resolve(dataDirName).toString(), null);
+        durability(directives, options);
         List<String> unused = new ArrayList<>();
         Map<Setting, String> settings = settings(directives, unused);
         reportOthers(directives, unused, notes);
-        return new RedisConfig(
-                rules,
-                users.admitsAnonymous(),
-                settings,
-                snapshot,
-                dataFiles,
-                partial,
-                allowsTruncation,
-                notes);
+        return new RedisConfig(rules, users.admitsAnonymous(), settings, files, notes);
     }
 
-    private static List<Path> dataFiles(Directives directives, Path dir, Path snapshot) {
-        Path logs = dir.resolve(directives.takeValue("appenddirname", "appendonlydir"));
-        String logName = directives.takeValue("appendfilename", "appendonly.aof");
-        Path manifest = logs.resolve(logName + ".manifest");
-        Path logOfRedis6 = dir.resolve(logName);
-        return directives.has("appendonly", "yes")
-                ? List.of(manifest, logOfRedis6, snapshot)
-                : List.of(snapshot, manifest, logOfRedis6);
-    }
-
-    private static void durability(
-            Directives directives, OptionDefaults options, List<String> notes) {
-        if (directives.has("appendfsync", "always")) {
-            options.set("--durability", "fsync", directives.takeLast("appendfsync"));
-        } else if (directives.takeChoice("appendfsync", "everysec", "no").equals("no")) {
-            notes.add("appendfsync no has no effect here: see --durability");
+    /**
+     * Only a line that asks for less lowers the durability. The lowest is {@code interval}: it is as fast as {@code os}, and
+     * RingKV logs every write in any case.
+     */
+    private static void durability(Directives directives, OptionDefaults options) {
+        Directive sync = directives.peek("appendfsync");
+        Directive log = directives.peek("appendonly");
+        boolean syncsAlways =
+                directives.takeChoice("appendfsync", "always", "everysec", "no").equals("always");
+        boolean logs = directives.takeChoice("appendonly", "yes", "no").equals("yes");
+        if (sync != null) {
+            options.set("--durability", syncsAlways ? "fsync" : "interval", sync);
+        } else if (!logs) {
+            options.set("--durability", "interval", log);
         }
     }
 

@@ -29,15 +29,27 @@ public final class RedisOptions {
     @Option(
             names = "--partial",
             description =
-                    "Starts a new cluster even if some of the data in Redis' files cannot be loaded.")
+                    "Starts even if some of the data in Redis' files cannot be loaded, or will be evicted.")
     private boolean partial;
 
-    private final List<Directive> onCommandLine = new ArrayList<>();
+    /** {@code bin/kv} puts this in place of an argument that has a password, so that {@code ps} does not show it. */
+    private static final String HIDDEN = "(hidden)";
+
+    /** With the argument's index, it names the variable that has the argument. */
+    private static final String HIDDEN_VARIABLE = "RINGKV_HIDDEN_ARGUMENT_";
+
+    private final List<List<String>> onCommandLine = new ArrayList<>();
 
     /** Keeps the options of Redis, and returns the other arguments. */
     public String[] take(String[] args, CommandSpec command) {
+        String[] given = args.clone();
+        for (int i = 0; i < given.length; i++) {
+            if (given[i].equals(HIDDEN)) {
+                given[i] = System.getenv().getOrDefault(HIDDEN_VARIABLE + i, HIDDEN);
+            }
+        }
         return DirectiveReader.separate(
-                args, name -> command.findOption(name) != null, onCommandLine::add);
+                given, name -> command.findOption(name) != null, onCommandLine::add);
     }
 
     /**
@@ -56,13 +68,11 @@ public final class RedisOptions {
             if (file != null) {
                 reader.addFile(file, argument == null ? "--redis-conf=" : "");
             }
-            onCommandLine.forEach(reader::add);
-            return RedisConfig.of(
-                    new Directives(reader.directives(), problems),
-                    command,
-                    dataDirName,
-                    partial,
-                    problems);
+            onCommandLine.forEach(reader::addOption);
+            Directives directives = new Directives(reader.directives(), problems);
+            RedisFiles files =
+                    RedisFiles.of(directives, reader.dir(), reader.missingDir(), partial);
+            return RedisConfig.of(directives, files, command, dataDirName, problems);
         } catch (IllegalArgumentException e) {
             problems.add(String.valueOf(e.getMessage()));
             return null;

@@ -12,31 +12,44 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /** Applies a {@link RedisConfig} to the cluster while a server starts. Its ports admit no client before that. */
 public final class RedisStart implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RedisStart.class);
 
+    private final String id;
     private final RedisConfig config;
-    private final AppliedDirectives applied;
     private final UsersGate gate;
     private final MetadataClient cluster;
+    private final AppliedDirectives applied;
+    private final KnownFiles known;
     private final InitialLoad load;
+    private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private volatile boolean isClosed;
+
+    @FunctionalInterface
+    private interface Task {
+        void run() throws BadRuleException, InterruptedException, IOException;
+    }
 
     private RedisStart(
             RedisConfig config,
-            AppliedDirectives applied,
-            UsersGate gate,
-            MetadataClient cluster,
-            InitialLoad load) {
+            Path dataDir,
+            NodeSettings node,
+            ServerLoop coordinator,
+            UsersGate gate)
+            throws IOException {
+        this.id = Objects.requireNonNull(node.id());
         this.config = config;
-        this.applied = applied;
         this.gate = gate;
-        this.cluster = cluster;
-        this.load = load;
+        cluster = new MetadataClient(coordinator);
+        applied = new AppliedDirectives(dataDir, cluster);
+        known = new KnownFiles(dataDir, config.files(), !applied.isFirstStart());
+        load = new InitialLoad(id, config.files(), known, node, cluster);
     }
 
     /** Does what must be done after the coordinator has started, and before the node starts. */
@@ -48,22 +61,36 @@ public final class RedisStart implements AutoCloseable {
             UsersGate gate)
             throws InterruptedException, IOException {
         config.notes().stream().distinct().forEach(LOG::info);
-        MetadataClient cluster = new MetadataClient(coordinator);
-        InitialLoad load =
-                new InitialLoad(Objects.requireNonNull(node.id()), config, node, cluster);
-        AppliedDirectives applied = new AppliedDirectives(dataDir, cluster);
-        if (applied.isFirstStart()) {
-            load.announce();
-        }
-        return new RedisStart(config, applied, gate, cluster, load);
+        RedisStart start = new RedisStart(config, dataDir, node, coordinator, gate);
+        start.load.findFile();
+        return start;
     }
 
     /** Does the rest in the background, because it waits for the other servers. */
     public void finish(NodeProcess node, Consumer<Throwable> onFailure) {
+        Path snapshot = config.files().snapshot();
+        Path dir = Objects.requireNonNull(snapshot.getParent());
+        // A service may have only a password in Redis' words, and run in a directory such as /.
+        if (!config.files().dir().toString().isEmpty()
+                || Files.isWritable(dir)
+                || Files.exists(snapshot)) {
+            node.snapshotSaves().enable(dir.toString(), String.valueOf(snapshot.getFileName()));
+        }
+        Task task = () -> {
+            apply(node);
+            if (node.snapshotSaves().isEnabled()) {
+                start("save", new SnapshotSaver(id, snapshot, known, node)::run, onFailure);
+            }
+            applied.shareLines(config, node);
+        };
+        start("redis-conf", task, onFailure);
+    }
+
+    private void start(String name, Task task, Consumer<Throwable> onFailure) {
         Thread thread = new Thread(
                 () -> {
                     try {
-                        apply(node);
+                        task.run();
                     } catch (BadRuleException
                             | InterruptedException
                             | IOException
@@ -73,32 +100,23 @@ public final class RedisStart implements AutoCloseable {
                         }
                     }
                 },
-                "redis-conf");
+                name);
         thread.setDaemon(true);
+        threads.add(thread);
         thread.start();
     }
 
     private void apply(NodeProcess node)
             throws BadRuleException, InterruptedException, IOException {
+        load.announce();
+        applied.adoptLinesOfCluster(config, node);
         applied.applyUsers(config);
-        if (config.admitsAnonymous() && cluster.users().admitsAnonymous()) {
-            LOG.warn(
-                    "there is no password, and bind, TLS and socket permissions do not apply to RingKV's own ports, such as {}; set requirepass",
-                    node.port());
-        }
         if (cluster.users().settings().isLoading()) {
-            // The settings come afterwards, because maxmemory would evict keys or stop the load.
             gate.openAt(cluster.version());
             load.runOrAwait(node);
-        } else if (!applied.isFirstStart()) {
-            config.dataFiles().stream()
-                    .filter(Files::exists)
-                    .findFirst()
-                    .ifPresent(file ->
-                            LOG.info("{} is ignored, because only a new cluster loads it", file));
         }
         applied.applySettings(config.settings());
-        load.finish();
+        load.finish(node);
         if (gate.isClosed()) {
             gate.openAt(cluster.version());
         }
@@ -107,6 +125,7 @@ public final class RedisStart implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
+        threads.forEach(Thread::interrupt);
         load.close();
     }
 }

@@ -42,7 +42,7 @@ final class UserDirectives {
                 new ArrayList<>(directives.takeAll(directive -> directive.name().equals("user")));
         Directive file = directives.take("aclfile");
         if (file != null && !file.value().isEmpty()) {
-            lines.addAll(DirectiveReader.lines(file.value(), file + " ", problems));
+            lines.addAll(DirectiveReader.linesOfAclFile(file, problems));
         }
         lines.forEach(line -> user(line, allChannels));
         Directive password = directives.take("requirepass");

@@ -24,6 +24,10 @@ public record StoreLimit(long bytesMax, Eviction eviction) {
      * @param isInMemory whether the store has a fixed part of the heap, which no setting can enlarge
      */
     public StoreLimit with(Settings settings, boolean isInMemory) {
+        if (settings.isLoading()) {
+            // Keys that Redis has held must not be evicted while they are loaded.
+            return new StoreLimit(bytesMax, Eviction.NOEVICTION);
+        }
         long wanted = settings.orElse(Setting.MAXMEMORY, bytesMax).number(Setting.MAXMEMORY);
         long bytes = wanted == 0 ? Long.MAX_VALUE : wanted;
         String policy = settings.find(Setting.MAXMEMORY_POLICY);

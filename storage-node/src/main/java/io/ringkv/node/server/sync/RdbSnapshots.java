@@ -18,6 +18,7 @@ import java.io.BufferedReader;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,12 @@ final class RdbSnapshots {
     @FunctionalInterface
     interface Begin {
         Reply run() throws IOException, InterruptedException;
+    }
+
+    /** Takes the output of a snapshot's process, and returns its length. */
+    @FunctionalInterface
+    private interface Receiver {
+        long takeAll(InputStream output) throws IOException, InterruptedException;
     }
 
     private final SyncClients.Node node;
@@ -66,8 +73,22 @@ final class RdbSnapshots {
                 refuse(client, String.valueOf(e.getMessage()));
                 throw e;
             }
-            long bytes = send(handshake, target, snapshot, client);
+            long bytes = encode(handshake, target, snapshot, client::send);
             LOG.info("sent a snapshot of {} bytes for {} to {}", bytes, target, client);
+        } finally {
+            turn.release();
+        }
+    }
+
+    void write(RdbTarget target, Begin begin, OutputStream out)
+            throws IOException, InterruptedException {
+        turn.acquire();
+        try {
+            encode(
+                    SyncHandshake.NONE.with(SyncOption.BARE),
+                    target,
+                    begin.run(),
+                    file -> file.transferTo(out));
         } finally {
             turn.release();
         }
@@ -77,7 +98,8 @@ final class RdbSnapshots {
         client.send("-ERR " + problem.replaceAll("\\R", " ") + "\r\n");
     }
 
-    private long send(SyncHandshake handshake, RdbTarget target, Reply snapshot, RawReply client)
+    private long encode(
+            SyncHandshake handshake, RdbTarget target, Reply snapshot, Receiver receiver)
             throws IOException, InterruptedException {
         Process process = ToolProcess.builder(
                         node.backupMemoryMib(),
@@ -104,7 +126,7 @@ final class RdbSnapshots {
             job.writeInt(encoded.readableBytes());
             encoded.readBytes(job, encoded.readableBytes());
             job.flush();
-            long bytes = client.send(reply);
+            long bytes = receiver.takeAll(reply);
             messages.join();
             if (process.waitFor() != 0) {
                 throw new IOException(

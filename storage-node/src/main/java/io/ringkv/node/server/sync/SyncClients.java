@@ -20,6 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -119,12 +120,7 @@ public final class SyncClients implements SnapshotSender {
             if (handshake.has(SyncOption.REPLICA)) {
                 serveReplica(handshake, client);
             } else {
-                snapshots.send(
-                        handshake,
-                        Objects.requireNonNullElse(
-                                RdbTarget.parse(chosenTarget()), RdbTarget.DEFAULT),
-                        () -> node.call(Request.builder(Verb.BACKUP).argument("BEGIN")),
-                        client);
+                snapshots.send(handshake, targetOfFiles(), this::begin, client);
             }
         } catch (IOException e) {
             LOG.warn("the snapshot for {} is incomplete: {}", client, FileProblem.why(e));
@@ -133,6 +129,19 @@ public final class SyncClients implements SnapshotSender {
         } finally {
             places.release();
         }
+    }
+
+    /** Writes the file that {@code redis-cli --rdb} gets. After an exception, the output is incomplete. */
+    public void writeSnapshot(OutputStream out) throws IOException, InterruptedException {
+        snapshots.write(targetOfFiles(), this::begin, out);
+    }
+
+    private Reply begin() throws IOException, InterruptedException {
+        return node.call(Request.builder(Verb.BACKUP).argument("BEGIN"));
+    }
+
+    private RdbTarget targetOfFiles() {
+        return Objects.requireNonNullElse(RdbTarget.parse(chosenTarget()), RdbTarget.DEFAULT);
     }
 
     private String chosenTarget() {

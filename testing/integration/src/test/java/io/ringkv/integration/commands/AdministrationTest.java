@@ -136,7 +136,7 @@ class AdministrationTest {
         "logfile /tmp/log, protected config",
         "protected-mode yes, --redis-protected-mode",
         "bind 0.0.0.0, --redis-host",
-        "appendfsync always, --durability fsync",
+        "appendfsync often, malformed",
         "appendonly maybe, malformed",
         "requirepass x timeout 1, nothing was changed",
         "initial-load s1, Unknown option"

@@ -16,15 +16,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -184,7 +188,7 @@ class ReplacingRedisTest {
     @Tag("full")
     void aStartThatFindsRedisStillRunningDoesNotPreventTheLoadAndMaxmemoryDoesNotCutIt()
             throws IOException {
-        configure("maxmemory 100kb");
+        configure("maxmemory 100kb", "appendonly yes");
         RealServer server = standalone();
         try (ServerSocket taken =
                 new ServerSocket(redisPort, 1, InetAddress.getLoopbackAddress())) {
@@ -224,7 +228,7 @@ class ReplacingRedisTest {
     void aLoadThatIsKilledStartsAgainFromNothing() throws IOException {
         int counters = 200_000;
         writeLog(IntStream.range(0, counters).mapToObj(i -> "INCR " + i).toArray(String[]::new));
-        configure();
+        configure("appendonly yes");
         RealServer server = standalone();
         server.start();
         Await.until("the first keys are loaded", Tool.TIMEOUT, () -> server.stat("keys") > 0);
@@ -233,6 +237,253 @@ class ReplacingRedisTest {
 
         assertThat(firstReply(redisPort, "DBSIZE")).isEqualTo(":" + counters + "\r\n");
         assertThat(call(redisPort, "GET 0")).isEqualTo("$1\r\n1\r\n");
+    }
+
+    private static String peers(List<Integer> ports) {
+        return IntStream.range(0, ports.size())
+                .mapToObj(i -> "s" + i + "=127.0.0.1:" + ports.get(i) + "/" + Tool.freePort() + "/"
+                        + Tool.freePort())
+                .collect(Collectors.joining(",", "--peers=", ""));
+    }
+
+    private void writeSnapshot(String... commands) throws IOException {
+        try (RealRedis redis = new RealRedis()) {
+            call(redis.port(), commands);
+            call(redis.port(), "SAVE");
+            Files.copy(
+                    redis.dir().resolve("dump.rdb"),
+                    dir.resolve("dump.rdb"),
+                    StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    /** Returns the log of a start that must end with exit code 1. */
+    private static String failedStart(RealServer server, String... options) throws IOException {
+        Files.deleteIfExists(server.log());
+        server.start(options);
+        server.awaitExit(Duration.ofSeconds(30));
+        assertThat(server.process().exitValue()).as(server.logText()).isOne();
+        return server.logText();
+    }
+
+    @Test
+    void aMissingDirOrALogThatRedisWouldIgnoreStopsTheStart() throws IOException {
+        configure("dir typo");
+        RealServer server = standalone();
+
+        assertThat(failedStart(server)).contains("typo does not exist");
+        assertThat(dir.resolve("typo")).doesNotExist();
+
+        configure();
+        writeLog("SET k old");
+
+        assertThat(failedStart(server)).contains("appendonly.aof may be outdated");
+    }
+
+    @Test
+    @Tag("full")
+    void saveReplacesTheSnapshotAndAnOlderOneIsNotIgnored() throws IOException {
+        Path snapshot = dir.toRealPath().resolve("dump.rdb");
+        writeSnapshot("SET k redis");
+        byte[] ofRedis = Files.readAllBytes(snapshot);
+        configure();
+        RealServer server = standalone();
+        server.start();
+
+        assertThat(firstReply(redisPort, "SET k first")).isEqualTo(OK);
+        assertThat(call(redisPort, "CONFIG GET dir")).contains(dir.toRealPath().toString());
+        assertThat(call(redisPort, "SAVE")).isEqualTo(OK);
+        byte[] first = Files.readAllBytes(snapshot);
+        assertThat(call(redisPort, "SET k second", "BGSAVE")).startsWith("+Background saving");
+        Await.until(
+                "the save ends",
+                Tool.TIMEOUT,
+                () -> call(redisPort, "INFO persistence").contains("rdb_bgsave_in_progress:0"));
+
+        assertThat(Files.readString(snapshot, StandardCharsets.ISO_8859_1)).contains("second");
+        assertThat(dir.resolve("dump.rdb.before-ringkv")).hasBinaryContent(ofRedis);
+
+        Files.createDirectories(dir.resolve("temp-ringkv-s1.rdb/obstacle"));
+        String lastSave = call(redisPort, "LASTSAVE");
+
+        assertThat(call(redisPort, "SAVE")).startsWith("-ERR").contains("cannot be saved");
+        assertThat(call(redisPort, "INFO persistence")).contains("rdb_last_bgsave_status:err");
+        assertThat(call(redisPort, "LASTSAVE")).isEqualTo(lastSave);
+
+        server.kill9();
+        Files.write(snapshot, first);
+
+        assertThat(failedStart(server)).contains("is new to this server", "kv load");
+
+        Files.delete(snapshot);
+        server.start();
+
+        assertThat(firstReply(redisPort, "GET k")).contains("second");
+    }
+
+    @ParameterizedTest
+    @Tag("full")
+    @ValueSource(booleans = {false, true})
+    void aClusterThatWasTriedOutLoadsTheSnapshotOnlyIfItHasNoKeys(boolean writes)
+            throws IOException {
+        writeSnapshot("SET k redis");
+        configure();
+        int port = Tool.freePort();
+        RealServer server = server(
+                "s1",
+                port,
+                List.of("--coordinator-port=" + coordinatorPort, "--log-port=" + Tool.freePort()));
+        server.start();
+        // The kill comes at once, so the coordinator has hardly ever heard of the write.
+        firstReply(port, "SELECT 2", writes ? "SET own v" : "GET own");
+        server.kill9();
+
+        if (writes) {
+            assertThat(failedStart(server, "redis.conf"))
+                    .contains("has been written to", "kv load");
+            Files.delete(dir.resolve("dump.rdb"));
+        }
+        server.start("redis.conf");
+
+        assertThat(firstReply(redisPort, "EXISTS k")).isEqualTo(writes ? ":0\r\n" : ":1\r\n");
+        assertThat(call(redisPort, "SELECT 2", "EXISTS own"))
+                .isEqualTo(writes ? ":1\r\n" : ":0\r\n");
+    }
+
+    @Test
+    @Tag("full")
+    void aNewClusterPrefersASavedSnapshotToTheLogThatRedisHasLeft() throws IOException {
+        writeLog("SET k old");
+        configure("appendonly yes");
+        RealServer server = standalone();
+        server.start();
+        assertThat(firstReply(redisPort, "SET k new")).isEqualTo(OK);
+        assertThat(call(redisPort, "SAVE")).isEqualTo(OK);
+
+        restart(server, "--data-dir=new");
+
+        assertThat(firstReply(redisPort, "GET k")).contains("new");
+    }
+
+    @Test
+    @Tag("full")
+    void anUpgradedServerAcceptsTheFilesThatItFinds() throws IOException {
+        configure();
+        RealServer server = standalone();
+        server.start();
+        assertThat(firstReply(redisPort, "SET k new")).isEqualTo(OK);
+        server.kill9();
+        writeSnapshot("SET k old");
+        // Version 0.5.0 has not written this record.
+        Files.delete(dir.resolve("ringkv-s1/redis-files.properties"));
+
+        server.start();
+
+        assertThat(firstReply(redisPort, "GET k")).contains("new");
+    }
+
+    @Test
+    @Tag("full")
+    void keysThatWouldBeEvictedAfterTheLoadStopTheStart() throws IOException {
+        writeLog(IntStream.range(0, 2_000)
+                .mapToObj(i -> "SET " + i + " " + "v".repeat(1_000))
+                .toArray(String[]::new));
+        configure("appendonly yes", "maxmemory 100kb", "maxmemory-policy allkeys-lru");
+        RealServer server = standalone();
+
+        assertThat(failedStart(server)).contains("keys would be evicted");
+
+        server.start("--maxmemory", "100mb");
+
+        assertThat(firstReply(redisPort, "DBSIZE")).isEqualTo(":2000\r\n");
+    }
+
+    @Test
+    @Tag("full")
+    void aServerWithANewDataDirectoryUndoesNoChangeAndServersShareTheirSnapshot()
+            throws IOException {
+        configure("requirepass old", "user former on >p +get", "timeout 100");
+        List<Integer> ports = List.of(Tool.freePort(), Tool.freePort(), Tool.freePort());
+        String peers = peers(ports);
+        for (int i = 0; i < 3; i++) {
+            server("s" + i, ports.get(i), List.of("redis.conf", peers, "--redis-port=0"))
+                    .start();
+        }
+        ports.forEach(port -> firstReply(port, "AUTH old", "SET k v"));
+        assertThat(call(
+                        ports.get(0),
+                        "AUTH old",
+                        "ACL DELUSER former",
+                        "CONFIG SET timeout 200",
+                        "CONFIG SET requirepass new"))
+                .isEqualTo(OK);
+        assertThat(call(ports.get(0), "AUTH new", "SAVE")).isEqualTo(OK);
+        restart(servers.get(1));
+        assertThat(firstReply(ports.get(1), "AUTH new", "GET k")).contains("v");
+
+        restart(servers.get(2), "--data-dir=new");
+
+        assertThat(firstReply(ports.get(2), "AUTH old")).startsWith("-WRONGPASS");
+        assertThat(call(ports.get(2), "AUTH former p")).startsWith("-WRONGPASS");
+        assertThat(call(ports.get(2), "AUTH new", "CONFIG GET timeout")).contains("200");
+    }
+
+    @Test
+    void theLauncherOfTheImageAppliesExtraFlagsAndHidesPasswords() throws IOException {
+        int port = Tool.freePort();
+        RealServer server = new RealServer(
+                "image",
+                port,
+                dir,
+                List.of(
+                        "env",
+                        "RINGKV_REDIS_DIR=" + dir,
+                        "VALKEY_EXTRA_FLAGS=--requirepass --s3cret* --port " + redisPort,
+                        "KV_PORT=" + port,
+                        Tool.KV,
+                        "valkey-server",
+                        "--user app on >s3cret2 ~* +@all",
+                        "--User",
+                        "other",
+                        "on",
+                        ">s3cret 3",
+                        "--masterauth=s3cret4",
+                        "--bind",
+                        "127.0.0.1",
+                        "--appendfsync",
+                        "everysec",
+                        "--cluster-port=0",
+                        "--coordinator-port=" + coordinatorPort,
+                        "--log-port=" + Tool.freePort()));
+        servers.add(server);
+        server.start();
+
+        assertThat(firstReply(redisPort, "GET k")).startsWith("-NOAUTH");
+        assertThat(call(redisPort, "AUTH app s3cret2")).isEqualTo(OK);
+        try (RespWire wire = new RespWire(redisPort)) {
+            assertThat(wire.call("AUTH", "other", "s3cret 3")).isEqualTo(OK);
+            assertThat(wire.call("AUTH", "--s3cret*")).isEqualTo(OK);
+            assertThat(wire.call("CONFIG", "GET", "appendfsync")).contains("everysec");
+            assertThat(wire.call("CONFIG", "SET", "appendfsync", "always"))
+                    .contains("less durable");
+            assertThat(wire.call("CONFIG", "SET", "appendfsync", "no")).isEqualTo(OK);
+        }
+        assertThat(Files.readString(Path.of("/proc", "" + server.process().pid(), "cmdline")))
+                .contains("BothRolesCommand")
+                .doesNotContain("s3cret");
+    }
+
+    @ParameterizedTest
+    @Tag("full")
+    @CsvSource({"--durability=os, yes, appendfsync everysec", "--store=memory, no, appendonly yes"})
+    void configSetPromisesNoDurabilityThatTheServerLacks(
+            String option, String logs, String stronger) throws IOException {
+        configure();
+        standalone().start(option);
+
+        assertThat(firstReply(redisPort, "CONFIG GET appendonly")).endsWith(logs + "\r\n");
+        assertThat(call(redisPort, "CONFIG GET appendfsync")).endsWith("no\r\n");
+        assertThat(call(redisPort, "CONFIG SET " + stronger)).startsWith("-ERR");
     }
 
     private void writeLog(String... commands) throws IOException {
@@ -249,12 +500,10 @@ class ReplacingRedisTest {
     void everyServerSaysLoadingUntilAFailedLoadIsRepeatedFromNothing(String crossSlot)
             throws IOException {
         writeLog("INCR counter", "LPUSH counter x");
-        configure("requirepass one");
+        configure("requirepass one", "appendonly yes");
+        Files.createDirectory(dir.resolve("empty"));
         List<Integer> ports = List.of(Tool.freePort(), Tool.freePort(), Tool.freePort());
-        String peers = IntStream.range(0, 3)
-                .mapToObj(i -> "s" + i + "=127.0.0.1:" + ports.get(i) + "/" + Tool.freePort() + "/"
-                        + Tool.freePort())
-                .collect(Collectors.joining(",", "--peers=", ""));
+        String peers = peers(ports);
         for (int i = 0; i < 3; i++) {
             String files = dir.resolve(i == 0 ? "" : "empty").toString();
             server(

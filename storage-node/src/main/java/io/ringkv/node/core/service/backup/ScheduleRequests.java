@@ -15,6 +15,7 @@ import io.ringkv.protocol.access.BackupDestination;
 import io.ringkv.protocol.access.BackupSchedule;
 import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.access.Settings;
+import io.ringkv.redis.state.SnapshotSaves;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
-/** Serves the subcommands of {@code BACKUP} that read or change the {@link BackupSchedule}. */
+/** Serves the subcommands of {@code BACKUP} that read or change the {@link BackupSchedule}, or ask for the server's RDB file. */
 public final class ScheduleRequests implements StatsSource {
     private static final int WAITING_MAX = 1_000;
 
@@ -38,9 +39,13 @@ public final class ScheduleRequests implements StatsSource {
     private final UserSync shared;
     private final ClusterClock clock;
     private final List<BackupDestination> allowed;
+    private final SnapshotSaves saves;
 
     /** The clients that wait for a backup, by the number of their request in the schedule. */
     private final NavigableMap<Long, List<Consumer<Reply>>> waiting = new TreeMap<>();
+
+    /** The clients that wait for the RDB file, by the number of their save. */
+    private final NavigableMap<Long, List<Consumer<Reply>>> waitingForFile = new TreeMap<>();
 
     /** When the settings here were last known to be those of the coordinators. */
     private long inTouchAt;
@@ -52,7 +57,9 @@ public final class ScheduleRequests implements StatsSource {
             DurableView views,
             UserSync shared,
             ClusterClock clock,
-            List<BackupDestination> allowed) {
+            List<BackupDestination> allowed,
+            SnapshotSaves saves) {
+        this.saves = saves;
         this.views = views;
         this.shared = shared;
         this.clock = clock;
@@ -75,10 +82,37 @@ public final class ScheduleRequests implements StatsSource {
     public void request(long now, Request request, Consumer<Reply> respond) {
         switch (subcommand(request)) {
             case "SAVED" -> saved(clock.millis(now), request, respond);
-            case "START" -> start(respond, number -> respond.accept(Reply.ok()));
-            case "RUN" -> start(respond, number -> await(number, respond));
+            case "START", "RUN" -> save(request, respond);
             default -> respond.accept(status());
         }
+    }
+
+    /** With {@code FILE}, the server's RDB file takes the place of a backup that has no destination. */
+    private void save(Request request, Consumer<Reply> respond) {
+        boolean waits = subcommand(request).equals("RUN");
+        if (request.argumentCount() == 1
+                || !request.argument(1).equalsIgnoreCase("FILE")
+                || !saves.isEnabled()) {
+            backUp(waits, respond);
+        } else if (schedule().destination() == null) {
+            writeFile(waits, respond);
+        } else {
+            backUp(waits, reply -> {
+                if (reply.isOk()) {
+                    writeFile(waits, respond);
+                } else {
+                    respond.accept(reply);
+                }
+            });
+        }
+    }
+
+    private void backUp(boolean waits, Consumer<Reply> respond) {
+        start(respond, number -> await(waits, waiting, number, respond));
+    }
+
+    private void writeFile(boolean waits, Consumer<Reply> respond) {
+        await(waits, waitingForFile, saves.request(), respond);
     }
 
     private void saved(long nowMs, Request request, Consumer<Reply> respond) {
@@ -132,19 +166,32 @@ public final class ScheduleRequests implements StatsSource {
         });
     }
 
-    private void await(long number, Consumer<Reply> respond) {
-        if (waiting.values().stream().mapToInt(List::size).sum() >= WAITING_MAX) {
+    private static void await(
+            boolean waits,
+            NavigableMap<Long, List<Consumer<Reply>>> clients,
+            long number,
+            Consumer<Reply> respond) {
+        if (!waits) {
+            respond.accept(Reply.ok());
+        } else if (clients.values().stream().mapToInt(List::size).sum() >= WAITING_MAX) {
             respond.accept(
                     Reply.error(
                             ErrorCode.OVERLOADED,
                             "a backup will be made, but too many clients wait for one; watch LASTSAVE instead"));
         } else {
-            waiting.computeIfAbsent(number, any -> new ArrayList<>()).add(respond);
+            clients.computeIfAbsent(number, any -> new ArrayList<>()).add(respond);
         }
     }
 
     /** Replies to the clients whose backups have ended. */
     public void tick(long now) {
+        while (!waitingForFile.isEmpty() && saves.hasEnded(waitingForFile.firstKey())) {
+            String error = saves.error();
+            Reply outcome = error.isEmpty()
+                    ? Reply.ok()
+                    : Reply.error(ErrorCode.COMMAND_FAILED, "ERR " + error);
+            waitingForFile.pollFirstEntry().getValue().forEach(respond -> respond.accept(outcome));
+        }
         if (waiting.isEmpty() || shared.isCurrent()) {
             inTouchAt = now;
         }

@@ -91,7 +91,9 @@ public final class SnapshotStream {
                 BackupSnapshot snapshot = new BackupSnapshot(
                         Formats.NEWEST, new NodeConnections(access, tls), begun, this::isRead);
                 Spool file = new Spool()) {
-            if (SyncOption.END_MARK.isIn(options)) {
+            if (SyncOption.BARE.isIn(options)) {
+                write(snapshot, out);
+            } else if (SyncOption.END_MARK.isIn(options)) {
                 String mark = PasswordHash.randomHex(END_MARK_CHARS / 2);
                 reply("$EOF:" + mark + "\r\n");
                 write(snapshot, out);

@@ -1,0 +1,113 @@
+package io.ringkv.server.redis;
+
+import io.ringkv.node.server.NodeProcess;
+import io.ringkv.redis.state.SnapshotSaves;
+import io.ringkv.runtime.process.AtomicFile;
+import io.ringkv.runtime.process.FileProblem;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+
+/** Writes {@code dir/dbfilename} for the {@code SAVE} and {@code BGSAVE} of this server's clients. */
+final class SnapshotSaver {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotSaver.class);
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private final Path file;
+    private final Path temporary;
+    private final KnownFiles known;
+    private final NodeProcess node;
+
+    SnapshotSaver(String id, Path file, KnownFiles known, NodeProcess node) {
+        this.file = file;
+        this.temporary = file.resolveSibling("temp-ringkv-" + id + ".rdb");
+        this.known = known;
+        this.node = node;
+    }
+
+    /** Serves the requests until the thread is interrupted. */
+    void run() throws InterruptedException {
+        SnapshotSaves saves = node.snapshotSaves();
+        while (true) {
+            Thread.sleep(POLL.toMillis());
+            if (saves.tryBegin()) {
+                try {
+                    save();
+                    LOG.info("saved {}", file);
+                    saves.succeed(System.currentTimeMillis());
+                } catch (IOException e) {
+                    String error = file + " cannot be saved: " + FileProblem.why(e);
+                    LOG.warn(error);
+                    saves.fail(error);
+                }
+            }
+        }
+    }
+
+    private void save() throws IOException, InterruptedException {
+        Files.deleteIfExists(temporary);
+        try {
+            write();
+            keepFileOfRedis();
+            known.replaceSnapshot(temporary, () -> {
+                Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+                AtomicFile.syncDirectory(file.getParent());
+            });
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+
+    private void write() throws IOException, InterruptedException {
+        boolean hasPermissions =
+                file.getFileSystem().supportedFileAttributeViews().contains("posix");
+        if (hasPermissions) {
+            Files.createFile(
+                    temporary,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rw-------")));
+        }
+        try (FileChannel channel = FileChannel.open(
+                temporary,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE,
+                LinkOption.NOFOLLOW_LINKS)) {
+            node.writeSnapshot(Channels.newOutputStream(channel));
+            if (hasPermissions && Files.exists(file)) {
+                // A backup job may run as another user.
+                Files.setPosixFilePermissions(temporary, Files.getPosixFilePermissions(file));
+            }
+            channel.force(true);
+        }
+    }
+
+    /** The file may have data that was left out of the load, and it is the way back. */
+    private void keepFileOfRedis() throws IOException {
+        Path kept = file.resolveSibling(file.getFileName() + ".before-ringkv");
+        if (known.hasSaved() || !Files.exists(file) || Files.exists(kept)) {
+            return;
+        }
+        try {
+            Files.createLink(kept, file);
+        } catch (IOException | UnsupportedOperationException e) {
+            LOG.debug("{} is copied, because it cannot be linked", file, e);
+            Path copy = temporary.resolveSibling(temporary.getFileName() + ".copy");
+            Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+            try (FileChannel channel = FileChannel.open(copy)) {
+                channel.force(true);
+            }
+            Files.move(copy, kept, StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+}
