@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 @Tag("machine")
 class ScheduledBackupTest {
@@ -181,12 +182,24 @@ class ScheduledBackupTest {
 
             Path backups = allowed.resolve("backups");
             Path old = backups.resolve("2020-01-01T00-00-00.000Z");
-            Files.move(create(node, backups), old);
-            Path data = create(node, backups).resolve("db0-0001.jsonl.gz");
+            Path byHand = Files.move(create(node, backups), dir.resolve("by-hand"));
+            Path earlier = Files.move(scheduleFirst(node, backups), dir.resolve("earlier"));
+            Path data = scheduleFirst(node, backups).resolve("db0-0001.jsonl.gz");
+            Files.move(earlier, old);
+            Path kept = Files.move(byHand, backups.resolve("2019-01-01T00-00-00.000Z"));
             Files.write(data, new byte[(int) Files.size(data)]);
             kv(node, "backup schedule --wait " + backups).assertSucceeded();
             kv(node, "backup verify --at=now").assertSucceeded();
             assertThat(old).doesNotExist();
+            assertThat(kept.resolve("manifest.json")).exists();
+        }
+    }
+
+    /** Returns the backup that the schedule makes in an empty destination. */
+    private Path scheduleFirst(RealServer node, Path backups) throws IOException {
+        kv(node, "backup schedule --wait " + backups).assertSucceeded();
+        try (Stream<Path> folders = Files.list(backups)) {
+            return folders.findFirst().orElseThrow();
         }
     }
 
