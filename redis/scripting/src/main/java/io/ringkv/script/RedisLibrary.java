@@ -18,7 +18,6 @@ import java.util.function.Function;
 
 /** The {@code redis} library of scripts. */
 final class RedisLibrary {
-    private static final int NUMBER_DIGITS = 17;
     private static final int LEVEL_MAX = 3;
     private static final int DIGEST_LENGTH = 40;
     private static final int REPLICATION_FLAGS = 3;
@@ -84,8 +83,7 @@ final class RedisLibrary {
                 call.memory().chargeText(text.length());
                 command.add(text.bytes().clone());
             } else if (argument instanceof Double number) {
-                command.add(Numbers.general(number, NUMBER_DIGITS)
-                        .getBytes(StandardCharsets.ISO_8859_1));
+                command.add(Numbers.shortest(number).getBytes(StandardCharsets.ISO_8859_1));
             } else {
                 return failed(
                         call,

@@ -13,7 +13,6 @@ import java.util.Deque;
 
 /** Converts a script's return value to a RESP reply. */
 final class ReplyWriter {
-    private static final int DIGITS = 17;
 
     private final Machine machine;
     private final Bytes reply;
@@ -131,7 +130,7 @@ final class ReplyWriter {
     }
 
     private void addDouble(double number) {
-        addLine(',', Numbers.general(number, DIGITS));
+        addLine(',', Numbers.shortest(number));
     }
 
     private void addVerbatim(Text format, Text string) {

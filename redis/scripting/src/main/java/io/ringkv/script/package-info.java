@@ -2,8 +2,8 @@
  * Runs the Lua scripts of Redis clients. {@link io.ringkv.script.ScriptEngine} does no I/O, has no threads and reads no
  * clock, so a script with the same arguments and replies always gives the same result.
  *
- * <p>Differences from Redis: there is no redis.acl_check_cmd; "goto" is a reserved word, "break" may appear anywhere in
- * a block, and a vararg function has no table "arg"; a constant expression never yields negative zero, and NaN always
+ * <p>Differences from Redis: "goto" is a reserved word, and "break" may appear anywhere in
+ * a block; a constant expression never yields negative zero, and NaN always
  * prints as "-nan"; a script that holds too much memory gets an error.
  */
 @NullMarked

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
@@ -37,6 +38,31 @@ class ScriptEngineTest {
                 .isInstanceOf(ScriptException.class)
                 .hasMessage("ERR Error compiling script (new function): user_script:1:"
                         + " unexpected symbol near 'return'");
+    }
+
+    /** As Redis 7.2 and 8.8 print them. Redis 7.0, whose replies {@code scripts.txt} has, prints 17 digits. */
+    @ParameterizedTest
+    @CsvSource({
+        "0.1, 0.1",
+        "1/3, 0.3333333333333333",
+        "0.1+0.2, 0.30000000000000004",
+        "1e17, 100000000000000000",
+        "123456789012345678, 123456789012345680",
+        "2^62, 4611686018427387904",
+        "2^63, 9223372036854776000",
+        "1e19, 1e+19",
+        "2e23, 2e+23",
+        "1e-5, 0.00001",
+        "-1.5e-7, -1.5e-7",
+        "0.000123456789, 1.23456789e-4",
+        "5e-324, 5e-324",
+        "-1/0, -inf"
+    })
+    void a_number_is_passed_on_with_its_shortest_digits(String number, String digits) {
+        String bulk = "$" + digits.length() + "\r\n" + digits + "\r\n";
+        assertThat(run("redis.call('set','k'," + number + ") return redis.call('get','k')"))
+                .isEqualTo(bulk);
+        assertThat(run("return {double=" + number + "}")).isEqualTo(bulk);
     }
 
     @Test

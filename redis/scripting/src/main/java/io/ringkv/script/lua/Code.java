@@ -7,6 +7,8 @@ import org.luaj.vm2.LuaValue;
 import org.luaj.vm2.Prototype;
 import org.luaj.vm2.Upvaldesc;
 
+import java.util.Arrays;
+
 /** A compiled function: LuaJ's prototype, with its constants converted to this interpreter's values. */
 final class Code {
     private static final long INSTRUCTION_BYTES = 12;
@@ -24,6 +26,9 @@ final class Code {
     final Upvaldesc[] upvalues;
     final int parameters;
     final boolean isVararg;
+    /** Whether the register after the parameters gets a table of the other arguments. In Lua 5.1, using "..." leaves it nil. */
+    final boolean needsArgTable;
+
     final int registers;
     /** The estimated size in bytes. */
     final long size;
@@ -39,8 +44,13 @@ final class Code {
         lines = compiled.lineinfo;
         upvalues = compiled.upvalues;
         locals = compiled.locvars;
-        parameters = compiled.numparams;
         isVararg = compiled.is_vararg != 0;
+        // SourceInput has added that parameter to each vararg function but the main one.
+        boolean hasArg = isVararg && compiled.numparams > 0;
+        parameters = compiled.numparams - (hasArg ? 1 : 0);
+        needsArgTable = hasArg
+                && Arrays.stream(instructions)
+                        .noneMatch(each -> Lua.GET_OPCODE(each) == Lua.OP_VARARG);
         registers = compiled.maxstacksize;
         if (compiled.k.length > Lua.MAXARG_Bx) {
             throw new LuaError(chunk + ":" + compiled.linedefined + ": constant table overflow");

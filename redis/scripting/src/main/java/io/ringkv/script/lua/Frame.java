@@ -41,6 +41,15 @@ final class Frame {
                 : NONE;
     }
 
+    void setArgTable(Memory memory) {
+        Table arg = new Table(memory, varargs.length, 1);
+        registers[code.parameters] = arg;
+        for (int i = 0; i < varargs.length; i++) {
+            arg.set(i + 1, varargs[i]);
+        }
+        arg.set("n", (double) varargs.length);
+    }
+
     int line() {
         return code.lines[Math.max(0, pc - 1)];
     }

@@ -205,6 +205,9 @@ public final class Machine {
         Frame newFrame = new Frame(function, arguments, frame, calledByLibrary);
         setFrame(newFrame);
         memory.charge(Memory.size(newFrame));
+        if (function.code.needsArgTable) {
+            newFrame.setArgTable(memory);
+        }
         return newFrame;
     }
 

@@ -16,6 +16,9 @@ public final class Numbers {
     private static final int TOSTRING_DIGITS = 14;
     private static final double EXACT_MAX = 1e14;
 
+    /** No two numbers with this many digits have the same normal double. */
+    private static final int UNIQUE_DIGITS = 15;
+
     // All quantifiers are possessive, so that long texts are scanned only once.
     private static final Pattern DECIMAL =
             Pattern.compile("[-+]?+(?:\\d++(?:\\.\\d*+)?+|\\.\\d++)(?:[eE][-+]?+\\d++)?+");
@@ -28,6 +31,32 @@ public final class Numbers {
     /** Formats a number as tostring does. */
     public static String text(double value) {
         return general(value, TOSTRING_DIGITS);
+    }
+
+    /** Formats a number as Redis' {@code fpconv_dtoa} does: with the fewest digits that identify it. */
+    public static String shortest(double value) {
+        if (!isFinite(value)) {
+            return notFinite(value);
+        }
+        if (value == Math.rint(value) && Math.abs(value) <= 0x1p62) {
+            return Long.toString((long) value);
+        }
+        // Double.toString of Java 17 sometimes has more digits than that.
+        int digits = Math.abs(value) < Double.MIN_NORMAL ? 1 : UNIQUE_DIGITS;
+        while (rounded(value, digits).doubleValue() != Math.abs(value)) {
+            digits++;
+        }
+        BigDecimal number = rounded(value, digits).stripTrailingZeros();
+        int exponent = number.precision() - number.scale() - 1;
+        boolean isPlain = number.scale() <= 0
+                ? number.scale() > -8
+                : number.scale() < 7 || Math.abs(exponent) < 4;
+        return sign(value)
+                + (isPlain
+                        ? number.toPlainString()
+                        : number.scaleByPowerOfTen(-exponent).toPlainString()
+                                + (exponent < 0 ? "e" : "e+")
+                                + exponent);
     }
 
     /** As "%.{precision}g". */

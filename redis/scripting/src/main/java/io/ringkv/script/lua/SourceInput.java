@@ -4,14 +4,24 @@ import java.io.InputStream;
 import java.util.BitSet;
 import java.util.function.LongConsumer;
 
-/** The compiler's input: a source with some bytes hidden. It tracks how far it was read. */
+/**
+ * The compiler's input: a source with some bytes hidden, and with the parameter {@code arg} before each "..." of a
+ * parameter list. It tracks how far it was read.
+ */
 final class SourceInput extends InputStream {
+    private static final String ARG = "arg,";
+
     private final byte[] source;
     private final BitSet hidden;
+    private final BitSet varargs;
     private final LongConsumer work;
     private int offset;
 
-    SourceInput(byte[] source, BitSet hidden, LongConsumer work) {
+    /** How much of {@link #ARG} has been read at this offset. */
+    private int inserted;
+
+    SourceInput(byte[] source, BitSet hidden, BitSet varargs, LongConsumer work) {
+        this.varargs = varargs;
         this.source = source;
         this.hidden = hidden;
         this.work = work;
@@ -20,6 +30,10 @@ final class SourceInput extends InputStream {
     @Override
     public int read() {
         work.accept(1);
+        if (varargs.get(offset) && inserted < ARG.length()) {
+            return ARG.charAt(inserted++);
+        }
+        inserted = 0;
         if (hidden.get(offset)) {
             offset++;
         }
@@ -38,6 +52,6 @@ final class SourceInput extends InputStream {
 
     /** Returns the end of the last token read; the compiler looks one byte ahead. */
     int tokenEnd() {
-        return offset - 1;
+        return inserted > 0 ? offset : offset - 1;
     }
 }

@@ -9,7 +9,7 @@ import java.util.function.LongConsumer;
 
 /**
  * Tokenizes a source as Lua 5.1 does. It finds the token at which the compiler stopped, rejects lexical errors that
- * LuaJ accepts, and hides the escapes of Lua 5.2 from LuaJ.
+ * LuaJ accepts, hides the escapes of Lua 5.2 from LuaJ, and finds where Lua 5.1 declares the variable {@code arg}.
  */
 public final class Tokens {
     private static final String END = "<eof>";
@@ -17,6 +17,8 @@ public final class Tokens {
     private final byte[] source;
     private final LongConsumer work;
     private final BitSet hidden = new BitSet();
+    /** Where the "..." of each parameter list starts. */
+    private final BitSet varargs = new BitSet();
     /** The start, line and message of the first lexical error. */
     private int errorStart;
 
@@ -31,9 +33,19 @@ public final class Tokens {
     Tokens(byte[] source, LongConsumer work) {
         this.source = source;
         this.work = work;
+        boolean inHeader = false;
+        boolean expectsParameter = false;
         while (error.isEmpty() && next()) {
-            // Scan up to the first lexical error.
+            if (expectsParameter && tokenIs("...")) {
+                varargs.set(tokenStart);
+            }
+            inHeader = inHeader ? !tokenIs(")") : tokenIs("function");
+            expectsParameter = inHeader && (tokenIs("(") || tokenIs(","));
         }
+    }
+
+    private boolean tokenIs(String text) {
+        return at - tokenStart == text.length() && text(tokenStart, at).equals(text);
     }
 
     /** Returns the tokens of a source as they are written, so a string keeps its quotes. */
@@ -288,6 +300,6 @@ public final class Tokens {
 
     /** Returns the source as the compiler's input. */
     SourceInput input() {
-        return new SourceInput(source, hidden, work);
+        return new SourceInput(source, hidden, varargs, work);
     }
 }
