@@ -13,9 +13,6 @@ enum ExpiryUnit {
     EXAT(1000, false),
     PXAT(1, false);
 
-    /** The longest time to live, 292 years, whose nanoseconds still fit a long. A longer one is accepted and shortened. */
-    private static final long TTL_MS_MAX = Long.MAX_VALUE / 1_000_000;
-
     /** The latest deadline of a field that Redis accepts, in the year 4199. */
     private static final long DEADLINE_MS_MAX = (1L << 46) - 1;
 
@@ -35,8 +32,7 @@ enum ExpiryUnit {
                 || relative && number * millis > Long.MAX_VALUE - nowMs) {
             throw invalid(args);
         }
-        return Math.max(
-                1, relative ? nowMs + Math.min(number * millis, TTL_MS_MAX) : number * millis);
+        return Math.max(1, (relative ? nowMs : 0) + number * millis);
     }
 
     /** Like {@link #parse}, for the commands that reject zero and negative numbers. */

@@ -77,11 +77,6 @@ final class LimitTables {
         table.row(
                 "Name of a stream's consumer group or consumer",
                 size(constant("redis.stream.Streams", "NAME_BYTES_MAX")));
-        table.row(
-                "TTL",
-                Duration.ofMillis(constant("redis.types.ExpiryUnit", "TTL_MS_MAX"))
-                                        .toDays()
-                                / 365 + " years");
         table.row("All function libraries together", size(Libraries.BYTES_MAX));
         return table.toString();
     }
