@@ -301,7 +301,7 @@ public record VerbHelp(String syntax, String summary, String example, String rep
                         "* NODE n1 10.0.0.1:5001\nOK backup=5f1c epoch=17 at-ms=1760000000000 held-us=900");
             case FOLLOW ->
                 help(
-                        "FOLLOW [--type=any] [prefix], or FOLLOW --length=n [prefix] and a cursor as block",
+                        "FOLLOW [prefix], or FOLLOW --length=n [prefix] and a cursor as block",
                         "Streams all key changes in the cluster, from now or from a cursor, until the connection closes.",
                         "FOLLOW user:",
                         "OK\n! CURSOR len=24\n! CHANGED user:alice v=17.812 len=11");

@@ -91,10 +91,7 @@ public final class ChangeSubscriber implements ClientActor {
                 : KeyText.parse(bytes);
     }
 
-    /**
-     * Returns the type of a changed collection; null for any other event. Older nodes would refuse {@code --type=any},
-     * so it is not sent, and such a change arrives as DELETED.
-     */
+    /** Returns the type of a changed collection; null for any other event. */
     public static @Nullable ValueType collectionType(Push change) {
         String type = change.field("type");
         return type == null ? null : ValueType.named(type);

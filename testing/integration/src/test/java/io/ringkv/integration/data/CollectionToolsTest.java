@@ -254,18 +254,18 @@ class CollectionToolsTest extends SharedClusterTestBase {
         };
         try (RingKvClient client = RingKvClient.connect(address());
                 Following following = client.follow("", listener);
-                RespWire old = new RespWire(node.port());
+                RespWire plain = new RespWire(node.port());
                 RespWire typed = new RespWire(node.port())) {
             started.join();
-            old.send("FOLLOW\n");
+            plain.send("FOLLOW\n");
             typed.send("FOLLOW --type=any\n");
-            old.skipThrough("! CURSOR");
+            plain.skipThrough("! CURSOR");
             typed.skipThrough("! CURSOR");
             keys.call(LongStream.range(-2, 2_000)
                     .mapToObj(i -> i == -2 ? "SADD" : "{a}" + i)
                     .toArray());
             Await.until("the set is reported", Tool.TIMEOUT, () -> !events.isEmpty());
-            old.skipThrough("! DELETED {a}-1 v=");
+            plain.skipThrough("! CHANGED {a}-1 v=");
             typed.skipThrough("! CHANGED {a}-1 v=");
             keys.call("SPOP", "{a}-1", 2_000);
             keys.call("SET", "{a}end", "1");

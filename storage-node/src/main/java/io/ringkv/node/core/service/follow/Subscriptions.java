@@ -10,7 +10,6 @@ import io.ringkv.node.core.replication.recovery.PrimaryRoles;
 import io.ringkv.node.core.service.scan.Primaries;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Line;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.OptionKind;
 import io.ringkv.protocol.Push;
@@ -42,7 +41,6 @@ public final class Subscriptions {
         final long connection;
         final long sequence;
         final Scope scope;
-        final boolean takesCollections;
         final String id;
         final long since;
         long readAt;
@@ -53,17 +51,10 @@ public final class Subscriptions {
         @Nullable
         ChangeFeed feed;
 
-        Subscription(
-                long connection,
-                long sequence,
-                Scope scope,
-                boolean takesCollections,
-                String id,
-                long now) {
+        Subscription(long connection, long sequence, Scope scope, String id, long now) {
             this.connection = connection;
             this.sequence = sequence;
             this.scope = scope;
-            this.takesCollections = takesCollections;
             this.id = id;
             this.since = now;
             this.readAt = now;
@@ -145,8 +136,7 @@ public final class Subscriptions {
                 : request.arguments().get(0);
         Scope scope = new Scope(request.database(), prefix);
         String id = Long.toHexString(random.nextLong());
-        Subscription subscriber =
-                new Subscription(connection, sequence, scope, request.has(Option.TYPE), id, now);
+        Subscription subscriber = new Subscription(connection, sequence, scope, id, now);
         byte[] cursor = request.value();
         if (cursor == null) {
             subscriber.starter = new FeedStarter(primaries, scope, id);
@@ -162,23 +152,9 @@ public final class Subscriptions {
         return new ChangeFeed(primaries, subscriber.scope, subscriber.id, positions, push -> {
             // The last reply may arrive after the client has disconnected.
             if (byConnection.get(subscriber.connection) == subscriber) {
-                network.push(
-                        subscriber.connection,
-                        subscriber.takesCollections ? push : forStrings(push));
+                network.push(subscriber.connection, push);
             }
         });
-    }
-
-    /**
-     * A subscriber that knows only strings needs a value with each CHANGED, and must still forget a string that a
-     * collection has replaced. So a collection is DELETED for it.
-     */
-    private static Push forStrings(Push push) {
-        if (push.field("type") == null) {
-            return push;
-        }
-        Line line = push.line();
-        return new Push(new Line(List.of("DELETED", line.words().get(1)), line.fields(), "", null));
     }
 
     public void tick(long now) {
