@@ -103,8 +103,8 @@ final class KeyHelp {
             "OK users=2");
 
     static final VerbHelp WAIT_SYNC = new VerbHelp(
-            "WAIT_SYNC [--count=replicas] [--timeout=duration]",
-            "Waits until all acknowledged writes are on the disks of their primaries and of this many other replicas, like WAITAOF.",
+            "WAIT_SYNC [--count=replicas] [--no-sync] [--timeout=duration]",
+            "Waits until all acknowledged writes are on the disks of their primaries and of this many other replicas, like WAITAOF; with --no-sync, like WAIT.",
             "WAIT_SYNC --count=1",
             "OK local=1 replicas=1");
 

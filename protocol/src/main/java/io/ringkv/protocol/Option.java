@@ -54,6 +54,12 @@ public enum Option {
     KEY_ONLY(OptionKind.FLAG),
     /** A sample has only the estimates of expiry. */
     NO_KEY(OptionKind.FLAG),
+    /** A scan or count replies {@code CONFLICT} unless it has seen one moment. */
+    ATOMIC(OptionKind.FLAG),
+    /** The sender of a scan has locked the slots, so nothing may wait for them. */
+    LOCKED(OptionKind.FLAG),
+    /** Replicas count once they have the writes, without a sync. */
+    NO_SYNC(OptionKind.FLAG),
     /** Only keys whose primary is the node that receives the request. */
     OWN(OptionKind.FLAG),
     /** Each request of a batch has its own result, and a failed condition does not abort the others. */

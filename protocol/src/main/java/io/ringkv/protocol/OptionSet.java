@@ -144,9 +144,11 @@ final class OptionSet {
             Option.SAMPLE,
             Option.KEY_ONLY,
             Option.NO_KEY,
+            Option.ATOMIC,
             Option.PACKED,
             SLOT);
     static final OptionSet SCAN = KEY_COUNT.and(
+            Option.LOCKED,
             Option.LIMIT,
             Option.CURSOR,
             Option.VALUES,
@@ -155,7 +157,7 @@ final class OptionSet {
             Option.MATCH,
             Option.TYPE);
     static final OptionSet DELETE_ALL = KEY_COUNT.and(Option.CURSOR, Option.ALL_DATABASES);
-    static final OptionSet WAIT_SYNC = of(COUNT, TIMEOUT, EPOCH, FORWARDED);
+    static final OptionSet WAIT_SYNC = of(COUNT, TIMEOUT, EPOCH, FORWARDED, Option.NO_SYNC);
     static final OptionSet BACKUP = of(TIMEOUT, EPOCH, FORWARDED, POS, FORMAT);
     static final OptionSet FOLLOW = of(DB, EPOCH, FORWARDED, Option.TYPE);
     static final OptionSet REGISTER =

@@ -152,7 +152,7 @@ final class OutputBudget {
                     && (request.changes()
                             || changesConnection(request)
                             || continuesReply(request))) {
-                return budget.used(Purpose.OUTPUT) + size <= budget.totalBytes()
+                return budget.used(Purpose.OUTPUT) + size <= budget.totalBytes() || isPop(request)
                         ? reply
                         : WRITE_REPLY_DROPPED;
             }
@@ -166,6 +166,11 @@ final class OutputBudget {
                             || request != null
                                     && !request.hasKey()
                                     && budget.fitsIntoReserve(size));
+        }
+
+        /** Its element exists nowhere else. The node stops taking elements while replies exceed their limit. */
+        private static boolean isPop(Request request) {
+            return request.invocation() instanceof Args args && args.blocks();
         }
 
         /** An error in the middle of a reply would close the connection. */

@@ -1,5 +1,6 @@
 package io.ringkv.protocol.request;
 
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -21,12 +22,30 @@ public record ScanRequest(
         Page page,
         Output output,
         long replicas,
+        Mode mode,
         Header header) {
     /** Stands for a number that the request does not give. */
     public static final long ABSENT = -1;
 
     /** Limits and timeouts are cut to this, so that sums and deadlines do not overflow. */
     private static final long NUMBER_MAX = Long.MAX_VALUE / 4;
+
+    /** Stands for the option of the same name. All but the first need {@link Formats#SAFE_DEFAULTS}. */
+    public enum Mode {
+        PLAIN,
+        ATOMIC,
+        LOCKED,
+        NO_SYNC;
+
+        private static Mode of(Request request) {
+            if (request.has(Option.ATOMIC)) {
+                return ATOMIC;
+            }
+            return request.has(Option.LOCKED)
+                    ? LOCKED
+                    : request.has(Option.NO_SYNC) ? NO_SYNC : PLAIN;
+        }
+    }
 
     /**
      * The slots that the request covers.
@@ -119,6 +138,7 @@ public record ScanRequest(
                 new Page(null, ABSENT, false),
                 output,
                 0,
+                Mode.PLAIN,
                 new Header(ABSENT, false, ABSENT, null));
     }
 
@@ -146,6 +166,7 @@ public record ScanRequest(
                         request.has(Option.KEY_ONLY),
                         request.has(Option.NO_KEY)),
                 request.longOption(Option.COUNT, 0),
+                Mode.of(request),
                 new Header(
                         request.nanosOption(Option.TIMEOUT, ABSENT),
                         request.has(Option.FORWARDED),
@@ -172,6 +193,9 @@ public record ScanRequest(
                 .flag(Option.REVERSE, page.backwards)
                 .value(Option.TYPE, filter.type)
                 .positive(Option.COUNT, replicas)
+                .flag(Option.ATOMIC, mode == Mode.ATOMIC)
+                .flag(Option.LOCKED, mode == Mode.LOCKED)
+                .flag(Option.NO_SYNC, mode == Mode.NO_SYNC)
                 .flag(Option.FORWARDED, header.isForwarded)
                 .number(Option.EPOCH, header.epoch)
                 .value(
@@ -191,7 +215,14 @@ public record ScanRequest(
     /** Returns a scan for the first key that this count covers. */
     public ScanRequest forFirstKey() {
         return new ScanRequest(
-                Verb.SCAN, scope, filter, new Page(null, 1, false), Output.PACKED, 0, header);
+                Verb.SCAN,
+                scope,
+                filter,
+                new Page(null, 1, false),
+                Output.PACKED,
+                0,
+                Mode.PLAIN,
+                header);
     }
 
     /** Returns this request for one database. */
@@ -200,27 +231,31 @@ public record ScanRequest(
     }
 
     public ScanRequest with(Scope other) {
-        return new ScanRequest(verb, other, filter, page, output, replicas, header);
+        return new ScanRequest(verb, other, filter, page, output, replicas, mode, header);
     }
 
     public ScanRequest with(Filter other) {
-        return new ScanRequest(verb, scope, other, page, output, replicas, header);
+        return new ScanRequest(verb, scope, other, page, output, replicas, mode, header);
     }
 
     public ScanRequest with(Output other) {
-        return new ScanRequest(verb, scope, filter, page, other, replicas, header);
+        return new ScanRequest(verb, scope, filter, page, other, replicas, mode, header);
+    }
+
+    public ScanRequest with(Mode other) {
+        return new ScanRequest(verb, scope, filter, page, output, replicas, other, header);
     }
 
     private ScanRequest with(Page other) {
-        return new ScanRequest(verb, scope, filter, other, output, replicas, header);
+        return new ScanRequest(verb, scope, filter, other, output, replicas, mode, header);
     }
 
     private ScanRequest with(Header other) {
-        return new ScanRequest(verb, scope, filter, page, output, replicas, other);
+        return new ScanRequest(verb, scope, filter, page, output, replicas, mode, other);
     }
 
     public ScanRequest withReplicas(long count) {
-        return new ScanRequest(verb, scope, filter, page, output, count, header);
+        return new ScanRequest(verb, scope, filter, page, output, count, mode, header);
     }
 
     public ScanRequest withCursor(String cursor) {

@@ -166,12 +166,17 @@ public final class Sequencer {
     /** A scan or a flush reaches the slots one after the other. A subscriber expects the writes before a message to be visible. */
     private static boolean concernsCluster(Request request) {
         return switch (request.verb()) {
-            case CALL -> request.writes() && !request.hasKey();
+            case CALL -> !request.hasKey() && (request.writes() || isPing(request));
             case BATCH -> hasKeylessPart(request);
             case SCAN, COUNT, DELETE_ALL, WAIT_SYNC, SET_USER, DELETE_USER, LIBRARIES, SET_CONFIG ->
                 true;
             default -> false;
         };
+    }
+
+    /** The invalidations that the PING of a caching client waits for can be written only after all earlier replies. */
+    private static boolean isPing(Request call) {
+        return call.invocation() instanceof Args args && args.name().equals("ping");
     }
 
     private static boolean hasKeylessPart(Request batch) {

@@ -296,7 +296,7 @@ public final class VerbPermissions {
             // Traced requests are events, so they reveal keys like the slow log.
             case EVENTS, HOT_KEYS -> "slowlog|get";
             case SLOWLOG -> "slowlog|" + subcommand(request, "get", "reset");
-            case WAIT_SYNC -> "waitaof";
+            case WAIT_SYNC -> request.has(Option.NO_SYNC) ? "wait" : "waitaof";
             case SET_CONFIG -> "config|set";
             case LOG_LEVEL -> "log_level";
             case LIST_USERS -> "acl|list";

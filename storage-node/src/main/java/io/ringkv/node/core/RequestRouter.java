@@ -104,8 +104,7 @@ final class RequestRouter {
             case SET_USER, DELETE_USER -> parts.users.change(now, connection, sequence, request);
             case SET_CONFIG -> setConfig(now, connection, sequence, request);
             case MESSAGES, CANCEL_WAIT, TRACK, CLIENTS ->
-                parts.network.sendReply(
-                        connection, sequence, parts.clients.request(connection, request));
+                parts.clients.request(connection, sequence, request);
             case GET_USERS ->
                 parts.network.sendReply(
                         connection,

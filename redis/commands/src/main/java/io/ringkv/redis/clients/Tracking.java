@@ -170,10 +170,13 @@ public final class Tracking {
                 || args.command().group() == CommandGroup.SCRIPTING;
     }
 
+    public boolean covers(Args args) {
+        return reads(args) && coversCommand();
+    }
+
     /** Returns the request that tracks the keys of a read or a script; null if there are none to track. */
     public @Nullable Request requestFor(Args args) {
-        // The invalidation for the awaited entry would overtake the reply.
-        return reads(args) && coversCommand() && !args.blocks() && !args.keys().isEmpty()
+        return covers(args) && !args.keys().isEmpty()
                 ? Request.builder(Verb.TRACK)
                         .value(RespArray.encode(args.keys()))
                         .build()

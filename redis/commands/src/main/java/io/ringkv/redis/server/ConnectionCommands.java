@@ -12,6 +12,7 @@ import static io.ringkv.redis.command.Flag.STATEFUL;
 import static io.ringkv.redis.command.Flag.UNRESTRICTED;
 import static io.ringkv.redis.session.SessionHandler.session;
 
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -61,7 +62,7 @@ public final class ConnectionCommands {
                     .summary("Selects one of the databases 0 to 15."),
             session("WAIT replicas timeout", 3, ConnectionCommands::waitForReplicas)
                     .flags(UNRESTRICTED, STATEFUL)
-                    .summary("Returns how many replicas acknowledged the last write."),
+                    .summary("Waits until this many replicas have all earlier writes."),
             session("WAITAOF local replicas timeout", 4, ConnectionCommands::waitForSyncs)
                     .summary(
                             "Waits until all earlier writes are on the disks of their primaries and replicas."),
@@ -262,27 +263,52 @@ public final class ConnectionCommands {
         long replicas = call.args().notNegative(2);
         call.integer(3);
         long timeoutMs = call.args().integer(3, 0, Long.MAX_VALUE, "timeout is negative");
-        call.send(
-                Request.builder(Verb.WAIT_SYNC)
-                        .option(Option.COUNT, Math.min(replicas, Integer.MAX_VALUE))
-                        .option(
-                                Option.TIMEOUT,
-                                (timeoutMs == 0 ? SYNC_MS_MAX : Math.min(timeoutMs, SYNC_MS_MAX))
-                                        + "ms"),
-                ReplyHandlers.single((reply, out) -> {
-                    out.array(2);
-                    out.integer(reply.longField("local", 0));
-                    out.integer(reply.longField("replicas", 0));
-                }));
+        call.send(waitRequest(replicas, timeoutMs), ReplyHandlers.single((reply, out) -> {
+            out.array(2);
+            out.integer(reply.longField("local", 0));
+            out.integer(reply.longField("replicas", 0));
+        }));
     }
 
-    /** Never blocks, because a write is acknowledged only after enough replicas have it. */
+    private static Request.Builder waitRequest(long replicas, long timeoutMs) {
+        return Request.builder(Verb.WAIT_SYNC)
+                .option(Option.COUNT, Math.min(replicas, Integer.MAX_VALUE))
+                .option(
+                        Option.TIMEOUT,
+                        (timeoutMs == 0 ? SYNC_MS_MAX : Math.min(timeoutMs, SYNC_MS_MAX)) + "ms");
+    }
+
+    /** Asks the primaries only if the acknowledgements of the client's writes are too few. Some clients send it with each write. */
     private static void waitForReplicas(Call call) throws RespException {
-        long unused = call.integer(1);
-        if (call.integer(2) < 0) {
+        long replicas = Math.max(0, call.integer(1));
+        long timeoutMs = call.integer(2);
+        if (timeoutMs < 0) {
             throw new RespException("ERR timeout is negative");
         }
         ClientState client = call.client();
-        call.reply(out -> out.integer(client.lastWriteReplicas()));
+        if (call.isInTransaction()) {
+            call.reply(out -> out.integer(Math.max(0, client.replicasOfWrites())));
+            return;
+        }
+        Request.Builder wait = waitRequest(replicas, timeoutMs);
+        // Older primaries count their replicas only after a sync.
+        if (!client.isInServer() || client.server().format() >= Formats.SAFE_DEFAULTS) {
+            wait.option(Option.NO_SYNC);
+        }
+        boolean[] hasAsked = {false};
+        // The reply to the PING follows those to the earlier writes.
+        call.sendAndPause(List.of(Request.of(Verb.PING)), (reply, out) -> {
+            if (!hasAsked[0] && client.replicasOfWrites() < replicas) {
+                hasAsked[0] = true;
+                call.sendNext(wait.build());
+                return false;
+            }
+            if (hasAsked[0] && reply.isError()) {
+                out.error(ReplyHandlers.error(reply));
+            } else {
+                out.integer(Math.max(client.replicasOfWrites(), reply.longField("replicas", 0)));
+            }
+            return true;
+        });
     }
 }

@@ -6,9 +6,11 @@ import static io.ringkv.redis.command.Flag.READONLY;
 import static io.ringkv.redis.session.SessionHandler.session;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Databases;
 import io.ringkv.protocol.keys.KeyText;
@@ -24,6 +26,8 @@ import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.command.KeyScan;
 import io.ringkv.redis.session.Call;
+import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.session.ReplyHandler;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
@@ -112,7 +116,7 @@ public final class ScanCommands {
                 .with(Filter.of(call.bytes(1), null))
                 .withLimit(Integer.MAX_VALUE)
                 .withTimeout(LONG_TIMEOUT_NANOS);
-        call.send(all.toBuilder(), ReplyHandlers.single((reply, out) -> {
+        sendForOneMoment(call, all, ReplyHandlers.single((reply, out) -> {
             if (reply.field("cursor") == null) {
                 writeKeys(keys(reply), out);
             } else {
@@ -122,8 +126,34 @@ public final class ScanCommands {
     }
 
     private static void dbsize(Call call) throws RespException {
-        call.send(
-                request(Verb.COUNT, Output.PLAIN, call).toBuilder(), ReplyHandlers.integer("keys"));
+        sendForOneMoment(
+                call, request(Verb.COUNT, Output.PLAIN, call), ReplyHandlers.integer("keys"));
+    }
+
+    /** With strict, the command is repeated as a transaction if keys were added or removed while it ran without locks. */
+    private static void sendForOneMoment(Call call, ScanRequest request, ReplyHandler handler)
+            throws RespException {
+        ClientState client = call.client();
+        if (!client.isInServer()
+                || !client.isStrict()
+                || client.clusterMode()
+                || client.server().format() < Formats.SAFE_DEFAULTS) {
+            call.send(request.toBuilder(), handler);
+            return;
+        }
+        Request atomic = request.with(ScanRequest.Mode.ATOMIC).toBuilder().build();
+        boolean[] isRepeated = {false};
+        call.sendAndPause(List.of(atomic), (reply, out) -> {
+            if (!isRepeated[0] && reply.status() == Status.CONFLICT) {
+                isRepeated[0] = true;
+                call.sendNext(call.asTransaction());
+                return false;
+            }
+            return isRepeated[0] && reply.isOk()
+                    ? ReplyHandlers.RAW.accept(
+                            new Reply(null, List.of(), reply.items().get(1).line()), out)
+                    : handler.accept(reply, out);
+        });
     }
 
     private static void randomkey(Call call) throws RespException {

@@ -4,6 +4,7 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
@@ -12,6 +13,7 @@ import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -97,6 +99,27 @@ public final class Call {
     /** Like {@link #send(List, ReplyHandler)}, for a command whose reply decides how the next one is handled. */
     public void sendAndPause(List<Request> requests, ReplyHandler handler) throws RespException {
         session.sendAndPause(requests, handler);
+    }
+
+    /** Whether the command is being prepared as a part of {@code EXEC}. */
+    public boolean isInTransaction() {
+        return session.isPreparingExec();
+    }
+
+    /** Sends one more request from the handler of {@link #sendAndPause}, which then gets its reply too. */
+    public void sendNext(Request request) {
+        session.enqueue(request);
+    }
+
+    /** Returns a transaction whose last item is the reply to this command, which has no keys. */
+    public Request asTransaction() {
+        Request.Builder batch = Request.builder(Verb.BATCH)
+                .option(Option.EACH)
+                .parts(List.of(
+                        Exec.ANCHOR,
+                        DataCommands.inClientProtocol(
+                                Objects.requireNonNull(args.asKeylessPart()), client().resp3())));
+        return (client().database() == 0 ? batch.option(Option.CROSS_SLOT) : batch).build();
     }
 
     /**

@@ -87,7 +87,7 @@ public final class ClientState {
     private boolean readOnly;
     private int database;
     private boolean batchesKeylessCommands;
-    private int lastWriteReplicas;
+    private int replicasOfWrites = -1;
     private boolean usesText;
     private boolean usesSentinel;
     private boolean hidesCluster;
@@ -430,13 +430,15 @@ public final class ClientState {
     public void recordAcks(Reply reply) {
         String acks = reply.field("acks");
         if (acks != null) {
-            lastWriteReplicas = Math.max(0, acks.charAt(0) - '1');
+            int replicas = Math.max(0, acks.charAt(0) - '1');
+            replicasOfWrites =
+                    replicasOfWrites < 0 ? replicas : Math.min(replicasOfWrites, replicas);
         }
     }
 
-    /** Returns how many replicas besides the primary had the client's last write when it was acknowledged. */
-    public int lastWriteReplicas() {
-        return lastWriteReplicas;
+    /** Returns how many replicas besides its primary had each of the client's writes; -1 before the first. */
+    public int replicasOfWrites() {
+        return replicasOfWrites;
     }
 
     public ClientInfo info(long connection, Login login, long idleSeconds) {

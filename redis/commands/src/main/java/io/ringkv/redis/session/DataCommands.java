@@ -3,6 +3,7 @@ package io.ringkv.redis.session;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.Declaration;
@@ -109,6 +110,10 @@ final class DataCommands {
         Request request = call(args, session);
         if (!inOneSlot && (client.clusterMode() || !waitsForAllKeys)) {
             request = KeyRouting.acrossSlots(request, client);
+        }
+        Tracking tracking = client.tracking();
+        if (tracking != null && client.isInServer() && tracking.covers(args)) {
+            request = request.toBuilder().option(Option.READ_KEYS).build();
         }
         session.sendAndPause(
                 List.of(request),

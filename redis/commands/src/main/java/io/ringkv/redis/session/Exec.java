@@ -8,6 +8,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
@@ -24,12 +25,15 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The requests of one {@code EXEC}, and its reply. The commands on keys become one atomic batch, which
- * {@code PUBLISH}, {@code KEYS} and their like join. {@code SCRIPT} and {@code FUNCTION} are sent before the batch if its scripts
- * may depend on them. Other commands are sent after it has been applied, so that they see its writes.
+ * {@code PUBLISH}, {@code KEYS} and their like join. Scripts, libraries and the setting for notifications are stored before the batch if it
+ * may depend on them. Other commands are sent after it has been applied, so that they see its writes. If neither has the effect of
+ * their order, the transaction is discarded.
  */
 final class Exec implements ReplyHandler {
     /**
@@ -58,11 +62,17 @@ final class Exec implements ReplyHandler {
         /** Its position in the batch. */
         int index;
 
+        /** The position of its command in the transaction. */
+        int part;
+
         Step(Request request, int database) {
             this.request = request;
             this.database = database;
         }
     }
+
+    /** A batch is routed by its first key, so one without keys begins with this. */
+    static final Request ANCHOR = Request.of(Verb.EXISTS, new byte[0], null);
 
     private static final int HEADER_BYTES = 16;
 
@@ -71,6 +81,9 @@ final class Exec implements ReplyHandler {
     private final long replyBytesMax;
     private final List<Part> parts;
     private final List<Step> watches;
+
+    /** Makes a batch of a transaction that names no keys, but must list or count them at one moment. */
+    private final @Nullable Step anchor;
 
     /** The steps of each part. */
     private final List<List<Step>> steps = new ArrayList<>();
@@ -99,9 +112,16 @@ final class Exec implements ReplyHandler {
         this.parts = commands.stream().map(session::prepareForExec).toList();
         this.lastDatabase = client.database() == firstDatabase ? -1 : client.database();
         client.database(firstDatabase);
-        this.batchPending = !watches.isEmpty()
-                || parts.stream()
-                        .anyMatch(part -> part.requests().stream().anyMatch(Exec::isOnKeys));
+        boolean hasKeys = !watches.isEmpty() || lastPartWith(Exec::isOnKeys) >= 0;
+        this.anchor = hasKeys
+                ? null
+                : parts.stream()
+                        .filter(part -> part.requests().stream()
+                                .anyMatch(request -> request.has(Option.ATOMIC)))
+                        .findFirst()
+                        .map(listing -> new Step(ANCHOR, listing.database()))
+                        .orElse(null);
+        this.batchPending = hasKeys || anchor != null;
         this.hasKeylessParts =
                 batchPending && parts.stream().anyMatch(part -> part.keyless() != null);
         parts.forEach(part -> steps.add(stepsOf(part)));
@@ -129,16 +149,17 @@ final class Exec implements ReplyHandler {
         int lastScript = isScript.lastIndexOf(true);
         inBatch.clear();
         afterBatch.clear();
-        inBatch.addAll(watches);
+        inBatch.addAll(anchor == null ? watches : List.of(anchor));
         for (int i = 0; i < parts.size(); i++) {
             for (Step step : steps.get(i)) {
+                step.part = i;
                 if (hasKeylessParts && parts.get(i).keyless() != null || isOnKeys(step.request)) {
                     inBatch.add(step);
                 } else if (step.reply == null) {
-                    (i < lastScript && goesFirst(step.request, i < firstScript)
-                                    ? beforeBatch
-                                    : afterBatch)
-                            .add(step);
+                    boolean isFirst = setsNotifications(step.request)
+                            ? i < lastPartWith(Exec::writesKeys) && mayChangeSettingFirst()
+                            : i < lastScript && goesFirst(step.request, i < firstScript);
+                    (isFirst ? beforeBatch : afterBatch).add(step);
                 }
             }
         }
@@ -148,11 +169,67 @@ final class Exec implements ReplyHandler {
     private boolean goesFirst(Request request, boolean precedesAllScripts) {
         boolean addsLibrary = request.verb() == Verb.LIBRARIES
                 && request.argument(0).equals("LOAD")
-                && !request.argument(1).equals("REPLACE");
+                && !request.argument(1).equals("REPLACE")
+                && !isDeferred(Verb.LIBRARIES);
         return (request.verb() == Verb.SCRIPT || addsLibrary)
                         && precedesAllScripts
                         && watches.isEmpty()
                 || request.verb() == Verb.SCRIPT && request.argument(0).equals("LOAD");
+    }
+
+    private boolean mayChangeSettingFirst() {
+        return watches.isEmpty()
+                && inBatch.stream().noneMatch(step -> step.request.writes())
+                && !isDeferred(Verb.SET_CONFIG)
+                && !isDeferred(Verb.INFO);
+    }
+
+    private boolean isDeferred(Verb verb) {
+        return afterBatch.stream().anyMatch(step -> step.request.verb() == verb);
+    }
+
+    private static boolean setsNotifications(Request request) {
+        return request.verb() == Verb.SET_CONFIG
+                && IntStream.range(0, request.argumentCount())
+                        .anyMatch(i -> i % 2 == 0 && request.argument(i).equals(KeyEvents.NAME));
+    }
+
+    /** Returns the position of the last part with a request of this kind; -1 if there is none. */
+    private int lastPartWith(Predicate<Request> kind) {
+        int last = parts.size() - 1;
+        while (last >= 0 && parts.get(last).requests().stream().noneMatch(kind)) {
+            last--;
+        }
+        return last;
+    }
+
+    private static boolean writesKeys(Request request) {
+        return isOnKeys(request) && request.writes();
+    }
+
+    private static boolean callsFunction(Request request) {
+        return request.verb() == Verb.EVAL && ScriptCall.of(request).function() != null;
+    }
+
+    private void requireOrder() throws RespException {
+        if (afterBatch.isEmpty()) {
+            return;
+        }
+        int lastCall = lastPartWith(Exec::callsFunction);
+        int lastWrite = lastPartWith(Exec::writesKeys);
+        for (Step step : afterBatch) {
+            Request request = step.request;
+            if (step.part < lastCall && request.verb() == Verb.LIBRARIES && request.changes()) {
+                throw new RespException(
+                        "EXECABORT Transaction discarded: its FCALL would not see its change of a library."
+                                + " Change the library before MULTI");
+            }
+            if (step.part < lastWrite && setsNotifications(request)) {
+                throw new RespException(
+                        "EXECABORT Transaction discarded: its writes would not see its change of "
+                                + KeyEvents.NAME + ". Change the setting before MULTI");
+            }
+        }
     }
 
     /** Whether later commands could overtake a part without keys. */
@@ -162,6 +239,7 @@ final class Exec implements ReplyHandler {
 
     /** Returns the requests to send now; none if no command needs one. */
     List<Request> firstRequests() throws RespException {
+        requireOrder();
         List<Request> first = requestsOf(beforeBatch);
         if (!batchPending) {
             applySelect();
@@ -232,6 +310,7 @@ final class Exec implements ReplyHandler {
     /** A node refuses keyless parts until the cluster has format 4. One without a view leaves that to the older primary. */
     private boolean refusesKeylessParts(Reply reply) {
         return hasKeylessParts
+                && anchor == null
                 && (reply.isError(ErrorCode.STARTING)
                         || reply.isError(ErrorCode.CROSS_SLOT)
                         || reply.isError(ErrorCode.COMMAND_FAILED));

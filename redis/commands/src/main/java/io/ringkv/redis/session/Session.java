@@ -68,6 +68,7 @@ public final class Session {
     private long deferredBytes;
     private int pausingCommands;
     private boolean awaitsChunk;
+    private boolean awaitsInvalidations;
     private boolean canFetchChunks = true;
     private boolean hasInputEnded;
 
@@ -222,8 +223,8 @@ public final class Session {
             if (client.hidesCluster() && args.name().startsWith("cluster|")) {
                 throw new RespException(NO_CLUSTER);
             }
-            if (client.isInSubscribedMode() && args.name().equals("ping")) {
-                reply(ReplyHandlers.local(out -> MessageWriter.writePong(args, out)), false);
+            if (args.name().equals("ping")) {
+                ping(args);
             } else if (handler instanceof Handler.Data) {
                 DataCommands.send(args, this);
             } else if (handler instanceof SessionHandler function) {
@@ -237,6 +238,23 @@ public final class Session {
             }
         } catch (RespException e) {
             replyError(e.error(), false);
+        }
+    }
+
+    /** Clients rely on a PONG to follow the invalidations of all earlier writes, which other nodes may still be sending. */
+    private void ping(Args args) throws RespException {
+        ReplyHandler pong = ReplyHandlers.local(
+                client.isInSubscribedMode()
+                        ? out -> MessageWriter.writePong(args, out)
+                        : out -> CommandExecutor.executeLocal(args, clock.millis(), out, limits));
+        boolean mayCache = client.tracking() != null || client.subscriptions().count() > 0;
+        if (mayCache && client.isInServer() && !client.usesSentinel() && !isPreparingExec()) {
+            sendAndPause(
+                    List.of(Request.call(args)),
+                    ReplyHandlers.andThen(pong, () -> awaitsInvalidations = false));
+            awaitsInvalidations = true;
+        } else {
+            reply(pong, false);
         }
     }
 
@@ -465,9 +483,9 @@ public final class Session {
         return complete;
     }
 
-    /** Whether all commands have their replies, except for one that waits for data. */
+    /** Whether all commands have their replies, except for one that waits for data or for invalidations. */
     public boolean acceptsMessages() {
-        return pending.size() == (client.isBlocked() ? 1 : 0);
+        return pending.size() == (client.isBlocked() || awaitsInvalidations ? 1 : 0);
     }
 
     public long heldBytes() {

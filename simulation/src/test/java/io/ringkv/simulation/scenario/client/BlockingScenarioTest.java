@@ -3,6 +3,9 @@ package io.ringkv.simulation.scenario.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.world.SimHost;
@@ -173,5 +176,22 @@ class BlockingScenarioTest extends Scenario {
         assertThat(run("XREAD " + "COUNT 1 ".repeat(20_000) + "BLOCK 0 STREAMS " + keys
                         + "$ ".repeat(500)))
                 .startsWith("TRYAGAIN");
+    }
+
+    @Test
+    void an_element_stays_in_its_list_while_the_node_has_no_memory_for_replies() {
+        SimHost node = replicas.get(1);
+        RedisClient consumer = script.redis(node).send("BLPOP " + KEY + " 0");
+        script.seconds(0.1);
+        MemoryBudget budget = script.cluster().memory(node);
+        Reservation unread = budget.openAccount().reservation(Purpose.OUTPUT);
+        unread.add(budget.limitAlone(Purpose.OUTPUT) + 1);
+        script.redis(replicas.get(0), "RPUSH " + KEY + " job");
+        script.seconds(1);
+        assertThat(script.redis(replicas.get(0), "LLEN " + KEY)).isEqualTo("1");
+
+        unread.releaseAll();
+        script.seconds(1);
+        assertThat(consumer.received()).containsExactly("[" + KEY + ", job]");
     }
 }

@@ -258,7 +258,7 @@ class EventOrderScenarioTest extends Scenario {
         script.cluster().diskFull(second, true);
         script.cluster().diskFull(third, true);
         assertThat(lastReply(multi(
-                        client, "FUNCTION DELETE l", "SET " + KEY + " 1", "FCALL f 1 " + KEY)))
+                        client, "FCALL f 1 " + KEY, "FUNCTION DELETE l", "SET " + KEY + " 1")))
                 .startsWith("OOM");
         assertThat(script.redis(third, "FUNCTION LIST")).contains("library_name, l");
     }
@@ -300,5 +300,23 @@ class EventOrderScenarioTest extends Scenario {
         script.waitFor("the reply", () -> cache.received().contains("1"));
 
         assertThat(lastReply(cache)).isEqualTo("[invalidate, nil]");
+    }
+
+    @Test
+    void the_notifications_of_a_cross_slot_transaction_follow_its_commands() {
+        script.redis(first, "CONFIG SET notify-keyspace-events E$");
+        RedisClient subscriber = script.redis(third).send("SUBSCRIBE __keyevent@0__:set");
+        script.seconds(0.5);
+        subscriber.received().clear();
+        List<String> keys = List.of(high, low, high, low, low, high);
+        multi(
+                script.redis(first),
+                keys.stream().map(key -> "SET " + key + " 1").toArray(String[]::new));
+        script.seconds(0.5);
+
+        assertThat(subscriber.received())
+                .isEqualTo(keys.stream()
+                        .map(key -> "[message, __keyevent@0__:set, " + key + "]")
+                        .toList());
     }
 }

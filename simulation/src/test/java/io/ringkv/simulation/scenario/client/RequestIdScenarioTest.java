@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreHealth;
+import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -14,6 +15,8 @@ import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
@@ -164,5 +167,25 @@ class RequestIdScenarioTest extends Scenario {
 
     private int requestIdRows(SimHost node) {
         return script.cluster().disks().rows(node, RowSpace.REQUEST).size();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"all, 1, false", "all, 1, true", "quorum, 2, false"})
+    void the_retry_of_an_applied_write_is_not_refused_for_lack_of_replicas(
+            String level, int lost, boolean isCrossSlot) {
+        Request.Builder write = isCrossSlot
+                ? Request.builder(Verb.BATCH)
+                        .option(Option.CROSS_SLOT)
+                        .parts(List.of(put("first").build()))
+                : put("first");
+        write.option(Option.LEVEL, level).option(Option.REQUEST_ID, script.session() + "-a-1");
+        assertThat(ask(write).isOk()).isTrue();
+        replicas.subList(3 - lost, 3).forEach(script.cluster()::kill);
+        script.seconds(isCrossSlot ? 3 : 0.1);
+
+        Reply retried = ask(write);
+        assertThat(retried.isOk() || retried.errorClass() == ErrorClass.UNKNOWN)
+                .as("%s", retried)
+                .isTrue();
     }
 }

@@ -8,12 +8,15 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.world.SimHost;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -118,5 +121,22 @@ class PurgeScenarioTest extends Scenario {
                 "all replicas to be in sync",
                 () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
         assertThat(value()).isEqualTo("NOT_FOUND");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_watched_missing_key_aborts_its_transaction_only_if_it_was_written(boolean isWritten) {
+        RedisClient client = script.redis(replicas.get(1)).send("WATCH " + KEY);
+        script.seconds(0.1);
+        String deleted = isWritten ? KEY : "{" + KEY + "}other";
+        script.redis(replicas.get(0), "SET " + deleted + " 1");
+        script.redis(replicas.get(0), "DEL " + deleted);
+        script.seconds(30);
+        client.send("MULTI").send("GET " + KEY).send("EXEC");
+        script.seconds(0.1);
+
+        assertThat(client.received()).last().isEqualTo(isWritten ? "nil" : "[nil]");
+        script.seconds(120);
+        assertThat(replicas).allMatch(node -> rows(node) == 0);
     }
 }

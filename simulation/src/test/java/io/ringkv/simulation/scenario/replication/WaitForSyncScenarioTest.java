@@ -6,9 +6,12 @@ import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Scenario;
+import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -61,5 +64,53 @@ class WaitForSyncScenarioTest extends Scenario {
         script.cluster().pause(replicas.get(2));
         script.seconds(5);
         assertThat(writeAndWait("v", 500).received()).containsExactly("OK", "[1, 1]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void wait_returns_once_enough_replicas_have_the_writes(boolean isColocated) {
+        if (isColocated) {
+            script.colocate();
+        }
+        List<SimHost> nodes = script.replicasOf(KEY);
+        SimHost primary = script.primaryOf(KEY);
+        SimHost slow = nodes.get(nodes.get(2).equals(primary) ? 1 : 2);
+        script.cutOneWay(primary, slow);
+        RedisClient client =
+                script.redis(primary).send("SET " + KEY + " v").send("WAIT 1 0").send("WAIT 2 0");
+        script.seconds(0.1);
+        assertThat(client.received()).containsExactly("OK", "1");
+
+        script.heal();
+        script.waitFor("the last reply", () -> client.received().size() == 3);
+        assertThat(client.received()).last().isEqualTo("2");
+    }
+
+    @Test
+    void wait_returns_fewer_replicas_only_at_its_timeout() {
+        RedisClient client =
+                script.redis(replicas.get(1)).send("SET " + KEY + " v").send("WAIT 3 2000");
+        script.seconds(1.9);
+        assertThat(client.received()).containsExactly("OK");
+
+        script.seconds(0.3);
+        assertThat(client.received()).containsExactly("OK", "2");
+    }
+
+    @Test
+    void wait_does_not_count_a_replica_that_is_down() {
+        script.cluster().kill(replicas.get(2));
+        script.seconds(5);
+
+        assertThat(script.redis(replicas.get(1), "WAIT 2 500")).isEqualTo("1");
+    }
+
+    @Test
+    void wait_does_not_block_in_a_transaction() {
+        RedisClient client =
+                script.redis(replicas.get(1)).send("MULTI").send("WAIT 3 0").send("EXEC");
+        script.seconds(0.1);
+
+        assertThat(client.received()).hasSize(3);
     }
 }

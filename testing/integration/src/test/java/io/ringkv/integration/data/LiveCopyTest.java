@@ -121,7 +121,7 @@ class LiveCopyTest extends MigrationTestBase {
                         .isEqualTo("OK");
             }
             call(node.port(), "DEL key0");
-            assertThat(call(node.port(), "SET k v", "WAIT 9 0")).isIn("1", "2");
+            assertThat(call(node.port(), "SET k v", "WAIT 9 200")).isIn("1", "2");
         } finally {
             Tool.signal(dir, "-CONT", redis.process());
         }

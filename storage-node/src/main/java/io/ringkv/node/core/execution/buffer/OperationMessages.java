@@ -9,6 +9,8 @@ import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.wire.RespException;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,6 +20,7 @@ public final class OperationMessages {
     private final KeyEvents events;
     private final int database;
     private List<Message> messages = List.of();
+    private @Nullable List<Message> ofAllSlots;
     private long bytes;
     private long publishedBytes;
 
@@ -25,6 +28,11 @@ public final class OperationMessages {
         this.audience = audience;
         this.events = audience.keyEvents();
         this.database = Slots.databaseOf(slot);
+    }
+
+    /** Adds each message to this list too, which thus has the order of an operation on several slots. */
+    public void copyTo(List<Message> shared) {
+        ofAllSlots = shared;
     }
 
     public boolean publishesEvents() {
@@ -77,6 +85,9 @@ public final class OperationMessages {
     private void add(Message message) {
         messages = messages.isEmpty() ? new ArrayList<>() : messages;
         messages.add(message);
+        if (ofAllSlots != null) {
+            ofAllSlots.add(message);
+        }
         bytes += message.bytes();
     }
 

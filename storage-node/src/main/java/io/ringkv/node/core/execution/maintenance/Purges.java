@@ -79,6 +79,7 @@ final class Purges extends SlotJob<Purges.Task> {
     @Override
     void findWork(long now) {
         limit.tick();
+        writes.watched.tick(now);
         if (now >= recountAt) {
             recountAt = now + RECOUNT_NANOS;
             limit.recount();
@@ -122,7 +123,8 @@ final class Purges extends SlotJob<Purges.Task> {
             return purged == 0 ? 0 : ROWS_PER_RECORD + purged;
         }
         long replicated = obeysRule ? role.replicatedToAll() : role.committed();
-        long through = Math.min(replicated, held.applyAsLong(role));
+        long through =
+                Math.min(replicated, Math.min(held.applyAsLong(role), writes.watched.oldest(role)));
         int purged = task.isPeriodic ? purge(role, through, TOMBSTONES_PER_PURGE) : 0;
         if (purged < TOMBSTONES_PER_PURGE) {
             finish(role);

@@ -19,26 +19,34 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Objects;
 
-/**
- * The node, as one run of a script sees it.
- *
- * @param read null unless the client tracks the keys that it reads
- * @param report null unless the request asks for one
- */
-record ScriptNode(
-        OperationStore store,
-        @Nullable ReadKeys read,
-        @Nullable ScriptReport report) implements ScriptExecutor.Node {
+/** The node, as one run of a script sees it. */
+final class ScriptNode implements ScriptExecutor.Node {
+    /** The reply field from which the client's node learns of a flush. */
+    static final String FLUSHED = "flushed";
 
-    static ScriptNode of(ScriptOptions options, OperationStore store) {
-        return new ScriptNode(
-                store,
-                options.reportsReadKeys() ? new ReadKeys(store) : null,
-                ScriptReport.of(options.report()));
+    private final OperationStore store;
+
+    /** Null unless the client tracks the keys that it reads. */
+    private final @Nullable ReadKeys read;
+
+    /** Null unless the request asks for one. */
+    private final @Nullable ScriptReport report;
+
+    private boolean hasFlushed;
+
+    ScriptNode(ScriptOptions options, OperationStore store) {
+        this.store = store;
+        this.read = options.reportsReadKeys() ? new ReadKeys(store) : null;
+        this.report = ScriptReport.of(options.report());
+    }
+
+    OperationStore store() {
+        return store;
     }
 
     /** Appends what the request has asked for. The client's node removes the keys, and then its session the report. */
-    Reply addTo(Reply reply) {
+    Reply addTo(Reply result) {
+        Reply reply = hasFlushed ? result.with(FLUSHED, 1) : result;
         Reply reported = report == null
                 ? reply
                 : report.addTo(
@@ -50,6 +58,7 @@ record ScriptNode(
 
     @Override
     public void onCall(int database, Args args) {
+        hasFlushed |= args.name().equals("flushdb") || args.name().equals("flushall");
         if (report != null) {
             report.addCall(database, args);
         }

@@ -164,8 +164,16 @@ public final class Scripts {
      * if the budget ran out before the script finished; {@code store} may then hold some of the script's writes.
      */
     public Reply run(ScriptAction action, OperationStore store, ExecutionBudget budget) {
-        ScriptNode node = ScriptNode.of(action.options(), store);
+        ScriptNode node = new ScriptNode(action.options(), store);
         return node.addTo(run(action, node, budget));
+    }
+
+    /** Whether the reply is that of a script which has called {@code FLUSHDB} or {@code FLUSHALL}, or of a batch with one. */
+    public static boolean hasFlushed(Reply reply) {
+        return reply.field(ScriptNode.FLUSHED) != null
+                || !reply.items().isEmpty()
+                        && reply.items().stream()
+                                .anyMatch(item -> item.field(ScriptNode.FLUSHED) != null);
     }
 
     private Reply run(ScriptAction action, ScriptNode node, ExecutionBudget budget) {

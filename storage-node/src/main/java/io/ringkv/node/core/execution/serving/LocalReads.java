@@ -132,6 +132,9 @@ final class LocalReads {
     private void watch(Operation operation, PrimaryRole role, @Nullable Row row) {
         Version position = new Version(role.term(), role.lastSequence());
         Version since = WatchPosition.of(operation.action());
+        if (since == null && (row == null || !row.holdsKey())) {
+            writes.watched.add(role);
+        }
         Reply reply = since == null
                         || WatchPosition.isUnchanged(role.slot().watermarks().purged(), row, since)
                 ? Reply.ok()

@@ -115,7 +115,7 @@ public final class Committer {
         Reply refusal =
                 requestIds.refusal(write.request(), role.slot().watermarks().floorMs());
         if (refusal == null && id != null) {
-            if (replayIfDuplicate(write, role, previous, id)) {
+            if (replayIfDuplicate(now, write, role, previous, id)) {
                 return false;
             }
             refusal = requestIds.validateNew(now, id);
@@ -127,7 +127,7 @@ public final class Committer {
     }
 
     private boolean replayIfDuplicate(
-            Operation write, PrimaryRole role, @Nullable Row previous, RequestId id) {
+            long now, Operation write, PrimaryRole role, @Nullable Row previous, RequestId id) {
         StoredRequestId original = requestIds.find(role.slot(), write.key(), previous, id);
         boolean isOfThisTerm = original != null && original.version().term() == role.term();
         if (original == null || !isOfThisTerm && !role.rules().isEnabled(Rule.I1)) {
@@ -135,7 +135,8 @@ public final class Committer {
         }
         long sequence = isOfThisTerm ? original.version().sequence() : 0;
         Reply replayed = requestIds.replayReply(write, original, previous);
-        if (write.level() == Level.ALL) {
+        // A read that finds no majority is refused, but this write may have been applied.
+        if (write.level() == Level.ALL || !admission.canReplicate(now, role)) {
             role.addRetried(new PendingWrite(write, original.version(), sequence, replayed));
         } else {
             reads.add(write, role, sequence, replayed);

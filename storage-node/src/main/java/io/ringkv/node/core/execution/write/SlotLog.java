@@ -1,5 +1,6 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.PageWrite;
@@ -65,6 +66,7 @@ public final class SlotLog {
 
     private ObjLongConsumer<PrimaryRole> onTombstones = (role, change) -> {};
     private final WrittenRows writtenRows = new WrittenRows();
+    private final long[] keySetChanges = new long[Slots.DATABASES];
 
     /** Keeps the JIT compiler from eliminating the prefetch reads. */
     @SuppressWarnings("UnusedVariable")
@@ -229,6 +231,11 @@ public final class SlotLog {
         return writtenRows;
     }
 
+    /** Returns a number that grows whenever this primary may have added or removed a key of the database. */
+    public long keySetChanges(int database) {
+        return keySetChanges[database];
+    }
+
     /** Whether every member of the cluster can store collections. */
     boolean acceptsCollections() {
         return views.view().format() >= Formats.COLLECTIONS;
@@ -247,10 +254,14 @@ public final class SlotLog {
 
     private void apply(
             PrimaryRole role, Key key, ReplicatedRecord record, boolean keepsExpiry, long writer) {
+        long keysBefore = role.slot().counts().keys();
         AppliedRecord.apply(rows, role.slot(), key, record, true);
         writtenRows.add(record);
         for (int i = 0; i < listeners.size(); i++) {
             listeners.get(i).appended(role, key, record.row());
+        }
+        if (role.slot().counts().keys() != keysBefore) {
+            keySetChanges[Slots.databaseOf(role.slotNumber())]++;
         }
         if (PageKeys.isReserved(key.bytes())) {
             if (record.previous().isNone() && PageKeys.isGarbageList(key.bytes())) {

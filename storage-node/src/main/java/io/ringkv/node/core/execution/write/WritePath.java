@@ -26,6 +26,7 @@ public final class WritePath {
     public final UncommittedMessages messages;
     public final KeyLists keyLists;
     public final SlotLog log;
+    public final WatchedSlots watched = new WatchedSlots();
     public final InternalWrites internal;
     public final DeferredWrites deferred;
     public final Committer committer;

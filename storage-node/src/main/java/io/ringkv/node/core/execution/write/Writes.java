@@ -45,14 +45,15 @@ public final class Writes {
     }
 
     public void execute(long now, Operation write, PrimaryRole role) {
-        if (!committer.admit(now, write, role)) {
-            return;
-        }
-        Row previous = internal.expireIfDue(now, role, write.key(), storedRowOf(write));
+        Row stored = storedRowOf(write);
         RequestId id = write.request().id();
-        if (!committer.admitRequestId(now, write, role, previous, id)) {
+        // A refusal says that nothing was written, so the retry of an applied write is recognized
+        // first.
+        if (!committer.admitRequestId(now, write, role, stored, id)
+                || !committer.admit(now, write, role)) {
             return;
         }
+        Row previous = internal.expireIfDue(now, role, write.key(), stored);
         if (write.action() instanceof VerbAction verb
                 && !verb.isBuffered()
                 && !needsPages(verb, previous, id)) {

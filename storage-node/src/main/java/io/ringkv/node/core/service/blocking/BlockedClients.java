@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -56,6 +57,13 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     private static final Reply INPUT_ENDED = Reply.error(
             ErrorCode.COMMAND_FAILED,
             "ERR the wait was cancelled, because the connection is closing; nothing was taken. Keep it open until the reply");
+
+    /** The cache of a client that tracks the keys of its blocking read. */
+    public interface Cache {
+        void beforeRead(List<byte[]> keys);
+
+        void afterReply();
+    }
 
     private final NodeConfig config;
     private final Reservation memory;
@@ -112,7 +120,13 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
         isStrict = settings.isStrict();
     }
 
-    public void add(long at, long connection, long sequence, CommandAction command, Route route) {
+    public void add(
+            long at,
+            long connection,
+            long sequence,
+            CommandAction command,
+            Route route,
+            @Nullable Cache cache) {
         long size = Waiter.bytesOf(command.args());
         // The primary, which may be this node, needs as much again.
         if (!memory.fits(2 * size)) {
@@ -137,6 +151,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
                     connection, sequence, Reply.error(ErrorCode.COMMAND_FAILED, e.error()));
             return;
         }
+        waiter.cache = cache;
         nextId += command.keyCount();
         memory.add(size);
         byId.put(waiter.id, waiter);
@@ -241,11 +256,21 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
             DataRequest attempt = waiter.attempt(at, popIds, config.timing().requestTimeoutNanos());
             if (attempt == null) {
                 finish(waiter);
+            } else if (waiter.takesElement() && hasNoMemoryForReplies()) {
+                onReply(memory.refuse(), waiter.id);
             } else {
+                if (waiter.cache != null) {
+                    waiter.cache.beforeRead(attempt.action().keys());
+                }
                 data.admit(at, OperationReplies.LOCAL, waiter.id, attempt, null);
             }
         }
         data.routeArrivals(at);
+    }
+
+    /** The reply with an element is never dropped, so the element must stay where it is meanwhile. */
+    private boolean hasNoMemoryForReplies() {
+        return memory.budget().used(Purpose.OUTPUT) > memory.budget().limitAlone(Purpose.OUTPUT);
     }
 
     /** Takes the reply to the attempt of the waiter with this id. */
@@ -282,6 +307,9 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
                     + " has left, and what was taken for it could not be put back");
         }
         network.sendReply(waiter.connection, waiter.sequence, waiter.result());
+        if (waiter.cache != null) {
+            waiter.cache.afterReply();
+        }
     }
 
     /** An earlier primary drops its queues by itself. */

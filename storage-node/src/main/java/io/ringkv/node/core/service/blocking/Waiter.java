@@ -89,6 +89,7 @@ final class Waiter extends RetryQueue.Entry<Waiter> {
     final List<Part> parts = new ArrayList<>();
     final Args args;
     final Route route;
+    BlockedClients.@Nullable Cache cache;
     private final boolean resp3;
     private final Blocking blocking;
     private final List<byte[]> found = new ArrayList<>(1);
@@ -467,6 +468,11 @@ final class Waiter extends RetryQueue.Entry<Waiter> {
                                 ErrorCode.TIMEOUT,
                                 "the key's primary did not confirm the pop; an element may have been taken")
                         : error);
+    }
+
+    /** Whether the current attempt is a new pop, and neither resolves nor undoes an earlier one. */
+    boolean takesElement() {
+        return args.writes() && undo == null && !isUncertain();
     }
 
     /** Whether the last pop may have happened. */

@@ -9,12 +9,14 @@ import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.execution.script.ReadKeys;
+import io.ringkv.node.core.execution.script.Scripts;
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.BatchAction;
 import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.service.blocking.BlockedClients;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
@@ -34,6 +36,7 @@ import io.ringkv.redis.clients.Tracking;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -123,6 +126,10 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
         return writer != 0 && writers.getOrDefault(connection, 0L) == writer;
     }
 
+    boolean receivesInvalidations(long connection) {
+        return isTracking(connection) || redirects.containsValue(connection);
+    }
+
     boolean isTracking(long connection) {
         return receivers.containsKey(connection);
     }
@@ -150,9 +157,38 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
         shrink(TrackedKeys.DROPS_PER_KEY * names.size());
     }
 
-    /** Registers the keys that the scripts of an operation have read, and returns its reply without them. */
+    /**
+     * A blocked client takes messages, so an invalidation can overtake the reply that it is about. It is then sent again
+     * after that reply.
+     */
+    BlockedClients.Cache ofBlockingRead(long connection, int database, List<byte[]> names) {
+        return new BlockedClients.Cache() {
+            @Override
+            public void beforeRead(List<byte[]> keys) {
+                track(connection, database, keys);
+            }
+
+            @Override
+            public void afterReply() {
+                for (byte[] name : names) {
+                    if (!readers.getOrDefault(keyOf(database, name), Collections.emptySet())
+                            .contains(connection)) {
+                        send(connection, Message.invalidation(name, 0));
+                    }
+                }
+            }
+        };
+    }
+
+    /**
+     * Registers the keys that the scripts of an operation have read, and announces their flushes. Returns its reply without the
+     * keys.
+     */
     Reply trackScripts(Operation operation, Reply reply) {
         DataRequest request = operation.request();
+        if (Scripts.hasFlushed(reply)) {
+            announceFlush();
+        }
         if (!reportsKeys(request.action()) || !reply.isOk()) {
             return reply;
         }

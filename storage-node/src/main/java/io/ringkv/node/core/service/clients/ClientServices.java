@@ -60,6 +60,7 @@ public final class ClientServices implements StatsSource {
     private final BlockedClients blocked;
     private final TrackedKeys trackedKeys;
     private final ClientCaches caches;
+    private final InvalidationFences fences;
     private final PubSubRequests pubSub;
     private final ClientDirectory directory;
     private KeyEvents keyEvents = KeyEvents.NONE;
@@ -107,6 +108,7 @@ public final class ClientServices implements StatsSource {
                 this::invalidateLocal,
                 expiries::expirePromptly);
         this.caches = new ClientCaches(config, ports, views, peers, trackedKeys);
+        this.fences = new InvalidationFences(peers, caches);
         this.pubSub = new PubSubRequests(config, broker, network);
         this.directory = new ClientDirectory(config, network, views, peers, blocked);
         replies.sendLocalRepliesTo(blocked::onReply);
@@ -177,6 +179,13 @@ public final class ClientServices implements StatsSource {
         switch (args.name()) {
             case "client|list", "client|kill", "client|unblock" ->
                 directory.request(connection, call, respond);
+            case "ping" -> {
+                if (caches.receivesInvalidations(connection)) {
+                    fences.add(() -> respond.accept(Reply.ok()));
+                } else {
+                    respond.accept(Reply.ok());
+                }
+            }
             case "reset" -> {
                 caches.disable(connection);
                 broker.subscribers().unsubscribeAll(connection);
@@ -194,7 +203,11 @@ public final class ClientServices implements StatsSource {
                             connection,
                             sequence,
                             RequestParser.commandOf(call),
-                            RequestParser.routeOf(call));
+                            RequestParser.routeOf(call),
+                            call.has(Option.READ_KEYS)
+                                    ? caches.ofBlockingRead(
+                                            connection, call.database(), args.keys())
+                                    : null);
                 } else if (args.name().equals("client|tracking")) {
                     setTracking(connection, call, respond);
                 } else {
@@ -242,8 +255,17 @@ public final class ClientServices implements StatsSource {
         });
     }
 
-    /** Returns the reply to a verb between nodes, or to the {@code TRACK} of a client's session. */
-    public Reply request(long connection, Request request) {
+    /** Takes a verb between nodes, or the {@code TRACK} of a client's session. */
+    public void request(long connection, long sequence, Request request) {
+        if (InvalidationFences.isFence(request) && handshakes.inboundPeer(connection) != null) {
+            // The invalidations of broadcast mode travel with the messages, on other connections.
+            broker.whenAnnounced(reply -> network.sendReply(connection, sequence, reply));
+        } else {
+            network.sendReply(connection, sequence, replyTo(connection, request));
+        }
+    }
+
+    private Reply replyTo(long connection, Request request) {
         InboundPeer peer = handshakes.inboundPeer(connection);
         if (request.verb() == Verb.TRACK && caches.isTracking(connection)) {
             caches.track(connection, request.database(), keys(request));
@@ -338,7 +360,8 @@ public final class ClientServices implements StatsSource {
         return broker.hasPendingWork()
                 || waitQueues.hasPendingWork()
                 || blocked.hasPendingWork()
-                || caches.hasPendingWork();
+                || caches.hasPendingWork()
+                || fences.hasPendingWork();
     }
 
     /** Pops for the clients that this turn's writes have woken, so that both are replicated together. */
@@ -350,6 +373,7 @@ public final class ClientServices implements StatsSource {
     public void endTurn(long now) {
         requests.writes.messages.publishCommitted();
         caches.endTurn();
+        fences.endTurn();
         broker.endTurn(now);
     }
 

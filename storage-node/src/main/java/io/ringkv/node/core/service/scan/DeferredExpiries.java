@@ -26,19 +26,26 @@ final class DeferredExpiries {
 
     private final DataRequests requests;
     private final Consumer<Reply> onReply;
+    private final boolean waits;
     private int pendingReads;
     private boolean allDeleted = true;
     private @Nullable Reply page;
 
-    DeferredExpiries(DataRequests requests, Consumer<Reply> onReply) {
+    /** @param waits false for the scan of a transaction, whose own locks hold up the reads until it has ended */
+    DeferredExpiries(DataRequests requests, boolean waits, Consumer<Reply> onReply) {
+        this.waits = waits;
         this.requests = requests;
         this.onReply = onReply;
     }
 
     void add(long now, int slot, byte[] key) {
-        pendingReads++;
         DataRequest read = new DataRequest(
                 VerbAction.exists(key), Route.in(Slots.databaseOf(slot)), Origin.DEFAULT);
+        if (!waits) {
+            requests.enqueue(now, read, ignored -> {});
+            return;
+        }
+        pendingReads++;
         requests.enqueue(now, read, reply -> {
             // An operation that began before the expiry may have extended the key's TTL.
             allDeleted &= reply.status() == Status.NOT_FOUND;

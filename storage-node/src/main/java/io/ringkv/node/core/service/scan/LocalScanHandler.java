@@ -36,6 +36,7 @@ final class LocalScanHandler {
     private final KeySamples samples;
     private final MultiSlotReadBarrier readBarrier;
     private final SyncWaits syncWaits;
+    private final ReplicaWaits replicaWaits = new ReplicaWaits();
     private final RequestPath requests;
     private final CursorNumbers cursorNumbers;
 
@@ -75,6 +76,12 @@ final class LocalScanHandler {
                 now, deadline, at -> execute(at, deadline, scan, onReply), onReply);
     }
 
+    void endTurn(long now) {
+        readBarrier.endTurn(now);
+        syncWaits.endTurn(now);
+        replicaWaits.endTurn(now);
+    }
+
     /** Both nodes must have the same view. Otherwise a slot might be covered by no node, or by two. */
     private void execute(long now, long deadline, ValidScan scan, Consumer<Reply> onReply) {
         ScanRequest request = scan.request;
@@ -103,16 +110,25 @@ final class LocalScanHandler {
             return;
         }
         if (request.verb() == Verb.COUNT) {
-            readBarrier.add(
-                    now, deadline, count(now, scan.query.onlySlot(), request.output()), onReply);
+            Reply count = count(now, scan.query.onlySlot(), request.output());
+            readBarrier.add(now, deadline, stamped(count, request), onReply);
             return;
         }
         if (scan.cursorNumber != 0) {
             readBarrier.add(now, deadline, resolve(scan.cursorNumber, request), onReply);
             return;
         }
-        DeferredExpiries deferred = new DeferredExpiries(requests.data, onReply);
-        readBarrier.add(now, deadline, read(now, scan, deferred).toReply(), deferred::complete);
+        DeferredExpiries deferred = new DeferredExpiries(
+                requests.data, request.mode() != ScanRequest.Mode.LOCKED, onReply);
+        Reply part = stamped(read(now, scan, deferred).toReply(), request);
+        readBarrier.add(now, deadline, part, deferred::complete);
+    }
+
+    private Reply stamped(Reply part, ScanRequest request) {
+        return request.mode() == ScanRequest.Mode.ATOMIC
+                ? part.with(
+                        KeySetCheck.FIELD, requests.writes.log.keySetChanges(request.database()))
+                : part;
     }
 
     private Reply resolve(long cursor, ScanRequest request) {
@@ -127,6 +143,8 @@ final class LocalScanHandler {
             long deadline, ScanRequest request, Reply confirmation, Consumer<Reply> onReply) {
         if (confirmation.isError()) {
             onReply.accept(confirmation);
+        } else if (request.mode() == ScanRequest.Mode.NO_SYNC) {
+            replicaWaits.add(roles.all(), request.replicas(), deadline, onReply);
         } else {
             syncWaits.add(roles.all(), request.replicas(), deadline, onReply);
         }

@@ -198,7 +198,10 @@ public final class Scans {
         return switch (request.verb()) {
             case COUNT -> count(request, now + timeout);
             case WAIT_SYNC ->
-                new ScatterGatherSync(primaries, request, now + timeout, SyncWaits.REPLICAS_FIELD);
+                request.mode() == ScanRequest.Mode.NO_SYNC
+                        ? new ScatterGatherReplicas(primaries, request, now + timeout)
+                        : new ScatterGatherSync(
+                                primaries, request, now + timeout, SyncWaits.REPLICAS_FIELD);
             default ->
                 new ScatterGatherScan(
                         primaries, cursorNumbers, request, now, now + timeout, config.bounds());
@@ -258,8 +261,7 @@ public final class Scans {
 
     /** Sends the replies that are confirmed. */
     public void endTurn(long now) {
-        readBarrier.endTurn(now);
-        syncWaits.endTurn(now);
+        local.endTurn(now);
         // A reply may start another request.
         List<PendingScan> finished = new ArrayList<>(0);
         pending.removeIf(scan -> scan.request.result() != null && finished.add(scan));

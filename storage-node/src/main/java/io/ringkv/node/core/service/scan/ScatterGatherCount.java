@@ -45,7 +45,12 @@ final class ScatterGatherCount extends ScatterGatherRequest {
             List<String> all = primaries.ofDatabase0();
             return all.isEmpty() ? all : List.of(all.get(random.nextInt(all.size())));
         }
-        return request.scope().onlyThisNode() ? primaries.ofThisNode() : primaries.all();
+        if (request.scope().onlyThisNode()) {
+            return primaries.ofThisNode();
+        }
+        return request.mode() == ScanRequest.Mode.ATOMIC
+                ? primaries.ofDatabase0()
+                : primaries.all();
     }
 
     @Override

@@ -32,7 +32,9 @@ abstract class ScatterGatherRequest {
     final ScanRequest request;
     private final long deadline;
     private final List<Reply> replies = new ArrayList<>();
+    private final KeySetCheck keySet = new KeySetCheck();
     private State state = State.READY;
+    private long roundEpoch;
     private int nodesQueried;
     private int pendingReplies;
     private @Nullable Reply error;
@@ -121,7 +123,8 @@ abstract class ScatterGatherRequest {
         error = null;
         nodesQueried = nodes.size();
         pendingReplies = nodesQueried;
-        ScanRequest part = request.forwarded(primaries.epoch(), deadline - now);
+        roundEpoch = primaries.epoch();
+        ScanRequest part = request.forwarded(roundEpoch, deadline - now);
         Request subRequest = subRequest(part, nodes.size()).toBuilder().build();
         for (String node : nodes) {
             primaries.send(now, node, subRequest, this::onReply);
@@ -141,7 +144,8 @@ abstract class ScatterGatherRequest {
         }
         if (error == null) {
             state = State.READY;
-            Reply merged = merge(replies);
+            Reply merged =
+                    request.mode() == ScanRequest.Mode.ATOMIC ? mergeIfAtomic() : merge(replies);
             if (merged != null) {
                 finish(merged);
             }
@@ -151,6 +155,14 @@ abstract class ScatterGatherRequest {
         } else {
             state = State.WAITING;
         }
+    }
+
+    private @Nullable Reply mergeIfAtomic() {
+        return switch (keySet.afterRound(roundEpoch, replies)) {
+            case HOLDS -> merge(replies);
+            case REPEAT -> null;
+            case FAILED -> Reply.conflict();
+        };
     }
 
     private void finish(Reply last) {

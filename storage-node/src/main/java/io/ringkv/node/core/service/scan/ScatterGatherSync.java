@@ -38,7 +38,7 @@ final class ScatterGatherSync extends ScatterGatherRequest {
         return SyncWaits.reply(lowest(parts, SyncWaits.LOCAL_FIELD), lowest(parts, countedField));
     }
 
-    private static long lowest(List<Reply> parts, String field) {
+    static long lowest(List<Reply> parts, String field) {
         return parts.stream().mapToLong(part -> part.longField(field, 0)).min().orElseThrow();
     }
 

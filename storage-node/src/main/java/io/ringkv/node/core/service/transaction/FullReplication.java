@@ -1,13 +1,13 @@
 package io.ringkv.node.core.service.transaction;
 
 import io.ringkv.node.core.cluster.peer.DurableView;
-import io.ringkv.node.core.request.model.Level;
+import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.service.scan.Scans;
+import io.ringkv.node.core.service.transaction.manager.AllReplicas;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Level {@code all} for cross-slot transactions. They commit with a majority like any other, so that a slow replica keeps no
@@ -34,9 +33,6 @@ final class FullReplication {
     private static final Reply UNSUPPORTED = Reply.error(
             ErrorCode.BAD_ARGUMENT,
             "a cross-slot transaction can wait for all replicas only once all members are upgraded; nothing was applied. Leave out --level=all, or give its keys a common {tag}");
-    private static final Reply REPLICA_DOWN = Reply.error(
-            ErrorCode.UNAVAILABLE,
-            "a cross-slot transaction at level all needs every node; nothing was applied. See the nodes with: kv status");
     private static final Reply TIMED_OUT = Reply.error(
             ErrorCode.TIMEOUT,
             "the transaction has committed, but not all replicas have confirmed it. See the nodes with: kv status");
@@ -55,24 +51,19 @@ final class FullReplication {
     }
 
     boolean isNeededFor(Operation operation) {
-        return operation.isWrite()
-                && operation.level() == Level.ALL
-                && views.view().replicas() != 1;
+        return AllReplicas.areNeededFor(operation.request(), views.view());
     }
 
-    /** Returns null if such a transaction may start. */
+    /** Returns null if such a transaction may start. Only the manager can tell whether one with a request id is a retry. */
     @Nullable
-    Reply refusal() {
+    Reply refusal(DataRequest request) {
         View view = views.view();
         if (view.format() < Formats.CONSISTENCY_GROUPS) {
             return UNSUPPORTED;
         }
-        return replicaSets().flatMap(List::stream).allMatch(view::isUp) ? null : REPLICA_DOWN;
-    }
-
-    private Stream<List<Disk>> replicaSets() {
-        return views.view().assignedSlots().stream()
-                .map(assigned -> assigned.assignment().voters());
+        return request.id() != null && view.format() >= Formats.SAFE_DEFAULTS
+                ? null
+                : AllReplicas.refusal(view);
     }
 
     void add(Reply committed, long deadline, Consumer<Reply> respond) {
@@ -90,7 +81,10 @@ final class FullReplication {
         covered.addAll(waiting);
         waiting.clear();
         state = State.IN_FLIGHT;
-        int replicas = replicaSets().mapToInt(List::size).min().orElse(1);
+        int replicas = views.view().assignedSlots().stream()
+                .mapToInt(assigned -> assigned.assignment().voters().size())
+                .min()
+                .orElse(1);
         scans.awaitFollowers(
                 covered.stream().mapToLong(Waiting::deadline).max().orElseThrow(),
                 isStored -> endWait(isStored, replicas));

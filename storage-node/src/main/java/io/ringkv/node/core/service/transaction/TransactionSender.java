@@ -166,7 +166,7 @@ final class TransactionSender implements Peers.Listener {
         DataRequest request = operation.request();
         Reply refusal = requestIds.refusal(request, 0);
         if (refusal == null && fullReplication.isNeededFor(operation)) {
-            refusal = fullReplication.refusal();
+            refusal = fullReplication.refusal(request);
         }
         if (refusal != null) {
             replies.complete(operation, refusal);

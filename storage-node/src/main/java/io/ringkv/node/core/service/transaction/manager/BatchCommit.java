@@ -89,7 +89,7 @@ final class BatchCommit {
         this.logRole = logRole;
         this.slots = slots;
         this.transactions = transactions;
-        this.publishes = slots.hasPublished
+        this.publishes = slots.needsMessageOrder
                 && services.views().view().format() >= Formats.ORDERED_TRANSACTIONS;
         transactions.forEach(each -> used.addAll(each.slots));
         for (LockedSlot slot : used) {

@@ -126,6 +126,9 @@ final class Evaluator {
             if (earlier != null || run.slots.get(transaction.firstSlot).isUnavailable) {
                 return earlier;
             }
+            if (transaction.refusalUnlessRetry != null) {
+                return transaction.refusalUnlessRetry;
+            }
             if (transaction.request.action() instanceof BatchAction batch && batch.isFlush()) {
                 return Reply.ok()
                         .with("deleted", store.flush(batch.mode() == BatchAction.Mode.FLUSH_ALL));

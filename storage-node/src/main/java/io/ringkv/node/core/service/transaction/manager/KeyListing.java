@@ -5,6 +5,7 @@ import io.ringkv.node.core.execution.buffer.KeyMerge;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.service.scan.KeyCounts;
 import io.ringkv.node.core.storage.rows.ScanCursor;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.KeyRange;
@@ -28,8 +29,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Lists, counts and flushes the keys of a database for a transaction, with its own writes so far. Only a flush locks slots; otherwise the plain
- * writes of other clients go on meanwhile.
+ * Lists, counts and flushes the keys of a database for a transaction, with its own writes so far. A listing or count locks all
+ * slots of the database, because any of them could get a key meanwhile.
  */
 final class KeyListing {
     private static final int PAGE_KEYS = 1_000;
@@ -56,6 +57,17 @@ final class KeyListing {
 
     private Reply ask(ScanRequest request) {
         return run.scan(request.withTimeout(TIMEOUT_NANOS).in(database));
+    }
+
+    /** The scans of an older primary would wait for these locks. */
+    private boolean canLockAll() {
+        return run.limits.format() >= Formats.SAFE_DEFAULTS;
+    }
+
+    private void lockAll() {
+        if (canLockAll() && !run.hasFlushed(database)) {
+            run.lockToList(database);
+        }
     }
 
     /**
@@ -96,6 +108,7 @@ final class KeyListing {
                     .count();
         }
         if (storedCount < 0) {
+            lockAll();
             storedCount = ask(ScanRequest.of(Verb.COUNT, Output.PLAIN)).longField("keys", 0);
         }
         return Math.max(
@@ -134,6 +147,7 @@ final class KeyListing {
 
     /** Passes on the keys that exist, in order, until the action returns false. */
     void forEach(KeyFilter filter, byte[] first, Predicate<byte[]> action) {
+        lockAll();
         KeyRange range = new KeyRange(first, KeyRange.ofPrefix(filter.prefix()).to());
         Map<byte[], Boolean> exists = new TreeMap<>(Arrays::compareUnsigned);
         ownRows()
@@ -157,7 +171,8 @@ final class KeyListing {
         String type = filter.type() == null ? null : filter.type().typeName();
         ScanRequest request = ScanRequest.of(Verb.SCAN, Output.PACKED)
                 .with(ScanRequest.Filter.of(filter.pattern(), type).between(first, range.to()))
-                .withLimit(PAGE_KEYS);
+                .withLimit(PAGE_KEYS)
+                .with(canLockAll() ? ScanRequest.Mode.LOCKED : ScanRequest.Mode.PLAIN);
         List<ListedKey> keys = List.of();
         for (String cursor = isSuccessor ? KeyText.of(first) : "";
                 cursor != null && keys.isEmpty(); ) {

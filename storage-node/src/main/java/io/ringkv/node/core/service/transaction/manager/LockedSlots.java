@@ -1,5 +1,6 @@
 package io.ringkv.node.core.service.transaction.manager;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.ErrorCode;
@@ -14,6 +15,7 @@ import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** The slots of one batch, and the memory that their rows take. */
 final class LockedSlots {
@@ -42,11 +45,12 @@ final class LockedSlots {
     /** The messages and notifications of all slots, in the order of the transactions. */
     final List<Message> messages = new ArrayList<>(0);
 
-    /** Whether any of them is more than a notification. */
-    boolean hasPublished;
+    /** Whether any of them is more than a notification, or a transaction has notifications in several slots. */
+    boolean needsMessageOrder;
 
     private final Map<Integer, LockedSlot> slots = new LinkedHashMap<>();
     private final ReadAhead readAhead = new ReadAhead();
+    private final View view;
     private final Reservation memory;
     private final long bytesMax;
     private long bytes;
@@ -54,8 +58,9 @@ final class LockedSlots {
     private int keys;
     private boolean keepsValues = true;
 
-    LockedSlots(Version batch, NodeBounds bounds, int format, MemoryAccount account) {
-        this.canStage = format >= Formats.LARGE_OPERATIONS;
+    LockedSlots(Version batch, NodeBounds bounds, View view, MemoryAccount account) {
+        this.view = view;
+        this.canStage = view.format() >= Formats.LARGE_OPERATIONS;
         this.batch = batch;
         this.bytesMax = bounds.rowBytes(canStage);
         this.memory = account.reservation(Purpose.COMMANDS);
@@ -63,6 +68,13 @@ final class LockedSlots {
 
     LockedSlot get(int number) {
         return slots.computeIfAbsent(number, LockedSlot::new);
+    }
+
+    List<LockedSlot> ofDatabase(int database) {
+        return IntStream.range(0, Slots.ALL)
+                .filter(slot -> Slots.databaseOf(slot) == database && view.assignment(slot) != null)
+                .mapToObj(this::get)
+                .toList();
     }
 
     Collection<LockedSlot> all() {

@@ -12,6 +12,7 @@ import io.ringkv.node.core.execution.script.ExecutionBudget;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.request.ScanRequest;
 import io.ringkv.redis.tree.CachedPage;
@@ -44,6 +45,12 @@ abstract class Run implements ExecutionBudget {
     /** The slots whose stored keys the run deletes. */
     final Set<LockedSlot> flushed = new LinkedHashSet<>(0);
 
+    /** The slots that the run has locked in order to list or count their keys. */
+    final Set<LockedSlot> listed = new LinkedHashSet<>(0);
+
+    /** The messages and notifications of all slots, in the order of the commands. */
+    final List<Message> messages = new ArrayList<>(0);
+
     /** Whether the run has taken a row that it lacks as absent. Its result is then worthless (rule X7). */
     boolean hasGuessed;
 
@@ -54,6 +61,7 @@ abstract class Run implements ExecutionBudget {
     private final Map<RowKeyStore, WriteSize> touched = new LinkedHashMap<>();
 
     private final BitSet flushedDatabases = new BitSet(0);
+    private final BitSet listedDatabases = new BitSet(0);
     private WriteSize size = WriteSize.NONE;
     private final Rules rules;
     private final Audience audience;
@@ -133,6 +141,22 @@ abstract class Run implements ExecutionBudget {
         });
     }
 
+    /** Locks all slots of a database, or throws {@link StoppedException}. */
+    void lockToList(int database) {
+        if (listedDatabases.get(database)) {
+            return;
+        }
+        listedDatabases.set(database);
+        // A run on the event loop stops here, before it has asked for thousands of locks.
+        fetchAll();
+        listed.addAll(slots.ofDatabase(database));
+        listed.forEach(slots::wantLock);
+        fetchAll();
+        if (listed.stream().anyMatch(slot -> slot.isUnavailable)) {
+            throw new StoppedException();
+        }
+    }
+
     /** A slot that was empty at the flush, and so was not locked, may have keys by now. */
     private void restartIfFlushed(int slot) {
         if (hasFlushed(Slots.databaseOf(slot)) && !transaction.locksAllSlots) {
@@ -148,9 +172,10 @@ abstract class Run implements ExecutionBudget {
 
     /** Returns the slots that the run's result depends on. */
     Collection<LockedSlot> usedSlots() {
-        return flushed.isEmpty()
+        return flushed.isEmpty() && listed.isEmpty()
                 ? stores.keySet()
-                : Stream.concat(stores.keySet().stream(), flushed.stream())
+                : Stream.of(stores.keySet(), flushed, listed)
+                        .flatMap(Set::stream)
                         .distinct()
                         .toList();
     }
@@ -170,6 +195,7 @@ abstract class Run implements ExecutionBudget {
     private RowKeyStore newStore(LockedSlot slot, NewestRows source) {
         OperationRows rows =
                 new OperationRows(source, slot.position(rules), nowMs, limits, audience);
+        rows.messages().copyTo(messages);
         if (limits.inBackground() && transaction.overwritesPages) {
             rows.allowOverwriting();
         }
@@ -230,6 +256,7 @@ abstract class Run implements ExecutionBudget {
     /** A refused transaction still deletes the expired values that it has seen (rule G6). Reading them does that. */
     void discardAllButExpiries() {
         flushed.clear();
+        messages.clear();
         stores.replaceAll((slot, store) -> {
             RowKeyStore fresh = newStore(slot, slot::find);
             store.rows().expired().keySet().forEach(key -> fresh.find(key.bytes()));

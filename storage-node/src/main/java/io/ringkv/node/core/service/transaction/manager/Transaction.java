@@ -61,6 +61,10 @@ public final class Transaction {
     /** Whether its flushes lock the empty slots too, because it uses undeclared keys after them. */
     boolean locksAllSlots;
 
+    /** The reply unless it turns out to be the retry of a transaction that has committed. */
+    @Nullable
+    Reply refusalUnlessRetry;
+
     /** Whether a run in the background may change existing pages in place. */
     boolean overwritesPages;
 

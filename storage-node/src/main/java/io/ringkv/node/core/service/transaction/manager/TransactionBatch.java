@@ -1,6 +1,9 @@
 package io.ringkv.node.core.service.transaction.manager;
 
 import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +40,7 @@ final class TransactionBatch {
         this.slots = new LockedSlots(
                 services.log().openBatch(),
                 services.config().bounds(),
-                services.views().view().format(),
+                services.views().view(),
                 services.memory());
         this.evaluator = new Evaluator(services);
         Transaction first = transactions.get(0);
@@ -49,6 +52,7 @@ final class TransactionBatch {
                 : new LoopEvaluation(services, slots, evaluator, transactions);
         for (Transaction transaction : transactions) {
             transaction.isInBatch = true;
+            transaction.refusalUnlessRetry = refusalAtLevelAll(transaction.request);
             slots.want(slots.get(transaction.firstSlot), transaction.firstKey);
             if (!transaction.isLong) {
                 // The event loop reads local rows on first use, so a key that a script only
@@ -59,6 +63,16 @@ final class TransactionBatch {
         }
         services.participants().startBatch(now);
         services.fetcher().fetch(now, slots, transactions);
+    }
+
+    /** The client's node has made this check for all other requests. */
+    private @Nullable Reply refusalAtLevelAll(DataRequest request) {
+        View view = services.views().view();
+        return request.id() != null
+                        && !request.hasIdOfNode()
+                        && AllReplicas.areNeededFor(request, view)
+                ? AllReplicas.refusal(view)
+                : null;
     }
 
     List<Transaction> transactions() {

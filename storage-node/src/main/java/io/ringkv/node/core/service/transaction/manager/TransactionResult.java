@@ -124,10 +124,11 @@ final class TransactionResult {
                     rows.messages().afterEventsOf(rows.written(), slot.number, rows.nowMs());
             for (Message message : messages) {
                 slot.changes.messages().add(message);
-                slots.messages.add(message);
                 bytes += message.bytes();
             }
-            slots.hasPublished |= rows.messages().hasPublished();
+            slots.messages.addAll(
+                    messages.subList(0, messages.size() - rows.messages().all().size()));
+            slots.needsMessageOrder |= rows.messages().hasPublished();
             bytes += sizeOf(rows);
             // A full store still takes deletes, but has no space to defer them.
             boolean hasSpace = slot.state != null && slot.state.hasSpace();
@@ -141,6 +142,9 @@ final class TransactionResult {
                 slot.changes.rows().putAll(slot.staging.lastEntry());
             }
         });
+        slots.messages.addAll(run.messages);
+        slots.needsMessageOrder |=
+                run.allRows.stream().filter(rows -> rows.messages().bytes() > 0).count() > 1;
     }
 
     private static long sizeOf(OperationRows rows) {
