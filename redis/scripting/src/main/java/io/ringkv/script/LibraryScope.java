@@ -15,10 +15,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 
 /**
- * The globals of one run of a function library. While its body registers the functions, it sees little more than {@code
+ * The globals of a function library. While its body registers the functions, it sees little more than {@code
  * redis.register_function}; afterwards the functions see the globals of scripts.
  */
 final class LibraryScope {
@@ -81,22 +82,29 @@ final class LibraryScope {
         return functions;
     }
 
-    /** Ends the registration, and returns the callback of a function. */
-    Object open(String function) {
+    void endRegistration() {
         registering = false;
         metatable.set("__index", scriptGlobals);
-        Object callback = callbacks.get(function.toLowerCase(Locale.ROOT));
+    }
+
+    /** @param globals those of a library, or a copy of them */
+    static Object callback(Memory memory, Table globals, String function) {
+        Table all = (Table) Objects.requireNonNull(globals.metatable()).get("callbacks");
+        Object callback = all.get(function.toLowerCase(Locale.ROOT));
         if (callback == NIL) {
-            throw error("Function not found");
+            throw new LuaError(RedisError.table(memory, "Function not found"));
         }
         return callback;
     }
 
     private Object[] register(Call call, String alias) {
-        calledAs = alias + ".register_function";
+        String caller = alias + ".register_function";
         if (!registering) {
-            throw error(calledAs + " can only be called on FUNCTION LOAD command");
+            // Another engine may be the caller by now.
+            throw new LuaError(RedisError.table(
+                    call.memory(), caller + " can only be called on FUNCTION LOAD command"));
         }
+        calledAs = caller;
         if (call.count() == 2) {
             String name = text(call.get(1), "first argument to " + calledAs + " must be a string");
             add(

@@ -3,6 +3,7 @@ package io.ringkv.script;
 import io.ringkv.script.library.JsonOptions;
 import io.ringkv.script.library.LuaRandom;
 import io.ringkv.script.lua.Function;
+import io.ringkv.script.lua.HeapCopy;
 import io.ringkv.script.lua.LuaError;
 import io.ringkv.script.lua.Machine;
 import io.ringkv.script.lua.Memory;
@@ -23,7 +24,7 @@ public final class ScriptEngine {
     private static final String CHUNK = "@user_script";
     private static final String LIBRARY_CHUNK = "@user_function";
     private static final String REGISTRATION_FAILED = "ERR Error registering functions: ";
-    /** About a million instructions. The body of a library runs again before each call of a function. */
+    /** About a million instructions. The body of a library runs again on each node that calls it. */
     private static final int REGISTRATION_POLLS_MAX = 200;
 
     private final Memory memory;
@@ -40,7 +41,7 @@ public final class ScriptEngine {
         machine = new Machine(memory);
         globals = Globals.make(machine, redis, random, json);
         emptyTable = new Table(memory);
-        memory.freezeBaseId();
+        memory.freezeBaseId(globals);
     }
 
     /**
@@ -119,12 +120,10 @@ public final class ScriptEngine {
         return scope;
     }
 
-    /**
-     * Calls a function of a library, like {@link #run}. The library's body runs first, so its variables start anew, and the
-     * result is the same on every node.
-     */
+    /** Calls a function of a library, like {@link #run}, on a copy of the library's state. */
     public byte[] call(
             Script library,
+            LibraryState.Holder state,
             String function,
             List<byte[]> keys,
             List<byte[]> arguments,
@@ -135,8 +134,31 @@ public final class ScriptEngine {
         return execute(function, commands, stop, resp3, () -> {
             globals.set("KEYS", Nil.NIL);
             globals.set("ARGV", Nil.NIL);
-            return machine.call(register(library).open(function), list(keys), list(arguments));
+            HeapCopy copy = new HeapCopy(machine, currentState(library, state).globals);
+            memory.setGlobals(copy.root());
+            try {
+                return machine.call(
+                        LibraryScope.callback(memory, copy.root(), function),
+                        list(keys),
+                        list(arguments));
+            } finally {
+                // As in Redis, an error undoes nothing.
+                if (copy.hasChanged()) {
+                    state.set(new LibraryState(copy.root(), memory.reachable()));
+                }
+            }
         });
+    }
+
+    private LibraryState currentState(Script library, LibraryState.Holder holder) {
+        LibraryState state = holder.get();
+        if (state == null) {
+            LibraryScope scope = register(library);
+            scope.endRegistration();
+            state = new LibraryState(scope.globals(), memory.reachable());
+            holder.initialize(state);
+        }
+        return state;
     }
 
     /**

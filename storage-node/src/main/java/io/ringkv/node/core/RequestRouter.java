@@ -1,5 +1,6 @@
 package io.ringkv.node.core;
 
+import io.ringkv.node.core.execution.script.ScriptTable;
 import io.ringkv.node.core.execution.write.BusyScripts;
 import io.ringkv.node.core.execution.write.ScriptKill;
 import io.ringkv.node.core.request.codec.InvalidRequestException;
@@ -63,6 +64,10 @@ final class RequestRouter {
                         && parts.handshakes.inboundPeer(connection) != null) {
                     parts.busyScripts.receive(now, request);
                     parts.network.sendReply(connection, sequence, Reply.ok());
+                } else if (ScriptTable.isReset(request)
+                        && parts.handshakes.inboundPeer(connection) == null) {
+                    parts.network.sendReply(
+                            connection, sequence, NodesOnly.refusal(request.verb()));
                 } else if (PeerScripts.isPinRequest(request)
                         && parts.handshakes.inboundPeer(connection) != null) {
                     parts.network.sendReply(

@@ -6,6 +6,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.LongPredicate;
 
 /**
@@ -22,6 +25,7 @@ public final class Memory {
 
     private final long bytesMax;
     private final Deque<Object> markStack = new ArrayDeque<>();
+    private final Map<Integer, Object> builtIns = new TreeMap<>();
     private long totalBytes;
     private long reservedBytes;
     private LongPredicate mayHold = bytes -> true;
@@ -51,9 +55,33 @@ public final class Memory {
         return ++lastId;
     }
 
-    /** Makes every run start its object ids from the current one, so that a script's result is deterministic. */
-    public void freezeBaseId() {
+    /**
+     * Declares everything so far to be built in. Every run starts its object ids from the current one, so that a script's
+     * result is deterministic.
+     */
+    public void freezeBaseId(Table globalsTable) {
         firstId = lastId;
+        addBuiltIn(globalsTable);
+    }
+
+    private void addBuiltIn(Object value) {
+        if (value instanceof Function function) {
+            builtIns.put(function.id(), function);
+        } else if (value instanceof Table table && builtIns.put(table.id(), table) == null) {
+            addBuiltIn(Objects.requireNonNullElse(table.metatable(), table));
+            for (int i = table.next(0); i > 0; i = table.next(i)) {
+                addBuiltIn(table.valueAt(i));
+            }
+        }
+    }
+
+    boolean isBuiltIn(int id) {
+        return id <= firstId;
+    }
+
+    /** All machines give a built-in value the same id. Those that the globals do not reach have no state. */
+    Object builtIn(int id, Object orElse) {
+        return builtIns.getOrDefault(id, orElse);
     }
 
     /** Starts a run, in which only the globals are reachable. */
@@ -146,7 +174,8 @@ public final class Memory {
         totalBytes = liveBytes;
     }
 
-    private long reachable() {
+    /** Returns the size of all values that the run can still use. */
+    public long reachable() {
         markPass++;
         long found = 0;
         if (globals != null) {

@@ -3,6 +3,7 @@ package io.ringkv.script.lua;
 import static io.ringkv.script.lua.Nil.NIL;
 
 import java.util.Arrays;
+import java.util.function.UnaryOperator;
 
 /**
  * The hash part of a table, as in ltable.c: chained scatter in one array, with Brent's variation. A key that occupies
@@ -36,6 +37,21 @@ final class Nodes {
         int size = minSize == 1 ? 1 : Integer.highestOneBit(minSize - 1) << 1;
         memory.charge(size * ENTRY_BYTES);
         return new Nodes(size);
+    }
+
+    /** Takes the layout of nodes of the same size. Returns false if a key has an id, because its copy gets another one. */
+    boolean tryCopyFrom(Nodes original, UnaryOperator<Object> copy) {
+        if (Arrays.stream(original.keys)
+                .anyMatch(key -> key instanceof Table
+                        || key instanceof Function
+                        || key instanceof Coroutine)) {
+            return false;
+        }
+        Arrays.setAll(keys, i -> copy.apply(original.keys[i]));
+        Arrays.setAll(values, i -> copy.apply(original.values[i]));
+        System.arraycopy(original.next, 0, next, 0, next.length);
+        lastFree = original.lastFree;
+        return true;
     }
 
     boolean isEmpty() {

@@ -5,6 +5,7 @@ import static io.ringkv.script.lua.Nil.NIL;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
+import java.util.function.UnaryOperator;
 
 /**
  * A Lua table: the values of the keys 1 to n in an array, all others in {@link Nodes}. Both grow as in ltable.c of Lua
@@ -24,6 +25,8 @@ public final class Table {
     private boolean readOnly;
     /** The last marking pass of {@link Memory} that visited this table. */
     int markedInPass;
+    /** Set by each assignment, for {@link HeapCopy}. */
+    boolean hasChanged;
 
     public Table(Memory memory) {
         this(memory, 0, 0);
@@ -47,6 +50,7 @@ public final class Table {
 
     public void setMetatable(@Nullable Table newValue) {
         metatable = newValue;
+        hasChanged = true;
     }
 
     public boolean isReadOnly() {
@@ -78,6 +82,7 @@ public final class Table {
 
     /** Sets a value, ignoring the metatable. The key must be neither nil nor NaN. */
     public void set(Object key, Object value) {
+        hasChanged = true;
         if (key instanceof Double index) {
             int intKey = (int) index.doubleValue();
             if (intKey == index && intKey > 0 && intKey <= array.length) {
@@ -95,6 +100,7 @@ public final class Table {
     }
 
     public void set(int key, Object value) {
+        hasChanged = true;
         if (key > 0 && key <= array.length) {
             array[key - 1] = value;
         } else {
@@ -190,6 +196,23 @@ public final class Table {
     public void reserve(int arraySize) {
         if (arraySize > array.length) {
             resize(arraySize, nodes.size());
+        }
+    }
+
+    /** Fills this empty table. Its iteration order is that of the original, unless keys are hashed by their ids. */
+    void copyFrom(Table original, UnaryOperator<Object> copy) {
+        readOnly = original.readOnly;
+        metatable = original.metatable == null ? null : (Table) copy.apply(original.metatable);
+        resize(original.array.length, original.nodes.size());
+        Arrays.setAll(array, i -> copy.apply(original.array[i]));
+        if (nodes.tryCopyFrom(original.nodes, copy)) {
+            return;
+        }
+        for (int i = original.next(array.length); i > 0; i = original.next(i)) {
+            Object key = copy.apply(original.keyAt(i));
+            if (key != NIL) {
+                set(key, copy.apply(original.valueAt(i)));
+            }
         }
     }
 

@@ -14,6 +14,9 @@ final class Upvalue {
     @Nullable
     Upvalue next;
 
+    /** Set by each assignment, for {@link HeapCopy}. */
+    boolean hasChanged;
+
     Upvalue(Frame frame, int register, @Nullable Upvalue next) {
         this.frame = frame;
         this.register = register;
@@ -38,6 +41,7 @@ final class Upvalue {
         Frame open = frame;
         if (open == null) {
             value = newValue;
+            hasChanged = true;
         } else {
             open.registers[register] = newValue;
         }

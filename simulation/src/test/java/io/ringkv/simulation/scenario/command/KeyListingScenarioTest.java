@@ -121,7 +121,7 @@ class KeyListingScenarioTest extends Scenario {
         script.seconds(0.32);
         client.received().clear();
         client.send("EVAL return(redis.call('keys','*')) 1 " + KEY);
-        script.seconds(0.3);
+        script.seconds(0.9);
 
         assertThat(client.received()).containsExactly("[]");
     }

@@ -18,6 +18,11 @@ public interface Audience {
         return 0;
     }
 
+    /** Runs an action on the event loop, and waits for it. */
+    default void runOnLoop(Runnable action) {
+        action.run();
+    }
+
     /** Returns the node's reply to a query. On the event loop, it stops the operation, which then runs in the background. */
     default Reply askNode(Request query) {
         throw new StoppedException();

@@ -87,7 +87,8 @@ final class BackgroundCompiler {
 
         @Override
         public void run(Background.CoreAccess core) {
-            Scripts scripts = new CommandEngine(bounds, account).scripts();
+            Scripts scripts =
+                    new CommandEngine(bounds, account, new LibraryStates(account, 0)).scripts();
             WorkingMemory memory = WorkingMemory.reservedFrom(account);
             try {
                 compiled = task.apply(scripts, new Budget(core, memory));

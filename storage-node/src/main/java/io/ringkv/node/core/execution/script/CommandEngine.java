@@ -19,14 +19,20 @@ import java.util.List;
 public final class CommandEngine {
     private final CommandExecutor executor;
     private final Scripts scripts;
+    private final LibraryDraft draft;
 
-    public CommandEngine(NodeBounds bounds, MemoryAccount memory) {
+    public CommandEngine(NodeBounds bounds, MemoryAccount memory, LibraryStates libraries) {
+        draft = new LibraryDraft(libraries);
         executor = new CommandExecutor(bounds.limits());
-        scripts = new Scripts(executor, bounds, memory);
+        scripts = new Scripts(executor, bounds, memory, draft);
     }
 
     public Scripts scripts() {
         return scripts;
+    }
+
+    public LibraryDraft libraryDraft() {
+        return draft;
     }
 
     public Reply call(CommandAction command, KeyStore store) {

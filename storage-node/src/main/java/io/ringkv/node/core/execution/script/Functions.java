@@ -22,6 +22,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -34,6 +36,7 @@ public final class Functions {
     private record Waiting(Request request, Consumer<Reply> respond) {}
 
     private final BackgroundCompiler compiler;
+    private final Consumer<String> reset;
     /** The first one is running. */
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
@@ -43,7 +46,9 @@ public final class Functions {
     private @Nullable Libraries librariesOfSources;
     private @Nullable UserSync store;
 
-    Functions(BackgroundCompiler compiler) {
+    /** @param reset takes the name of each library that was loaded or deleted, whose variables must go */
+    Functions(BackgroundCompiler compiler, Consumer<String> reset) {
+        this.reset = reset;
         this.compiler = compiler;
     }
 
@@ -140,12 +145,31 @@ public final class Functions {
                 change = () -> load(sourcesOfDump, policy);
             } else {
                 LibraryChange.validate(request);
-                change = () -> store().change(request, this::finish);
+                change = () -> change(request, List.of());
             }
         } catch (IllegalArgumentException e) {
             change = () -> finish(LibraryChange.refusal(e));
         }
         change.run();
+    }
+
+    private void change(Request request, List<Library> loaded) {
+        List<Library> before = store().libraries().all();
+        store().change(request, reply -> {
+            if (reply.isOk()) {
+                Set<String> remaining = new TreeSet<>();
+                store().libraries().all().forEach(library -> remaining.add(library.name()));
+                before.stream()
+                        .map(Library::name)
+                        .filter(name -> !remaining.contains(name))
+                        .forEach(reset);
+                loaded.forEach(library -> reset.accept(library.name()));
+            }
+            finish(
+                    reply.isOk() && loaded.size() == 1
+                            ? reply.with("library", loaded.get(0).name())
+                            : reply);
+        });
     }
 
     private void load(List<byte[]> librarySources, Libraries.Policy policy) {
@@ -164,14 +188,7 @@ public final class Functions {
                             finish(LibraryChange.refusal(e));
                             return;
                         }
-                        store().change(
-                                        change,
-                                        reply -> finish(
-                                                reply.isOk() && libraries.size() == 1
-                                                        ? reply.with(
-                                                                "library",
-                                                                libraries.get(0).name())
-                                                        : reply));
+                        change(change, libraries);
                     }
 
                     @Override

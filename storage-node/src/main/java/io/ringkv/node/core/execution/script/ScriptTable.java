@@ -1,5 +1,6 @@
 package io.ringkv.node.core.execution.script;
 
+import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeBounds;
@@ -10,6 +11,7 @@ import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.BatchAction;
 import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -49,11 +51,16 @@ public final class ScriptTable implements Peers.Listener {
     /** Marks a script of SCRIPT LOAD between nodes. Earlier releases ignore it. */
     private static final String LOADED = "LOADED";
 
+    /** Between nodes, resets the variables of a library. */
+    private static final String RESET = "RESET";
+
     private static final int ENTRY_BYTES = 256;
 
     private final Peers peers;
     private final FrameSender frames;
+    private final DurableView views;
     private final Scripts scripts;
+    private final LibraryStates libraries;
     private final BackgroundCompiler compiler;
     private final Functions functions;
     private final PinnedScripts pinned;
@@ -70,14 +77,22 @@ public final class ScriptTable implements Peers.Listener {
     private final long bytesMax;
 
     public ScriptTable(
-            Peers peers, FrameSender frames, Scripts scripts, NodePorts ports, NodeBounds bounds) {
+            Peers peers,
+            FrameSender frames,
+            DurableView views,
+            Scripts scripts,
+            LibraryStates libraries,
+            NodePorts ports,
+            NodeBounds bounds) {
+        this.views = views;
+        this.libraries = libraries;
         this.memory = ports.memory().reservation(Purpose.SCRIPTS);
         this.bytesMax = bounds.scriptSourceBytes();
         this.peers = peers;
         this.frames = frames;
         this.scripts = scripts;
         this.compiler = new BackgroundCompiler(ports, bounds);
-        this.functions = new Functions(compiler);
+        this.functions = new Functions(compiler, this::resetEverywhere);
         this.pinned = new PinnedScripts(ports.memory().reservation(Purpose.SCRIPTS), bytesMax);
     }
 
@@ -201,6 +216,10 @@ public final class ScriptTable implements Peers.Listener {
         if (subcommand.equals("FLUSH")) {
             return flush(request);
         }
+        if (subcommand.equals(RESET) && source != null) {
+            libraries.reset(new String(source, StandardCharsets.ISO_8859_1));
+            return Reply.ok();
+        }
         if (source != null && subcommand.equals(PEER_SUBCOMMAND)) {
             cache(
                     new ScriptSource(source),
@@ -288,6 +307,11 @@ public final class ScriptTable implements Peers.Listener {
         }
     }
 
+    /** Whether only nodes may send this request. */
+    public static boolean isReset(Request request) {
+        return request.argumentCount() > 0 && request.argument(0).equalsIgnoreCase(RESET);
+    }
+
     private static Request peerRequest(byte[] source, boolean isLoaded) {
         Request.Builder keep =
                 Request.builder(Verb.SCRIPT).argument(PEER_SUBCOMMAND).value(source);
@@ -298,6 +322,16 @@ public final class ScriptTable implements Peers.Listener {
     private void broadcast(Request request) {
         frames.flush();
         peers.all().stream().filter(Peer::ready).forEach(peer -> peer.sendOneWay(request));
+    }
+
+    private void resetEverywhere(String library) {
+        libraries.reset(library);
+        if (views.view().format() >= Formats.SAFE_DEFAULTS) {
+            broadcast(Request.builder(Verb.SCRIPT)
+                    .argument(RESET)
+                    .value(library.getBytes(StandardCharsets.ISO_8859_1))
+                    .build());
+        }
     }
 
     private Reply flush(Request request) {

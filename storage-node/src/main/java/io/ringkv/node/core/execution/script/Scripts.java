@@ -45,6 +45,7 @@ public final class Scripts {
             Reply.error(ErrorCode.NO_SCRIPT, "no script has this digest; send the script itself");
 
     private final CommandExecutor executor;
+    private final LibraryDraft draft;
     private final long bytesMax;
     /** The compiled scripts by source, least recently used first. */
     private final Map<ScriptSource, Script> compiled = new LinkedHashMap<>(16, 0.75f, true);
@@ -53,7 +54,8 @@ public final class Scripts {
 
     private @Nullable ScriptEngine engine;
 
-    Scripts(CommandExecutor executor, NodeBounds bounds, MemoryAccount memory) {
+    Scripts(CommandExecutor executor, NodeBounds bounds, MemoryAccount memory, LibraryDraft draft) {
+        this.draft = draft;
         cacheMemory = memory.reservation(Purpose.SCRIPTS);
         this.executor = executor;
         bytesMax = bounds.scriptBytes();
@@ -209,6 +211,11 @@ public final class Scripts {
                             () -> function != null
                                     ? engine().call(
                                                     script,
+                                                    draft.of(
+                                                            Objects.requireNonNull(
+                                                                    script.library()),
+                                                            call.source(),
+                                                            node.store().audience()),
                                                     function,
                                                     call.keys(),
                                                     call.arguments(),

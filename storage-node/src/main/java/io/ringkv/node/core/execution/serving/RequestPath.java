@@ -85,7 +85,13 @@ public final class RequestPath implements StatsSource {
                 replies);
         intents = new PendingIntents(writes.deferred);
         scripts = new ScriptTable(
-                peers, cluster.frames(), writes.engine.scripts(), ports, config.bounds());
+                peers,
+                cluster.frames(),
+                views,
+                writes.engine.scripts(),
+                writes.libraries,
+                ports,
+                config.bounds());
         redirects = new Redirects(config, views, replies);
         admission = new RequestAdmission(config, views, replies, scripts, redirects);
         localReads = new LocalReads(

@@ -18,6 +18,11 @@ record BackgroundAudience(KeyEvents keyEvents, Audience onLoop, Background.CoreA
     }
 
     @Override
+    public void runOnLoop(Runnable action) {
+        core.runOnLoop(action);
+    }
+
+    @Override
     public Reply askNode(Request query) {
         return core.askNode(query);
     }

@@ -135,6 +135,7 @@ public final class CommandEvaluator {
             CommandEngine engine,
             ExecutionBudget budget) {
         DataRequest request = operation.request();
+        engine.libraryDraft().discard();
         if (request.isOfWaiter() && !request.action().isIn(operation.slot())) {
             return new Decision(operationRows, LEFT_SLOT);
         }

@@ -131,7 +131,8 @@ public final class CommandRunner {
                             || isAttemptForGroup(operation, role)
                     ? group.evaluate(now, operation, operationRows)
                     : evaluateNow(operation, operationRows);
-            if (decision != null) {
+            if (decision != null
+                    && (decision.isRefused() || engine.libraryDraft().tryKeep())) {
                 finish(now, operation, role, decision);
                 return;
             }

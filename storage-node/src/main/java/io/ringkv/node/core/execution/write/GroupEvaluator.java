@@ -83,6 +83,7 @@ public final class GroupEvaluator {
         if (operation.action() instanceof CommandAction command) {
             prefetch(command);
         }
+        engine.libraryDraft().discard();
         TimeSliceBudget budget = new TimeSliceBudget();
         BooleanSupplier isExhausted = budget::isExhausted;
         RowKeyStore first = new RowKeyStore(firstRows, isExhausted, operation.seed());

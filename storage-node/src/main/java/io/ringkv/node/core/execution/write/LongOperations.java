@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The operations that exceed their time slice of an event loop turn. Each is evaluated on a background thread, and
@@ -95,6 +96,7 @@ public final class LongOperations {
     private IntConsumer onUnlock = slot -> {};
     private boolean stopping;
     private @Nullable CommandRunner commands;
+    private @Nullable Supplier<CommandEngine> newEngine;
     private @Nullable Listener listener;
 
     LongOperations(
@@ -191,7 +193,7 @@ public final class LongOperations {
             this.slotLock = slotLock;
             this.mayLeaveSlot = Objects.requireNonNull(commands).mayLeaveSlot(slotLock.operation);
             this.findsStoreFull = committer.findsStoreFull(slotLock.operation, slotLock.role);
-            this.engine = idleEngine == null ? new CommandEngine(bounds, account) : idleEngine;
+            this.engine = idleEngine == null ? Objects.requireNonNull(newEngine).get() : idleEngine;
         }
 
         @Override
@@ -209,13 +211,16 @@ public final class LongOperations {
         public void run(Background.CoreAccess core) {
             Action action = slotLock.operation.action();
             try {
-                // The rows of few keys are rarely deferred, which would take a second evaluation.
-                CommandEvaluator.Decision evaluated =
-                        action.writes() && action.keyCount() <= bounds.rowsPerTurn()
-                                ? evaluateInPlace(core)
-                                : null;
-                decision = (evaluated == null ? evaluate(core, newRows(core)) : evaluated)
-                        .staged(action);
+                do {
+                    // The rows of few keys are rarely deferred, which would take a second
+                    // evaluation.
+                    CommandEvaluator.Decision evaluated =
+                            action.writes() && action.keyCount() <= bounds.rowsPerTurn()
+                                    ? evaluateInPlace(core)
+                                    : null;
+                    decision = (evaluated == null ? evaluate(core, newRows(core)) : evaluated)
+                            .staged(action);
+                } while (!decision.isRefused() && !engine.libraryDraft().tryKeep());
                 if (!decision.hasLeftSlot()
                         && (decision.isRefused() || !slotLock.operation.isWrite())) {
                     expired.addAll(decision.rows().expired().entrySet());
@@ -308,7 +313,8 @@ public final class LongOperations {
     }
 
     /** Must be called once, before the first operation. */
-    void writeWith(CommandRunner newCommands) {
+    void writeWith(CommandRunner newCommands, Supplier<CommandEngine> engines) {
+        newEngine = engines;
         commands = newCommands;
     }
 

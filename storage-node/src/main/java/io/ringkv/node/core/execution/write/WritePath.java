@@ -7,6 +7,7 @@ import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
 import io.ringkv.node.core.execution.script.CommandEngine;
+import io.ringkv.node.core.execution.script.LibraryStates;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -26,6 +27,7 @@ public final class WritePath {
     public final UncommittedMessages messages;
     public final KeyLists keyLists;
     public final SlotLog log;
+    public final LibraryStates libraries;
     public final WatchedSlots watched = new WatchedSlots();
     public final InternalWrites internal;
     public final DeferredWrites deferred;
@@ -70,7 +72,8 @@ public final class WritePath {
         deferred = new DeferredWrites(rows, log, internal, bounds);
         committer = new Committer(
                 log, admission, requestIds, replyCache, messages, internal, reads, replies);
-        engine = new CommandEngine(bounds, ports.memory());
+        libraries = new LibraryStates(ports.memory(), bounds.scriptBytes());
+        engine = new CommandEngine(bounds, ports.memory(), libraries);
         largeReplies = new LargeReplies(ports.memory(), ports.journal());
         background = new BackgroundRunner(ports, bounds, views, messages);
         longOperations = new LongOperations(
@@ -90,7 +93,8 @@ public final class WritePath {
                 longOperations,
                 accessTimes,
                 consistencyGroup);
-        longOperations.writeWith(commands);
+        longOperations.writeWith(
+                commands, () -> new CommandEngine(bounds, ports.memory(), libraries));
         groups = new WriteGroups(commands, committer, consistencyGroup, accessTimes);
         single = new Writes(rows, committer, internal, commands, replies, clock);
     }

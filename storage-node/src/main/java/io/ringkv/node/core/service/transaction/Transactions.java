@@ -89,7 +89,8 @@ public final class Transactions implements StatsSource {
                         scans,
                         requests.writes.background,
                         ports.memory(),
-                        new CommandEngine(config.bounds(), ports.memory()),
+                        new CommandEngine(
+                                config.bounds(), ports.memory(), requests.writes.libraries),
                         requests.writes.engine.scripts(),
                         requests.writes.messages,
                         views,

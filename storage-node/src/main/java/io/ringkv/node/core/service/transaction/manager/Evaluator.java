@@ -25,7 +25,7 @@ final class Evaluator {
     enum Outcome {
         /** The transaction has its reply, and its changes are in the batch. */
         DONE,
-        /** It lacked rows, or has wrongly expected to change pages in place, and must run again. */
+        /** It lacked rows, has wrongly expected to change pages in place, or has used outdated variables, and must run again. */
         GUESSED,
         /** It needs a slot that could not be locked. */
         BLOCKED,
@@ -62,7 +62,7 @@ final class Evaluator {
     }
 
     Outcome evaluate(Run run) {
-
+        services.engine().libraryDraft().discard();
         Reply earlier = earlierReply(run);
         Reply reply = replyOf(run, earlier);
         Outcome outcome = keepResult(run, earlier, reply);
@@ -85,6 +85,13 @@ final class Evaluator {
         if (run.limits.inBackground() && run.allRows.stream().anyMatch(Staging::mustCopyPages)) {
             transaction.overwritesPages = false;
             return Outcome.GUESSED;
+        }
+        try {
+            if (reply.isOk() && !services.engine().libraryDraft().tryKeep()) {
+                return Outcome.GUESSED;
+            }
+        } catch (Background.WorkCancelledException e) {
+            return Outcome.STOPPED;
         }
         transaction.slots = List.copyOf(run.usedSlots());
         TransactionResult result = new TransactionResult(run);
