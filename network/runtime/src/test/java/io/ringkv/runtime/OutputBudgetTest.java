@@ -226,4 +226,14 @@ class OutputBudgetTest {
         });
         assertThat(reserved.get()).isGreaterThan(10_000 * 32);
     }
+
+    @Test
+    void theElementOfABlockingPopIsDeliveredBeyondTheBudget() throws IOException {
+        Socket consumer = connect();
+        budget.openAccount().reservation(Purpose.OUTPUT).add(budget.totalBytes() - VALUE_BYTES / 2);
+        send(consumer, "*3\r\n$5\r\nBLPOP\r\n$5\r\nready\r\n$1\r\n0\r\n");
+
+        assertThat(line(new DataInputStream(consumer.getInputStream())))
+                .isEqualTo("$" + VALUE_BYTES + "\r\n");
+    }
 }

@@ -10,7 +10,9 @@ import io.ringkv.protocol.actor.Network;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -79,6 +81,13 @@ final class TestActor implements Actor {
     public void request(long now, long connection, long sequence, Request request) {
         requests.incrementAndGet();
         if (request.name().equals("BLPOP")) {
+            if (Arrays.equals(request.key(), "ready".getBytes(StandardCharsets.US_ASCII))) {
+                String element = "$" + valueBytes + "\r\n" + "v".repeat(valueBytes) + "\r\n";
+                network.sendReply(
+                        connection,
+                        sequence,
+                        Reply.ok().withBlock(element.getBytes(StandardCharsets.US_ASCII)));
+            }
             return;
         }
         if (request.has(Option.PER_PRIMARY)) {

@@ -1,5 +1,6 @@
 package io.ringkv.redis;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
@@ -92,6 +93,10 @@ class RespCodecTest {
                     : ((Refusal) next).reply();
             if (reply != null) {
                 codec.write(reply, out);
+            }
+            if (next instanceof Request request && request.verb() == Verb.PING) {
+                // WAIT sends its request after this reply.
+                Optional.ofNullable(codec.next(Unpooled.EMPTY_BUFFER)).ifPresent(pending::add);
             }
         }
         return out.readCharSequence(out.readableBytes(), StandardCharsets.ISO_8859_1)

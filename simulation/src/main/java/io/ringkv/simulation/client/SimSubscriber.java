@@ -163,7 +163,9 @@ public final class SimSubscriber implements ClientActor {
         String key = push.line().words().get(1);
         Version version = Version.parse(String.valueOf(push.field("v")));
         byte[] value = push.block();
-        if (version == null || value == null != push.event().equals("DELETED")) {
+        // The copy has only strings, so a collection takes its key out of it.
+        boolean isString = push.event().equals("CHANGED") && push.field("type") == null;
+        if (version == null || (value != null) != isString) {
             throw new IllegalStateException("a change has no version or no value: " + push);
         }
         Version before = received.put(key, version);

@@ -115,9 +115,11 @@ class KeyListingScenarioTest extends Scenario {
     }
 
     @Test
-    void expired_keys_do_not_hold_up_a_listing_that_has_locked_their_slots() {
+    void expired_keys_do_not_hold_up_the_listing_of_a_script() {
         RedisClient client = connect(0);
         script.keys("brief", 20).forEach(key -> client.send("SET " + key + " 1 PX 300"));
+        // The script's own slot is locked while it lists the keys.
+        client.send("SET {" + KEY + "}brief 1 PX 300");
         script.seconds(0.32);
         client.received().clear();
         client.send("EVAL return(redis.call('keys','*')) 1 " + KEY);

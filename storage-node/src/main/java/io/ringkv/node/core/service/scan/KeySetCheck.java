@@ -2,13 +2,18 @@ package io.ringkv.node.core.service.scan;
 
 import io.ringkv.protocol.Reply;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 
 /**
  * Proves that the rounds of a scan or count have seen one moment. That holds for a single reply. It also holds for two or
  * more rounds during which no primary has added or removed a key, because all replies were true between the first two.
  */
-final class KeySetCheck {
+public final class KeySetCheck {
+    /** Two results with the same value in this field have seen the same keys. */
+    public static final String STAMP_FIELD = "key-set";
+
     /** The field in which a primary counts these changes. */
     static final String FIELD = "key-changes";
 
@@ -21,6 +26,11 @@ final class KeySetCheck {
 
     private long epoch = -1;
     private long changes;
+
+    @Nullable
+    Reply stamped(@Nullable Reply result) {
+        return result == null ? null : result.with(STAMP_FIELD, epoch + "." + changes);
+    }
 
     Outcome afterRound(long roundEpoch, List<Reply> parts) {
         // Within an epoch the primaries stay the same, and their counts only grow.

@@ -159,7 +159,7 @@ abstract class ScatterGatherRequest {
 
     private @Nullable Reply mergeIfAtomic() {
         return switch (keySet.afterRound(roundEpoch, replies)) {
-            case HOLDS -> merge(replies);
+            case HOLDS -> keySet.stamped(merge(replies));
             case REPEAT -> null;
             case FAILED -> Reply.conflict();
         };

@@ -146,6 +146,9 @@ final class Evaluator {
             }
             Reply reply =
                     CommandEvaluator.evaluate(transaction.request, store, services.engine(), run);
+            if (!run.hasGuessed) {
+                run.listed.requireUnchanged();
+            }
             // The intents are a second copy of the changes.
             long changedBytes = 0;
             for (OperationRows rows : store.allRows()) {

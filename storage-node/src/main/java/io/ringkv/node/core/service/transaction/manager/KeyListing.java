@@ -29,8 +29,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Lists, counts and flushes the keys of a database for a transaction, with its own writes so far. A listing or count locks all
- * slots of the database, because any of them could get a key meanwhile.
+ * Lists, counts and flushes the keys of a database for a transaction, with its own writes so far.
  */
 final class KeyListing {
     private static final int PAGE_KEYS = 1_000;
@@ -56,17 +55,21 @@ final class KeyListing {
     }
 
     private Reply ask(ScanRequest request) {
+        return ask(run, database, request);
+    }
+
+    static Reply ask(Run run, int database, ScanRequest request) {
         return run.scan(request.withTimeout(TIMEOUT_NANOS).in(database));
     }
 
-    /** The scans of an older primary would wait for these locks. */
-    private boolean canLockAll() {
+    /** An older primary counts no changes, and its scans would wait for the transaction's locks. */
+    private boolean canIsolate() {
         return run.limits.format() >= Formats.SAFE_DEFAULTS;
     }
 
-    private void lockAll() {
-        if (canLockAll() && !run.hasFlushed(database)) {
-            run.lockToList(database);
+    private void isolate() {
+        if (canIsolate() && !run.hasFlushed(database)) {
+            run.listed.add(database);
         }
     }
 
@@ -108,7 +111,7 @@ final class KeyListing {
                     .count();
         }
         if (storedCount < 0) {
-            lockAll();
+            isolate();
             storedCount = ask(ScanRequest.of(Verb.COUNT, Output.PLAIN)).longField("keys", 0);
         }
         return Math.max(
@@ -147,7 +150,7 @@ final class KeyListing {
 
     /** Passes on the keys that exist, in order, until the action returns false. */
     void forEach(KeyFilter filter, byte[] first, Predicate<byte[]> action) {
-        lockAll();
+        isolate();
         KeyRange range = new KeyRange(first, KeyRange.ofPrefix(filter.prefix()).to());
         Map<byte[], Boolean> exists = new TreeMap<>(Arrays::compareUnsigned);
         ownRows()
@@ -172,7 +175,7 @@ final class KeyListing {
         ScanRequest request = ScanRequest.of(Verb.SCAN, Output.PACKED)
                 .with(ScanRequest.Filter.of(filter.pattern(), type).between(first, range.to()))
                 .withLimit(PAGE_KEYS)
-                .with(canLockAll() ? ScanRequest.Mode.LOCKED : ScanRequest.Mode.PLAIN);
+                .with(canIsolate() ? ScanRequest.Mode.LOCKED : ScanRequest.Mode.PLAIN);
         List<ListedKey> keys = List.of();
         for (String cursor = isSuccessor ? KeyText.of(first) : "";
                 cursor != null && keys.isEmpty(); ) {

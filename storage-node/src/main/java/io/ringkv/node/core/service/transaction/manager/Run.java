@@ -45,8 +45,7 @@ abstract class Run implements ExecutionBudget {
     /** The slots whose stored keys the run deletes. */
     final Set<LockedSlot> flushed = new LinkedHashSet<>(0);
 
-    /** The slots that the run has locked in order to list or count their keys. */
-    final Set<LockedSlot> listed = new LinkedHashSet<>(0);
+    final ListedDatabases listed = new ListedDatabases(this);
 
     /** The messages and notifications of all slots, in the order of the commands. */
     final List<Message> messages = new ArrayList<>(0);
@@ -61,7 +60,6 @@ abstract class Run implements ExecutionBudget {
     private final Map<RowKeyStore, WriteSize> touched = new LinkedHashMap<>();
 
     private final BitSet flushedDatabases = new BitSet(0);
-    private final BitSet listedDatabases = new BitSet(0);
     private WriteSize size = WriteSize.NONE;
     private final Rules rules;
     private final Audience audience;
@@ -141,28 +139,17 @@ abstract class Run implements ExecutionBudget {
         });
     }
 
-    /** Locks all slots of a database, or throws {@link StoppedException}. */
-    void lockToList(int database) {
-        if (listedDatabases.get(database)) {
-            return;
-        }
-        listedDatabases.set(database);
-        // A run on the event loop stops here, before it has asked for thousands of locks.
-        fetchAll();
-        listed.addAll(slots.ofDatabase(database));
-        listed.forEach(slots::wantLock);
-        fetchAll();
-        if (listed.stream().anyMatch(slot -> slot.isUnavailable)) {
-            throw new StoppedException();
-        }
+    /** Makes the next run lock all slots of the databases that it lists or flushes. */
+    StoppedException restartWithAllLocks() {
+        transaction.locksAllSlots = true;
+        hasGuessed = true;
+        return new StoppedException();
     }
 
     /** A slot that was empty at the flush, and so was not locked, may have keys by now. */
     private void restartIfFlushed(int slot) {
         if (hasFlushed(Slots.databaseOf(slot)) && !transaction.locksAllSlots) {
-            transaction.locksAllSlots = true;
-            hasGuessed = true;
-            throw new StoppedException();
+            throw restartWithAllLocks();
         }
     }
 
@@ -172,9 +159,9 @@ abstract class Run implements ExecutionBudget {
 
     /** Returns the slots that the run's result depends on. */
     Collection<LockedSlot> usedSlots() {
-        return flushed.isEmpty() && listed.isEmpty()
+        return flushed.isEmpty() && listed.lockedSlots().isEmpty()
                 ? stores.keySet()
-                : Stream.of(stores.keySet(), flushed, listed)
+                : Stream.of(stores.keySet(), flushed, listed.lockedSlots())
                         .flatMap(Set::stream)
                         .distinct()
                         .toList();

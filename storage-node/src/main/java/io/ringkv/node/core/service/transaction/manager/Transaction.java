@@ -58,7 +58,7 @@ public final class Transaction {
     /** Whether it gets a batch to itself, in the background, because it needs too much time or too many rows. */
     boolean isLong;
 
-    /** Whether its flushes lock the empty slots too, because it uses undeclared keys after them. */
+    /** Whether its flushes and listings lock all slots, because it uses undeclared keys after a flush, or the listed keys have changed. */
     boolean locksAllSlots;
 
     /** The reply unless it turns out to be the retry of a transaction that has committed. */
