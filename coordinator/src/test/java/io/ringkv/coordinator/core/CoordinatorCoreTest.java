@@ -95,9 +95,11 @@ class CoordinatorCoreTest {
     }
 
     @Test
-    void every_role_but_client_needs_the_secret() {
+    void every_role_but_client_is_refused_with_a_wrong_secret() {
         for (String role : List.of("node", "coordinator", "x")) {
-            Request hello = hello().option(Option.ROLE, role).build();
+            Request hello = hello().option(Option.ROLE, role)
+                    .option(Option.TOKEN, "wrong")
+                    .build();
             assertThat(coordinator.send(9, hello).isError()).as(role).isTrue();
         }
         Request client = hello().option(Option.ROLE, "client").build();

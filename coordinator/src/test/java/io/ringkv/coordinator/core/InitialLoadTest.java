@@ -2,12 +2,14 @@ package io.ringkv.coordinator.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Setting;
 
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +31,11 @@ class InitialLoadTest {
 
         assertThat(announce(coordinator, "s1").isOk()).isTrue();
         assertThat(coordinator.view().format()).isEqualTo(Formats.NEWEST);
+        assertThat(coordinator.log.appended.stream().flatMap(entry -> entry.records().stream()))
+                .filteredOn(MetadataRecord.UsersChanged.class::isInstance)
+                .map(record -> ((MetadataRecord.UsersChanged) record).users().settings())
+                .isNotEmpty()
+                .allMatch(settings -> settings.find(Setting.CROSS_SLOT) != null);
         assertThat(announce(coordinator, "s2").text()).contains("s1 is loading");
         assertThat(announce(coordinator, "s1").isOk()).isTrue();
     }

@@ -358,9 +358,9 @@ class HttpPortTest {
 
     @Test
     void pipelined_requests_get_their_responses_in_order() throws IOException {
-        String put = "PUT /v1/keys/p HTTP/1.1\r\nHost: n\r\nContent-Length: 1\r\n\r\n";
-        String get = "GET /v1/keys/p HTTP/1.1\r\nHost: n\r\n\r\n";
-        String last = "GET /livez HTTP/1.1\r\nHost: n\r\nConnection: close\r\n\r\n";
+        String put = "PUT /v1/keys/p HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1\r\n\r\n";
+        String get = "GET /v1/keys/p HTTP/1.1\r\nHost: localhost\r\n\r\n";
+        String last = "GET /livez HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
         try (Socket socket = new Socket("127.0.0.1", port)) {
             socket.getOutputStream()
                     .write((put + "1" + get + put + "2" + get + last)
@@ -382,10 +382,11 @@ class HttpPortTest {
                 .add(loop.memory().budget().limit(Purpose.INPUT) - 3L * VALUE_BYTES_MAX);
         List<Socket> slow = new ArrayList<>();
         byte[] almostWholeBody = new byte[VALUE_BYTES_MAX - 1];
-        String head = "PUT /v1/keys/slow HTTP/1.1\r\nHost: n\r\nContent-Length: " + VALUE_BYTES_MAX
-                + "\r\n\r\n";
+        String head = "PUT /v1/keys/slow HTTP/1.1\r\nHost: localhost\r\nContent-Length: "
+                + VALUE_BYTES_MAX + "\r\n\r\n";
         try {
-            String first = "PUT /v1/keys/first HTTP/1.1\r\nHost: n\r\nContent-Length: 1\r\n\r\n1";
+            String first =
+                    "PUT /v1/keys/first HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1\r\n\r\n1";
             String responses = "";
             while (!responses.contains(" 503 ")) {
                 Socket upload = new Socket("127.0.0.1", port);
@@ -409,7 +410,7 @@ class HttpPortTest {
             OutputStream out = socket.getOutputStream();
             out.write(requests.getBytes(StandardCharsets.ISO_8859_1));
             out.write(body);
-            out.write("xGET /livez HTTP/1.1\r\nHost: n\r\nConnection: close\r\n\r\n"
+            out.write("xGET /livez HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
                     .getBytes(StandardCharsets.ISO_8859_1));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         }
@@ -486,7 +487,8 @@ class HttpPortTest {
 
     @Test
     void a_body_with_a_broken_chunk_stores_nothing() throws Exception {
-        String put = "PUT /v1/keys/part HTTP/1.1\r\nHost: n\r\nTransfer-Encoding: chunked\r\n\r\n";
+        String put =
+                "PUT /v1/keys/part HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n";
         assertThat(pipelined(put + "5\r\nhello\r\nworld\r\n", new byte[0]))
                 .startsWith("HTTP/1.1 400");
         assertThat(get("/v1/keys/part").statusCode()).isEqualTo(404);
@@ -494,7 +496,7 @@ class HttpPortTest {
 
     @Test
     void a_body_that_is_too_long_is_refused_before_its_end() throws IOException {
-        String put = "PUT /v1/keys/big HTTP/1.1\r\nHost: n\r\n";
+        String put = "PUT /v1/keys/big HTTP/1.1\r\nHost: localhost\r\n";
         String chunk = "x".repeat(VALUE_BYTES_MAX + 1);
         for (String start : List.of(
                 put + "Content-Length: 5000000000\r\n\r\n",
@@ -515,7 +517,7 @@ class HttpPortTest {
         try (Socket socket = new Socket("127.0.0.1", port)) {
             socket.getOutputStream()
                     .write(
-                            ("PUT /v1/keys/big HTTP/1.1\r\nHost: n\r\nConnection: close\r\nContent-Length: "
+                            ("PUT /v1/keys/big HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: "
                                             + body.length + "\r\n\r\n")
                                     .getBytes(StandardCharsets.ISO_8859_1));
             socket.getOutputStream().write(body);

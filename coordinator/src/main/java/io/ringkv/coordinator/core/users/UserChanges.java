@@ -121,8 +121,7 @@ public final class UserChanges {
 
     private Decision decideSetting(Request request) {
         try {
-            Settings current = metadata.users().settings();
-            Users next = metadata.users().with(AppliedLines.merge(current, current.with(request)));
+            Users next = withSetting(metadata.users(), request);
             requireCapacity(next.settings());
             // A new cluster gets the newest format only when it forms, which is too late for a
             // load.
@@ -133,6 +132,11 @@ public final class UserChanges {
             if (records.isEmpty() && metadata.view().format() < next.settings().format()) {
                 return upgradePending("this setting");
             }
+            for (MetadataRecord record : records) {
+                if (record instanceof MetadataRecord.UsersChanged upgraded) {
+                    next = withSetting(upgraded.users(), request);
+                }
+            }
             Reply done = Reply.ok().with("users", next.version());
             if (next.version() == metadata.users().version()) {
                 return Decision.replyOnly(done);
@@ -142,6 +146,10 @@ public final class UserChanges {
         } catch (IllegalArgumentException e) {
             return Decision.refused(e.getMessage() + "; nothing was changed");
         }
+    }
+
+    private static Users withSetting(Users users, Request request) {
+        return users.with(AppliedLines.merge(users.settings(), users.settings().with(request)));
     }
 
     /**

@@ -190,7 +190,7 @@ class OptionSourcesTest {
         ListenOptions.Listen read = read(foreign, "--data-dir=d");
         assertThat(read.port()).isEqualTo(5000);
         assertThat(read.host()).isEqualTo("127.0.0.1");
-        assertThat(read.secret()).isEmpty();
+        assertThat(read.serverSecret().isShared()).isTrue();
     }
 
     @Test

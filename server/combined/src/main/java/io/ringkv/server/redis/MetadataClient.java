@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Changes the cluster's users and settings through the coordinator of this process, and waits until that is possible. */
 final class MetadataClient {
@@ -29,20 +30,22 @@ final class MetadataClient {
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
 
-    private final ServerLoop coordinator;
+    /** The loop is replaced when an upgrade starts the coordinator again. */
+    private final Supplier<ServerLoop> coordinator;
+
     private long loggedAt = System.nanoTime();
     private long version;
 
-    MetadataClient(ServerLoop coordinator) {
+    MetadataClient(Supplier<ServerLoop> coordinator) {
         this.coordinator = coordinator;
     }
 
     /** Returns users that have all changes of this client, which its coordinator may learn after the leader. */
     Users users() throws InterruptedException {
-        while (coordinator.receivedUsers().version() < version) {
+        while (coordinator.get().receivedUsers().version() < version) {
             pause("this coordinator has not heard from a leader");
         }
-        Users users = coordinator.receivedUsers();
+        Users users = coordinator.get().receivedUsers();
         version = Math.max(version, users.version());
         return users;
     }
@@ -55,7 +58,7 @@ final class MetadataClient {
     /** Returns why the cluster refuses the change; null once it is made. Repeating it must be harmless. */
     @Nullable
     String tryChange(Request.Builder change) throws InterruptedException {
-        Reply reply = call(coordinator::submit, change.build());
+        Reply reply = call(request -> coordinator.get().submit(request), change.build());
         if (!reply.isOk()) {
             return reply.text();
         }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Applies a {@link RedisConfig} to the cluster while a server starts. Its ports admit no client before that. */
 public final class RedisStart implements AutoCloseable {
@@ -40,7 +41,7 @@ public final class RedisStart implements AutoCloseable {
             RedisConfig config,
             Path dataDir,
             NodeSettings node,
-            ServerLoop coordinator,
+            Supplier<ServerLoop> coordinator,
             UsersGate gate)
             throws IOException {
         this.id = Objects.requireNonNull(node.id());
@@ -57,7 +58,7 @@ public final class RedisStart implements AutoCloseable {
             RedisConfig config,
             Path dataDir,
             NodeSettings node,
-            ServerLoop coordinator,
+            Supplier<ServerLoop> coordinator,
             UsersGate gate)
             throws InterruptedException, IOException {
         config.notes().stream().distinct().forEach(LOG::info);
