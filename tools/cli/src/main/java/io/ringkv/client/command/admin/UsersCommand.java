@@ -33,7 +33,7 @@ import java.util.List;
             "  delete  NAME ...; closes their connections",
             "",
             "  on off nopass resetpass         whether, and how, the user can log in",
-            "  ~PATTERN %R~PATTERN resetkeys   the keys; %R~ may be read, %W~ written",
+            "  ~PATTERN %%R~PATTERN resetkeys   the keys; %%R~ may be read, %%W~ written",
             "  +get -get +@read -@dangerous    commands and categories; @admin is for",
             "                                  changes of the cluster and of users",
             "  '(~log:* +xadd)'                a selector: further, separate permissions",
