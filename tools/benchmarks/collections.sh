@@ -23,7 +23,7 @@ add() {
 }
 bin/kv server --port 5700 --data-dir "$work/ringkv" >"$work/ringkv.log" 2>&1 &
 add RingKV 5700 $!
-valkey-server --bind 127.0.0.1 --port 6390 --dir "$work" --appendonly yes >/dev/null &
+valkey-server --bind 127.0.0.1 --port 6390 --dir "$work" --appendonly yes --appendfsync "$appendfsync" >/dev/null &
 add Valkey 6390 $!
 kvrocks --bind 127.0.0.1 --port 6395 --dir "$work/kvrocks" >"$work/kvrocks.log" 2>&1 &
 add Kvrocks 6395 $!

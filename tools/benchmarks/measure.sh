@@ -1,5 +1,9 @@
 # Functions for the benchmarks that compare servers. The caller sets "work" to a temporary directory.
 
+# The peers sync as RingKV does: before each reply, or on a timer if KV_DURABILITY is "interval".
+appendfsync=always
+[ "${KV_DURABILITY:-fsync}" = fsync ] || appendfsync=everysec
+
 # Prints the user and system time of these processes, in clock ticks.
 ticks() {
     local pid

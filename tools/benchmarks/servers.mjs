@@ -14,6 +14,7 @@ const VALKEY_PORT = Number(process.env.REDIS_PORT ?? 6390);
 export const PORTS = [RINGKV_PORT, VALKEY_PORT].flatMap((first) => Array.from({ length: 6 }, (_, i) => first + i));
 const KV = `${process.env.RINGKV_HOME ?? "."}/bin/kv`;
 const WAIT_MS = 300_000;
+const APPENDFSYNC = (process.env.KV_DURABILITY ?? "fsync") === "fsync" ? "always" : "everysec";
 
 const running = new Set();
 process.on("exit", () => running.forEach((child) => child.kill("SIGKILL")));
@@ -161,14 +162,14 @@ export async function peer(program, ...options) {
   return server;
 }
 
-/** A primary and its replicas, which sync their append-only files every second. */
+/** A primary and its replicas, which sync their append-only files as RingKV does. */
 export async function valkeyServers(count, ...options) {
   const servers = Array.from({ length: count }, (_, i) => {
     const dir = `${WORK}/valkey${i}`;
     mkdirSync(dir);
     return new Server(`valkey${i}`, VALKEY_PORT + i, [
       ...["valkey-server", "--bind", HOST, "--port", VALKEY_PORT + i, "--dir", dir, "--save", ""],
-      ...["--appendonly", "yes", "--appendfsync", "everysec", "--repl-diskless-sync-delay", 0, ...options],
+      ...["--appendonly", "yes", "--appendfsync", APPENDFSYNC, "--repl-diskless-sync-delay", 0, ...options],
     ]);
   });
   for (const server of servers) await until(`${server.name} serves`, () => serves(server));

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Prints the main table of docs/reference/performance.md: valkey-benchmark with 50 connections against RingKV with default
-# options and a peer (Valkey with its append-only file), as medians of interleaved pairs. It takes about 15 minutes.
+# options and a peer (Valkey with appendfsync always), as medians of interleaved pairs. It takes about 15 minutes.
 # Usage: tools/benchmarks/table.sh [pairs] [seconds a run] [pattern]. The pattern selects rows, as in 'one server.*GET'.
 # Needs a built checkout, and valkey-server, valkey-cli, valkey-benchmark 9 and kvrocks (conda-forge has them).
 set -euo pipefail
@@ -46,7 +46,7 @@ quickstart() {
 
 valkey() {
     mkdir "$work/$1"
-    valkey-server --bind 127.0.0.1 --port "$1" --dir "$work/$1" --appendonly yes "${@:2}" >"$work/$1.log" &
+    valkey-server --bind 127.0.0.1 --port "$1" --dir "$work/$1" --appendonly yes --appendfsync "$appendfsync" "${@:2}" >"$work/$1.log" &
     peer_pids+=" $!"
 }
 
@@ -55,9 +55,9 @@ has_replicas() { [ "$(valkey-cli -p $peer_port info replication | grep -c state=
 start() {
     case $1 in
         'one server') server && valkey $peer_port ;;
-        'one server, fsync') server --durability fsync && valkey $peer_port --appendfsync always ;;
+        'one server, on a timer') server --durability interval && valkey $peer_port --appendfsync everysec ;;
         'one server, beside Kvrocks')
-            server
+            server --durability interval
             kvrocks --bind 127.0.0.1 --port $peer_port --dir "$work/kvrocks" >"$work/kvrocks.log" 2>&1 &
             peer_pids=$!
             ;;
@@ -145,7 +145,7 @@ for depth in 16 1; do
 done
 for command in set get; do row 'one server' "\`${command^^}\`, 10 kB" 1 $command 10000 10000; done
 for command in set get; do row 'one server' "\`${command^^}\`, 1 MB" 1 $command 100 1000000; done
-row 'one server, fsync' '`SET`' 1 set
+for depth in 1 16; do row 'one server, on a timer' '`SET`' $depth set; done
 for command in set get; do row 'one server, beside Kvrocks' "\`${command^^}\`" 16 $command; done
 for depth in 1 16; do
     for command in set get; do row 'three nodes' "\`${command^^}\`" $depth $command; done
