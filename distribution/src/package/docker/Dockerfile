@@ -1,6 +1,6 @@
 # One image for every role: docker build -t ringkv -f docker/Dockerfile . in the unpacked archive for Linux.
 FROM eclipse-temurin:17-jre
-RUN useradd --system --home /var/lib/ringkv --create-home ringkv && install -d -o ringkv -m 750 /data
+RUN useradd --system --home /var/lib/ringkv --create-home ringkv && install -d -o ringkv -m 750 /data /var/lib/ringkv-shared
 COPY bin /opt/ringkv/bin
 COPY lib /opt/ringkv/lib
 ENV PATH=/opt/ringkv/bin:$PATH RINGKV_REDIS_DIR=/data

@@ -1,7 +1,8 @@
 # A cluster of three servers, each on its own machine; generated from the Helm chart. Before the first start:
 #   kubectl create secret generic ringkv --from-literal=secret="$(head -c 24 /dev/urandom | base64)"
+#   kubectl create secret generic ringkv-password --from-literal=password=THE-PASSWORD-OF-YOUR-CLIENTS
 # Redis clients in the Kubernetes cluster connect to ringkv-client.NAMESPACE.svc:6379, and kv and the Java library to its
-# port 5000. Without users, each of them can read and change everything.
+# port 5000.
 ---
 # Source: ringkv/templates/services.yaml
 apiVersion: policy/v1
@@ -80,7 +81,12 @@ spec:
       containers:
         - name: ringkv
           image: ringkv:0.6.0
-          args: [server]
+          command:
+            - sh
+            - -ec
+            - |
+              password=$(grep . /etc/ringkv-users/password)
+              exec kv server --requirepass "$password"
           # Each variable is an option of kv server: KV_DATA_DIR is --data-dir.
           env:
             - name: KV_ID
@@ -98,8 +104,11 @@ spec:
             - { name: KV_SECRET_FILE, value: /etc/ringkv/secret }
             - { name: KV_DATA_DIR, value: /var/lib/ringkv/server }
             - { name: KV_LOG_FORMAT, value: json }
+            # The clients of a sidecar proxy would count as local ones.
+            - { name: KV_ANONYMOUS, value: nobody }
+            - name: RINGKV_PASSWORD
+              valueFrom: { secretKeyRef: { name: "ringkv-password", key: password } }
             - { name: KV_REDIS_PORT, value: "6379" }
-            - { name: KV_HIDE_CLUSTER, value: "true" }
           ports:
             - { name: clients, containerPort: 5000 }
             - { name: redis, containerPort: 6379 }
@@ -138,9 +147,12 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /var/lib/ringkv }
             - { name: secret, mountPath: /etc/ringkv, readOnly: true }
+            - { name: users, mountPath: /etc/ringkv-users, readOnly: true }
       volumes:
         - name: secret
           secret: { secretName: "ringkv", defaultMode: 0440 }
+        - name: users
+          secret: { secretName: "ringkv-password", defaultMode: 0440 }
   volumeClaimTemplates:
     - metadata:
         name: data

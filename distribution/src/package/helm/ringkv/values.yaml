@@ -10,7 +10,7 @@ image:
 servers: 3
 # Further nodes without coordinators. Drain a node with kv drain before you lower this.
 nodes: 0
-# "strict" or "relaxed", for a new cluster. By default that of kv server, or "relaxed" if there are further nodes.
+# "strict" or "relaxed", for a new cluster and for the upgrade from 0.5.0. By default "strict".
 crossSlot: ""
 # Whether each server, and each node, needs a machine of its own. Turn it off only for trials.
 separateMachines: true
@@ -32,7 +32,7 @@ storage:
 # The Secret whose key "secret" is the cluster secret; the release's name by default.
 clusterSecret: ""
 
-# More options of the servers and nodes, such as "durability: fsync".
+# More options of the servers and nodes, such as "durability: interval".
 options: {}
 # Their further environment variables, such as HTTPS_PROXY.
 env: {}
@@ -42,9 +42,12 @@ tls:
   secret: ""
 
 users:
-  # A Secret with the password of each account under its name, and one for "admin". Anonymous access is then turned off.
+  # A Secret whose key "password" is the password of all clients. By default the chart generates RELEASE-password, unless
+  # "options" has "anonymous". Name your own if a tool renders the chart without Helm's access to the cluster.
+  passwordSecret: ""
+  # Instead of that, a Secret with the password of each account under its name, and one for "admin".
   secret: ""
-  # The rules of each account, such as app: "~app:* +@all -@admin -@dangerous".
+  # The rules of each account, such as app: "~app:* +@all -@admin -@dangerous +info".
   accounts: {}
 
 sentinel:

@@ -32,6 +32,42 @@ tolerations: {{ toJson . }}
 {{- end }}
 {{- end }}
 
+{{/* The Secret with the password of the user "default"; empty if the values make other arrangements. */}}
+{{- define "ringkv.passwordSecret" -}}
+{{- if not .Values.users.secret -}}
+{{ .Values.users.passwordSecret | default (ternary "" (print .Release.Name "-password") (hasKey .Values.options "anonymous")) }}
+{{- end }}
+{{- end }}
+
+{{/* Starts a server with its users, which it enforces from the first connection. An empty password ends the script. */}}
+{{- define "ringkv.startServer" -}}
+{{- if .Values.users.secret }}
+set --
+{{- range $user, $rules := merge (dict "admin" "~* &* +@all") .Values.users.accounts }}
+password=$(grep . /etc/ringkv-users/{{ $user }})
+set -- "$@" --user {{ $user }} on ">$password"{{ range regexSplit " +" (trim $rules) -1 }} {{ squote . }}{{ end }}
+{{- end }}
+exec kv server "$@" --user default off
+{{- else if include "ringkv.passwordSecret" . }}
+password=$(grep . /etc/ringkv-users/password)
+exec kv server --requirepass "$password"
+{{- else }}
+exec kv server
+{{- end }}
+{{- end }}
+
+{{/* The variables with which kv logs in. */}}
+{{- define "ringkv.login" -}}
+{{- if .Values.users.secret }}
+- { name: RINGKV_USER, value: admin }
+- name: RINGKV_PASSWORD
+  valueFrom: { secretKeyRef: { name: {{ quote .Values.users.secret }}, key: admin } }
+{{- else if include "ringkv.passwordSecret" . }}
+- name: RINGKV_PASSWORD
+  valueFrom: { secretKeyRef: { name: {{ include "ringkv.passwordSecret" . | quote }}, key: password } }
+{{- end }}
+{{- end }}
+
 {{/* The address of each server, as --peers wants it. */}}
 {{- define "ringkv.peers" -}}
 {{- range $i := until (int .Values.servers) -}}

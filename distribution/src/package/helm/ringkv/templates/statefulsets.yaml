@@ -3,6 +3,7 @@
 {{- $name := ternary $.Release.Name (print $.Release.Name "-node") $isServer }}
 {{- $count := int (ternary $.Values.servers $.Values.nodes $isServer) }}
 {{- $scheme := ternary "HTTP" "HTTPS" (empty $.Values.tls.secret) }}
+{{- $passwords := $.Values.users.secret | default (include "ringkv.passwordSecret" $) }}
 {{- if $count }}
 ---
 # Gives each {{ $role }} its name.
@@ -49,7 +50,15 @@ spec:
       containers:
         - name: ringkv
           image: {{ include "ringkv.image" $ }}
-          args: [{{ $role }}]
+          {{- if $isServer }}
+          command:
+            - sh
+            - -ec
+            - |
+              {{- include "ringkv.startServer" $ | trim | nindent 14 }}
+          {{- else }}
+          args: [node]
+          {{- end }}
           # Each variable is an option of kv {{ $role }}: KV_DATA_DIR is --data-dir.
           env:
             - name: KV_ID
@@ -62,8 +71,11 @@ spec:
             - { name: DOMAIN, value: "{{ $name }}.$(NAMESPACE).svc" }
             {{- if $isServer }}
             - { name: KV_PEERS, value: "{{ include "ringkv.peers" $ }}" }
-            {{- if and (or $.Values.crossSlot $.Values.nodes) (not (hasKey $.Values.options "cross-slot")) }}
-            - { name: KV_CROSS_SLOT, value: {{ default "relaxed" $.Values.crossSlot }} }
+            {{- if and $.Values.crossSlot (not (hasKey $.Values.options "cross-slot")) }}
+            - { name: KV_CROSS_SLOT, value: {{ $.Values.crossSlot }} }
+            {{- end }}
+            {{- if and $.Values.nodes (not (hasKey $.Values.options "placement")) }}
+            - { name: KV_PLACEMENT, value: spread }
             {{- end }}
             {{- else }}
             - { name: KV_PORT, value: "5000" }
@@ -83,14 +95,15 @@ spec:
             - { name: KV_SERVER, value: "$(KV_ID).$(DOMAIN):5000" }
             - { name: RINGKV_TLS_CA, value: /etc/ringkv-tls/ca.crt }
             {{- end }}
-            {{- with $.Values.users.secret }}
-            - { name: RINGKV_USER, value: admin }
-            - name: RINGKV_PASSWORD
-              valueFrom: { secretKeyRef: { name: {{ quote . }}, key: admin } }
+            {{- if not (hasKey $.Values.options "anonymous") }}
+            # The clients of a sidecar proxy would count as local ones.
+            - { name: KV_ANONYMOUS, value: nobody }
+            {{- end }}
+            {{- with include "ringkv.login" $ | trim }}
+            {{- nindent 12 . }}
             {{- end }}
             {{- if not (hasKey $.Values.options "redis-port") }}
             - { name: KV_REDIS_PORT, value: "6379" }
-            - { name: KV_HIDE_CLUSTER, value: "true" }
             {{- end }}
             {{- if and $isServer $.Values.sentinel.enabled }}
             - { name: KV_SENTINEL_PORT, value: "26379" }
@@ -170,12 +183,19 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /var/lib/ringkv }
             - { name: secret, mountPath: /etc/ringkv, readOnly: true }
+            {{- if and $isServer $passwords }}
+            - { name: users, mountPath: /etc/ringkv-users, readOnly: true }
+            {{- end }}
             {{- if $.Values.tls.secret }}
             - { name: tls, mountPath: /etc/ringkv-tls, readOnly: true }
             {{- end }}
       volumes:
         - name: secret
           secret: { secretName: {{ $.Values.clusterSecret | default $.Release.Name | quote }}, defaultMode: 0440 }
+        {{- if and $isServer $passwords }}
+        - name: users
+          secret: { secretName: {{ quote $passwords }}, defaultMode: 0440 }
+        {{- end }}
         {{- with $.Values.tls.secret }}
         - name: tls
           secret: { secretName: {{ quote . }}, defaultMode: 0440 }

@@ -45,6 +45,9 @@ class KubernetesTest {
     private static final String DOMAIN = ".ringkv.shop.svc";
     private static final String SHORT_DOMAIN = ".ringkv";
 
+    private static final String PASSWORD = "admin-password";
+    private static final String SCRIPT = "{@.command[2]}";
+
     private static Path home;
 
     private final List<RealServer> processes = new ArrayList<>();
@@ -59,10 +62,14 @@ class KubernetesTest {
     }
 
     @BeforeEach
-    void writeSecret() throws IOException {
+    void writeSecrets() throws IOException {
         Files.writeString(
                 Files.createDirectories(dir.resolve("etc/ringkv")).resolve("secret"),
                 "of-this-test-alone");
+        Path users = Files.createDirectories(dir.resolve("etc/ringkv-users"));
+        Files.writeString(users.resolve("password"), PASSWORD + "\n");
+        Files.writeString(users.resolve("admin"), PASSWORD);
+        Files.writeString(users.resolve("app"), "app-password\n");
     }
 
     @AfterEach
@@ -82,7 +89,7 @@ class KubernetesTest {
             String value = switch (nameAndValue[0]) {
                 case "KV_ID" -> pod;
                 case "NAMESPACE" -> "shop";
-                case "RINGKV_PASSWORD" -> "admin-password";
+                case "RINGKV_PASSWORD" -> PASSWORD;
                 default ->
                     Pattern.compile("\\$\\((\\w+)\\)")
                             .matcher(nameAndValue[1])
@@ -97,7 +104,7 @@ class KubernetesTest {
         return command;
     }
 
-    private RealServer startPod(String pod, int number, List<String> environment, String role) {
+    private RealServer startPod(String pod, int number, List<String> environment, String script) {
         List<String> command = new ArrayList<>(environment);
         // Without containers, the pods share the network and the file system.
         command.addAll(List.of(
@@ -105,8 +112,9 @@ class KubernetesTest {
                 "KV_HTTP_HOST=" + address(number),
                 "KV_HTTP_PORT=7000",
                 "KV_DATA_DIR=" + dir.resolve(pod),
-                "kv",
-                role));
+                "sh",
+                "-ec",
+                script.replace("/etc/", dir + "/etc/")));
         RealServer process = new RealServer(pod, address(number), 5000, dir, command);
         processes.add(process);
         process.start();
@@ -115,7 +123,7 @@ class KubernetesTest {
 
     /** @param domain the DNS domain of the pods; in earlier manifests it lacks the namespace */
     private RealServer startServer(
-            List<String> variables, int number, String domain, String javaOptions) {
+            List<String> variables, String script, int number, String domain, String javaOptions) {
         String pod = "ringkv-" + number;
         return startPod(
                 pod,
@@ -123,7 +131,7 @@ class KubernetesTest {
                 environment(variables, pod, javaOptions).stream()
                         .map(word -> word.replace(DOMAIN, domain))
                         .toList(),
-                "server");
+                script);
     }
 
     @Test
@@ -137,7 +145,29 @@ class KubernetesTest {
                 .assertSucceeded()
                 .out();
         assertThat(home.resolve("kubernetes/ringkv.yaml")).hasContent(generated);
-        assertThat(generated).contains("image: ringkv:" + Version.number());
+        assertThat(generated)
+                .contains("image: ringkv:" + Version.number())
+                .doesNotContain("kind: Secret");
+    }
+
+    @Test
+    void theChartGeneratesAPasswordOnceForEachRelease() throws IOException {
+        try (ApiServer api = new ApiServer(dir)) {
+            api.start();
+            String chart = home.resolve("helm/ringkv").toString();
+            List<String> passwords = new ArrayList<>();
+            for (String release : List.of("one", "one", "two")) {
+                api.helm("upgrade", "--install", release, chart).assertSucceeded();
+                passwords.add(api.kubectl(
+                                "get",
+                                "secret",
+                                release + "-password",
+                                "-o=jsonpath={.data.password}")
+                        .assertSucceeded()
+                        .out());
+            }
+            assertThat(passwords.get(0)).isEqualTo(passwords.get(1)).isNotEqualTo(passwords.get(2));
+        }
     }
 
     private String rendered(String release, String... options) {
@@ -153,6 +183,9 @@ class KubernetesTest {
                 .contains("initialDelaySeconds: 35", "runAsUser: 10001");
         assertThat(rendered("ringkv", "--kube-version=1.34.0", "--set=userId=0"))
                 .doesNotContain("initialDelaySeconds", "runAsUser", "fsGroup");
+        assertThat(rendered("ringkv", "--set=nodes=2"))
+                .contains("KV_PLACEMENT, value: spread")
+                .doesNotContain("relaxed");
         assertThat(
                         rendered(
                                 "ringkv",
@@ -174,6 +207,7 @@ class KubernetesTest {
     @Test
     void aClusterOfTheEarlierManifestAcceptsTheNewOneAndTheChart() throws IOException {
         List<String> variables;
+        String script;
         try (ApiServer api = new ApiServer(dir)) {
             api.start();
             api.kubectl("apply", "--filename=" + RESOURCES.resolve("before-the-chart.yaml"))
@@ -187,13 +221,18 @@ class KubernetesTest {
             assertThat(applied.out())
                     .contains("statefulset.apps/ringkv configured")
                     .doesNotContain("created");
+            String chart = home.resolve("helm/ringkv").toString();
+            assertThat(api.helm("install", "ringkv", chart, "--take-ownership").err())
+                    .contains("would lock its clients out");
             api.helm(
                             "install",
                             "ringkv",
-                            home.resolve("helm/ringkv").toString(),
+                            chart,
+                            "--set=users.passwordSecret=ringkv-password",
                             "--take-ownership",
                             "--force-conflicts")
                     .assertSucceeded();
+            script = api.container("statefulset/ringkv", SCRIPT);
             variables = api.variables("statefulset/ringkv");
             assertThat(variables).containsAll(earlier);
         }
@@ -201,9 +240,12 @@ class KubernetesTest {
         String inside = hosts("inside", names(DOMAIN) + names(SHORT_DOMAIN));
         List<RealServer> pods = new ArrayList<>();
         IntStream.range(0, SERVERS)
-                .forEach(pod -> pods.add(startServer(variables, pod, SHORT_DOMAIN, inside)));
+                .forEach(
+                        pod -> pods.add(startServer(variables, script, pod, SHORT_DOMAIN, inside)));
         awaitHealthy(pods);
         try (Wire wire = pods.get(0).wire()) {
+            assertThat(wire.call("PUT k v").isError()).isTrue();
+            wire.call("AUTH " + PASSWORD);
             assertThat(wire.call("PUT k v").field("acks")).endsWith("/3");
         }
 
@@ -211,7 +253,7 @@ class KubernetesTest {
         // the short names.
         for (int pod = 1; pod < SERVERS; pod++) {
             pods.get(pod).kill9();
-            pods.set(pod, startServer(variables, pod, DOMAIN, inside));
+            pods.set(pod, startServer(variables, script, pod, DOMAIN, inside));
         }
         awaitHealthy(pods);
 
@@ -248,12 +290,12 @@ class KubernetesTest {
             List<String> ofServers = api.variables("statefulset/ringkv");
             List<String> ofNodes = api.variables("statefulset/ringkv-node");
             List<String> ofSetup = api.variables("job/ringkv-setup");
-            String script = api.container("job/ringkv-setup", "{@.command[2]}")
-                    .replace("/etc/", dir + "/etc/");
+            String script = api.container("job/ringkv-setup", SCRIPT);
+            String startServer = api.container("statefulset/ringkv", SCRIPT);
             // An idle API server still takes CPU.
             api.stop();
 
-            writeSecretsOfValues();
+            writeCertificate();
             String names = hosts(
                     "names",
                     names(DOMAIN) + address(SERVERS) + " ringkv-node-0.ringkv-node.shop.svc\n"
@@ -263,7 +305,7 @@ class KubernetesTest {
                 String pod = isServer ? "ringkv-" + number : "ringkv-node-0";
                 List<String> environment = environment(isServer ? ofServers : ofNodes, pod, names);
                 SeaweedFs.CREDENTIALS.forEach((name, value) -> environment.add(name + "=" + value));
-                startPod(pod, number, environment, isServer ? "server" : "node");
+                startPod(pod, number, environment, isServer ? startServer : "exec kv node");
             }
             // As after an installation, and after an upgrade.
             for (int run = 0; run < 2; run++) {
@@ -275,10 +317,7 @@ class KubernetesTest {
         }
     }
 
-    private void writeSecretsOfValues() throws IOException {
-        Path users = Files.createDirectories(dir.resolve("etc/ringkv-users"));
-        Files.writeString(users.resolve("admin"), "admin-password");
-        Files.writeString(users.resolve("app"), "app-password");
+    private void writeCertificate() throws IOException {
         Tool.runOrFail(Files.createDirectories(dir.resolve("etc/ringkv-tls")), "sh", "-ec", """
                 openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=ringkv -keyout tls.key -out tls.crt \\
                     -addext 'subjectAltName=DNS:*.ringkv.shop.svc,DNS:*.ringkv-node.shop.svc,DNS:ringkv-client.shop.svc'
@@ -348,6 +387,7 @@ class KubernetesTest {
         List<String> command = new ArrayList<>(List.of(
                 "env",
                 "KV_JAVA_OPTS=" + javaOptions,
+                "RINGKV_PASSWORD=" + PASSWORD,
                 "XDG_CACHE_HOME=" + dir.resolve("cache-" + words[0]),
                 home.resolve("bin/kv").toString(),
                 "--server=ringkv.shop:5000"));
@@ -359,6 +399,7 @@ class KubernetesTest {
         for (RealServer pod : pods) {
             boolean isReady = Await.holdsWithin(Duration.ofSeconds(90), () -> {
                 try (Wire wire = pod.wire(Duration.ofSeconds(2))) {
+                    wire.call("AUTH " + PASSWORD);
                     String status = wire.call("STATUS").toString();
                     return status.contains("health=HEALTHY")
                             && status.contains("nodes=3 ")
