@@ -263,7 +263,7 @@ class WireTest extends SharedClusterTestBase {
                 "DIGEST --length=3\nabc\n",
                 "REPLICATE --pos=0 --count=9 --length=3\nabc\n")) {
             try (Wire wire = node.wire()) {
-                assertThat(wire.call("HELLO --role=node 1").isOk()).isTrue();
+                assertThat(wire.helloAs("node").isOk()).isTrue();
                 wire.send(line);
                 wire.readToEnd();
             }
@@ -276,7 +276,7 @@ class WireTest extends SharedClusterTestBase {
     void anInvalidRegistrationIsRefused() throws IOException {
         for (String words : List.of("n9 127.0.0.1 99999", "\"n 9\" 127.0.0.1 5", "127.0.0.1 5")) {
             try (Wire wire = cluster.coordinator().wire()) {
-                assertThat(wire.call("HELLO --role=node 1").isOk()).isTrue();
+                assertThat(wire.helloAs("node").isOk()).isTrue();
                 assertThat(wire.call("REGISTER_NODE " + words).errorCode())
                         .as(words)
                         .isEqualTo("BAD_ARGUMENT");

@@ -49,7 +49,7 @@ final class Network implements RealCluster.Machines {
     }
 
     /**
-     * Returns the options that processes need to form a cluster across machines.
+     * Returns the options that processes need to form a cluster across machines, and to serve clients that have no password.
      *
      * @param nodeOptions additional options for the nodes
      */
@@ -63,7 +63,9 @@ final class Network implements RealCluster.Machines {
             secret.toFile().deleteOnExit();
             Files.writeString(secret, "secret-of-a-tested-cluster\n");
             return new RealCluster.Options(
-                    Map.of(), List.of("--secret-file=" + secret), List.of(nodeOptions));
+                    Map.of(),
+                    List.of("--secret-file=" + secret, "--anonymous=anybody"),
+                    List.of(nodeOptions));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 
 import javax.net.SocketFactory;
@@ -138,5 +140,12 @@ public final class Wire implements AutoCloseable {
     @Override
     public void close() throws IOException {
         socket.close();
+    }
+
+    /** Introduces this connection as that of a server, with the secret that the servers of the tests have generated. */
+    public Reply helloAs(String role) throws IOException {
+        String secret =
+                Files.readString(Path.of(System.getenv("XDG_STATE_HOME"), "ringkv", "secret"));
+        return call("HELLO --role=" + role + " --token=" + secret.strip() + " 1");
     }
 }

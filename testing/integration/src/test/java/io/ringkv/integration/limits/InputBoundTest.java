@@ -104,7 +104,7 @@ class InputBoundTest {
                 }
                 assertThat(idle.get(749).call("INFO").errorCode()).isEqualTo("OVERLOADED");
                 try (Wire server = small.wire(TIMEOUT)) {
-                    assertThat(server.call("HELLO --role=node 1").isOk()).isTrue();
+                    assertThat(server.helloAs("node").isOk()).isTrue();
                 }
                 try (RespWire refused = new RespWire(redisPort);
                         RespWire ended = new RespWire(port)) {

@@ -81,7 +81,7 @@ abstract class StoreDamageTestBase {
     /** Returns the data id that the node reports to other servers. */
     private static String advertisedDataId(RealServer node) throws IOException {
         try (Wire wire = node.wire()) {
-            return String.valueOf(wire.call("HELLO --role=coordinator 1").field("data-id"));
+            return String.valueOf(wire.helloAs("coordinator").field("data-id"));
         }
     }
 
