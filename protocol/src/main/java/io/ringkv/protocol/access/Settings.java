@@ -69,6 +69,17 @@ public record Settings(Map<Setting, String> values) {
                 : status;
     }
 
+    /** Leaves out the schedule, which a second cluster must not take over, and cross-slot, which the manifest has. */
+    Settings forBackup() {
+        Map<Setting, String> saved = new EnumMap<>(Setting.class);
+        saved.putAll(values);
+        saved.keySet()
+                .removeIf(setting -> !setting.isListed()
+                        || setting.concernsBackups()
+                        || setting == Setting.CROSS_SLOT);
+        return new Settings(saved);
+    }
+
     public BackupSchedule backups() {
         return new BackupSchedule(this);
     }

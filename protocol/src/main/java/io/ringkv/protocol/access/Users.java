@@ -1,5 +1,7 @@
 package io.ringkv.protocol.access;
 
+import io.ringkv.protocol.DataKind;
+import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.index.IndexDefinition;
 import io.ringkv.protocol.index.Indexes;
 
@@ -104,11 +106,26 @@ public final class Users {
                 : new Users(version + 1, byName, libraries, indexes, next);
     }
 
-    /** Leaves out the settings that suit only this cluster's machines. A released {@code kv} could not read them. */
+    /** Returns what a backup holds beside the keys. */
     public Users forBackup() {
-        Setting kept = Setting.NOTIFY_KEYSPACE_EVENTS;
-        return new Users(
-                version, byName, libraries, indexes, Settings.NONE.with(kept, settings.find(kept)));
+        Users saved = new Users(version, NONE.byName);
+        for (DataKind kind : DataKind.values()) {
+            saved = switch (kind) {
+                case LIBRARIES -> saved.with(libraries);
+                case INDEXES -> saved.with(indexes);
+                case KEYS -> saved;
+                case SETTINGS -> saved.with(settings.forBackup());
+                case USERS ->
+                    new Users(version, byName, saved.libraries, saved.indexes, saved.settings);
+            };
+        }
+        return saved;
+    }
+
+    /** @param begun the reply that has started a backup */
+    public static Users ofBackup(Reply begun) {
+        byte[] block = begun.block();
+        return block == null ? NONE : decode(block);
     }
 
     public boolean areKnown() {

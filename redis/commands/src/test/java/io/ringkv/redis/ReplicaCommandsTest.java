@@ -150,13 +150,11 @@ class ReplicaCommandsTest {
 
     private void execute(List<byte[]> command) {
         String name = CollectionPart.name(command);
-        if (!name.equals("MULTI") && !name.equals("EXEC")) {
-            RespValue reply =
-                    replica.call(name, command.subList(1, command.size()).toArray());
-            assertThat(reply.type())
-                    .as(() -> name + ": " + reply.text())
-                    .isNotEqualTo(RespValue.Type.ERROR);
-        }
+
+        RespValue reply = replica.call(name, command.subList(1, command.size()).toArray());
+        assertThat(reply.type())
+                .as(() -> name + ": " + reply.text())
+                .isNotEqualTo(RespValue.Type.ERROR);
     }
 
     private static List<String> content(MapServer server) {

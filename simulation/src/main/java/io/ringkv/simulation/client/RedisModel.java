@@ -102,7 +102,11 @@ final class RedisModel {
             database = Integer.parseInt(words.get(1));
         } else if (name.startsWith("FT.")) {
             changeIndexes(words);
-        } else if (!name.equals("FUNCTION")) {
+        } else if (name.equals("FUNCTION")) {
+            if (words.get(1).equals("FLUSH")) {
+                throw new SafetyViolation("a live copy is told to flush libraries of its own");
+            }
+        } else {
             String key = database + " " + words.get(name.equals("XGROUP") ? 2 : 1);
             if (name.equals("DEL") || name.equals("SET")) {
                 values.remove(key);
@@ -114,6 +118,9 @@ final class RedisModel {
     }
 
     private void changeIndexes(List<String> words) {
+        if (database != 0) {
+            throw new SafetyViolation("a live copy has got " + words + " in database " + database);
+        }
         boolean isValid = switch (words.get(0)) {
             case "FT.CREATE" -> indexes.add(words.get(1));
             case "FT.DROPINDEX" -> indexes.remove(words.get(1));

@@ -12,6 +12,8 @@ import io.ringkv.simulation.history.Operation;
 import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.World;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -46,6 +48,7 @@ public final class SimLiveCopy implements ClientActor {
     private RedisModel copy = new RedisModel();
     private long connection = NONE;
     private Consumer<Reply> onReply = reply -> {};
+    private Runnable onCommands = () -> {};
     private String id = "";
     private long deadline;
     private long followedAt;
@@ -81,6 +84,16 @@ public final class SimLiveCopy implements ClientActor {
     /** Returns the length of the commands so far. */
     public long bytes() {
         return bytes;
+    }
+
+    /** Returns a string of database 0 that has no expiry. */
+    public @Nullable String get(String key) {
+        return copy.lastingString(key);
+    }
+
+    /** Runs the check whenever the copy has executed some commands. */
+    public void afterEachReply(Runnable check) {
+        onCommands = check;
     }
 
     /** While it is paused, it takes no commands, but keeps the copy open. */
@@ -174,6 +187,7 @@ public final class SimLiveCopy implements ClientActor {
     private void apply(Reply changes) {
         byte[] commands = Objects.requireNonNull(changes.block());
         copy.execute(commands);
+        onCommands.run();
         bytes += commands.length;
         if (world.now() < nextReadAt) {
             poll();
@@ -225,12 +239,9 @@ public final class SimLiveCopy implements ClientActor {
     }
 
     private static Set<String> indexesOf(Reply begun) {
-        byte[] users = begun.block();
-        return users == null
-                ? Set.of()
-                : Users.decode(users).indexes().all().stream()
-                        .map(IndexDefinition::name)
-                        .collect(Collectors.toSet());
+        return Users.ofBackup(begun).indexes().all().stream()
+                .map(IndexDefinition::name)
+                .collect(Collectors.toSet());
     }
 
     @Override

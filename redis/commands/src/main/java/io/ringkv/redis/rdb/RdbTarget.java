@@ -3,6 +3,7 @@ package io.ringkv.redis.rdb;
 import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.keys.ExpiringField;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.value.HalfSurrogates;
 import io.ringkv.redis.collection.bloom.ClassicHeader;
 import io.ringkv.redis.collection.bloom.FilterChunk;
 
@@ -93,6 +94,12 @@ public final class RdbTarget {
         if (!has(type)) {
             return type == ValueType.JSON ? "a JSON document" : "a Bloom filter";
         }
+        if (type == ValueType.JSON) {
+            // Only release 0.4.0 has stored such documents.
+            return HalfSurrogates.areIn(command.get(command.size() - 1))
+                    ? "a JSON document with half of a surrogate pair"
+                    : "";
+        }
         if (type == ValueType.BLOOM) {
             FilterChunk chunk = FilterChunk.ofCommand(command);
             return chunk.isHeader() && ClassicHeader.decode(chunk.bytes()) == null
@@ -120,6 +127,11 @@ public final class RdbTarget {
         Matcher name = LIBRARY_NAME.matcher(text);
         return "the function library " + (name.find() ? name.group(1) : "")
                 + " calls the API by Valkey's name server, which " + this + " does not know";
+    }
+
+    /** Returns the sentence for a search index that this target could not load. */
+    public String refusalOfIndex(String name) {
+        return "the cluster has the search index " + name + ", which " + this + " could not load";
     }
 
     /** Returns the sentence for a key with a {@link #problem}. */

@@ -4,7 +4,6 @@ import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ExpiringField;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.protocol.value.HalfSurrogates;
 import io.ringkv.redis.collection.CollectionDiff;
 import io.ringkv.redis.collection.CollectionDiff.Stored;
 import io.ringkv.redis.collection.CommandSink;
@@ -22,17 +21,12 @@ public final class ReplicaCommands {
     private final RdbTarget target;
     private final String marker;
     private final CommandSink out;
-    private boolean isInTransaction;
 
     /** @param marker as for a {@link CollectionDiff} */
     public ReplicaCommands(RdbTarget target, String marker, CommandSink out) {
         this.marker = marker;
         this.target = target;
         this.out = out;
-    }
-
-    public boolean isInTransaction() {
-        return isInTransaction;
     }
 
     public void delete(byte[] key) {
@@ -49,8 +43,7 @@ public final class ReplicaCommands {
     }
 
     /**
-     * Updates a collection or a paged string in a transaction, so that the replica never keeps a part of the change. A step throws
-     * an {@link UnloadableKeyException} if the target could not load the key.
+     * Updates a collection or a paged string. A step throws an {@link UnloadableKeyException} if the target could not load the key.
      *
      * @param before what the replica has; null if that is not known
      * @param isUnchanged as for a {@link CollectionDiff}
@@ -60,8 +53,7 @@ public final class ReplicaCommands {
         ValueType type = Objects.requireNonNull(after.row().type());
         CollectionDiff diff = new CollectionDiff(
                 key, isUnchanged, command -> translate(key, type, command), marker);
-        out.add("MULTI");
-        isInTransaction = true;
+
         Steps content = before == null ? diff.rebuild(after) : diff.between(before, after);
         return content.thenRun(() -> {
             if (after.row().expiryMs() != Row.NEVER) {
@@ -69,8 +61,6 @@ public final class ReplicaCommands {
             } else if (before != null && before.row().expiryMs() != Row.NEVER) {
                 out.add("PERSIST", key);
             }
-            out.add("EXEC");
-            isInTransaction = false;
         });
     }
 
@@ -86,10 +76,7 @@ public final class ReplicaCommands {
             // Redis 7.4 has no HSETEX.
             out.add("HSET", key, field.name(), field.value());
             out.add("HPEXPIREAT", key, field.deadlineMs(), "FIELDS", 1, field.name());
-        } else if (CollectionPart.name(words).equals("JSON.SET")
-                && HalfSurrogates.areIn(words.get(2))) {
-            out.accept(CollectionPart.withKey(
-                    CollectionPart.document(HalfSurrogates.replaced(words.get(2))), key));
+
         } else {
             out.accept(command);
         }

@@ -2,6 +2,7 @@ package io.ringkv.simulation.scenario.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
@@ -14,6 +15,8 @@ import io.ringkv.simulation.world.SimHost;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -127,6 +130,56 @@ class LiveCopyScenarioTest extends Scenario {
         copy.pause(false);
 
         assertConverges(copy);
+    }
+
+    @Test
+    void an_index_is_created_in_database_0_whichever_was_written_last() {
+        SimLiveCopy copy = follow();
+
+        assertThat(script.call(relay, put("x").option(Option.DB, 3).build()).isOk())
+                .isTrue();
+        assertConverges(copy);
+        assertThat(script.redis(relay, "FT.CREATE docs SCHEMA color TAG")).isEqualTo("OK");
+        script.seconds(1);
+
+        assertConverges(copy);
+    }
+
+    @Test
+    void the_copy_never_shows_half_of_a_transaction() {
+        SimLiveCopy copy = follow();
+
+        // More than one reply of the primary holds.
+        String value = "v".repeat(20_000);
+        script.redis(relay, "MSET" + words(TAG + "# " + value, 0, 40));
+
+        Set<Long> counts = new TreeSet<>();
+        copy.afterEachReply(() -> counts.add(
+                IntStream.range(0, 40).filter(i -> copy.get(TAG + i) != null).count()));
+        assertConverges(copy);
+        assertThat(counts).contains(40L).isSubsetOf(0L, 40L);
+    }
+
+    /** The term in between may have begun without writes that the copy has, and no node knows where it began. */
+    @Test
+    void a_copy_that_has_missed_a_whole_term_loads_a_new_snapshot() {
+        ask(put("first"));
+        SimLiveCopy copy = follow();
+        copy.pause(true);
+        script.seconds(2);
+
+        script.cluster().kill(primary);
+        script.waitFor("another primary", () -> script.primaryOf(KEY) != primary);
+        assertThat(script.redis(relay, "SET " + KEY + " second")).isEqualTo("OK");
+        script.cluster().startNode(primary, StoreHealth.INTACT);
+        script.waitFor(
+                "the first primary",
+                () -> script.primaryOf(KEY) == primary && script.serves(primary));
+        copy.pause(false);
+
+        copy.compare();
+        script.waitFor("the copy to equal the cluster", copy::matchesCluster);
+        assertThat(copy.snapshots()).isEqualTo(2);
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -36,6 +37,8 @@ final class RdbSnapshots {
 
     /** The exit code of a process whose last message says why it has failed. */
     private static final int EXPLAINED = 4;
+
+    private static final Duration NEWLINE_INTERVAL = Duration.ofSeconds(1);
 
     /** Takes the snapshot, and returns the reply of {@code BACKUP BEGIN}. */
     @FunctionalInterface
@@ -61,19 +64,41 @@ final class RdbSnapshots {
     /** @throws IOException also if the snapshot has failed. If the file has not begun by then, the client gets an error */
     void send(SyncHandshake handshake, RdbTarget target, Begin begin, RawReply client)
             throws IOException, InterruptedException {
-        while (!turn.tryAcquire(1, TimeUnit.SECONDS)) {
-            // Redis' clients skip empty lines, and a replica would time out without them.
-            client.send("\n");
+        Newlines newlines = new Newlines(client::send, NEWLINE_INTERVAL);
+        try {
+            while (!turn.tryAcquire(1, TimeUnit.SECONDS)) {
+                if (!client.isOpen()) {
+                    throw new IOException("the client has disconnected");
+                }
+            }
+            sendInTurn(handshake, target, begin, client, newlines);
+        } finally {
+            newlines.stop();
         }
+    }
+
+    private void sendInTurn(
+            SyncHandshake handshake,
+            RdbTarget target,
+            Begin begin,
+            RawReply client,
+            Newlines newlines)
+            throws IOException, InterruptedException {
         try {
             Reply snapshot;
             try {
                 snapshot = begin.run();
             } catch (IOException e) {
+                newlines.stop();
                 refuse(client, String.valueOf(e.getMessage()));
                 throw e;
             }
-            long bytes = encode(handshake, target, snapshot, client::send);
+            long bytes = encode(handshake, target, snapshot, output -> {
+                byte[] first = output.readNBytes(1);
+                newlines.stop();
+                client.send(first, first.length);
+                return first.length + client.send(output);
+            });
             LOG.info("sent a snapshot of {} bytes for {} to {}", bytes, target, client);
         } finally {
             turn.release();

@@ -88,6 +88,10 @@ final class ReplicaLink {
                 problem);
     }
 
+    boolean hasEnded() {
+        return !client.isOpen() || hasStoppedFor(Duration.ZERO);
+    }
+
     synchronized boolean hasStoppedFor(Duration time) {
         return state == LiveCopy.State.STOPPED && System.nanoTime() - stoppedAt >= time.toNanos();
     }

@@ -23,10 +23,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -94,11 +92,9 @@ public final class SyncClients implements SnapshotSender {
     }
 
     private void dropStoppedLinks() {
-        Set<String> newer = new HashSet<>();
         for (int i = links.size() - 1; i >= 0; i--) {
-            ReplicaLink link = links.get(i);
-            boolean isSuperseded = !newer.add(link.name()) || newer.size() > 2 * CLIENTS_MAX;
-            if (link.hasStoppedFor(isSuperseded ? Duration.ZERO : FAILURE_SHOWN)) {
+            boolean isTooMany = links.size() - i > 2 * CLIENTS_MAX;
+            if (links.get(i).hasStoppedFor(isTooMany ? Duration.ZERO : FAILURE_SHOWN)) {
                 links.remove(i);
             }
         }
@@ -170,11 +166,18 @@ public final class SyncClients implements SnapshotSender {
     /** Returns why the replica must wait; empty if it need not. */
     private synchronized String register(ReplicaLink link) {
         dropStoppedLinks();
-        for (ReplicaLink previous : links) {
-            String refusal = previous.name().equals(link.name()) ? link.succeed(previous) : "";
+        // Several replicas may have one name, as behind NAT, so each new link replaces only one
+        // that has ended.
+        ReplicaLink previous = links.stream()
+                .filter(each -> each.name().equals(link.name()) && each.hasEnded())
+                .findFirst()
+                .orElse(null);
+        if (previous != null) {
+            String refusal = link.succeed(previous);
             if (!refusal.isEmpty()) {
                 return refusal;
             }
+            links.remove(previous);
         }
         links.add(link);
         return "";

@@ -9,13 +9,17 @@ import io.ringkv.redis.collection.CommandSink;
 
 import java.util.List;
 
-/** The Redis commands of one reply of a primary. The replies of all primaries are interleaved, so each selects its database. */
+/**
+ * The Redis commands of one round, which are one transaction, so that the copy never has a part of the cluster's transactions.
+ * Each reply selects its database.
+ */
 final class CommandBuffer implements CommandSink {
     private static final int NONE = -1;
 
     private ByteBuf bytes = Unpooled.buffer();
     private int selected = NONE;
     private int slot;
+    private boolean isInTransaction;
 
     /** Sets the slot of the keys that follow. */
     void select(int slotOfKeys) {
@@ -24,11 +28,26 @@ final class CommandBuffer implements CommandSink {
 
     @Override
     public void accept(List<byte[]> command) {
+        if (!isInTransaction) {
+            isInTransaction = true;
+            RespArray.write(CommandSink.words("MULTI"), bytes);
+        }
         if (selected != Slots.databaseOf(slot)) {
             selected = Slots.databaseOf(slot);
             RespArray.write(CommandSink.words("SELECT", selected), bytes);
         }
         RespArray.write(command, bytes);
+    }
+
+    boolean isInTransaction() {
+        return isInTransaction;
+    }
+
+    void commit() {
+        if (isInTransaction) {
+            isInTransaction = false;
+            RespArray.write(CommandSink.words("EXEC"), bytes);
+        }
     }
 
     int length() {

@@ -11,7 +11,6 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.request.CopyStep;
@@ -26,7 +25,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * One live copy on the node to which its replica is connected. It has each primary run one round after the other, and merges
@@ -109,13 +107,13 @@ final class CopyRelay {
             RdbTarget target,
             Primaries primaries,
             DurableView views,
-            Supplier<Users> metadata,
+            CopiedDefinitions definitions,
             Reservation memory) {
         this.id = id;
         this.target = target;
         this.primaries = primaries;
         this.views = views;
-        this.definitions = new CopiedDefinitions(target, metadata);
+        this.definitions = definitions;
         this.memory = memory;
         this.startedAt = startedAt;
         this.asOf = startedAt;
@@ -244,11 +242,15 @@ final class CopyRelay {
         }
         ByteBuf commands = Unpooled.buffer(0);
         long before = asOf;
+        boolean wasInTransaction = inTransaction != null;
+        addDefinitions(commands);
         for (Upstream next = nextReady(); next != null; next = nextReady()) {
             take(now, next, commands);
-        }
-        if (inTransaction == null) {
-            addDefinitions(commands);
+            // Definitions and the copy's time advance only between transactions.
+            if (wasInTransaction) {
+                addDefinitions(commands);
+                break;
+            }
         }
         if (inTransaction == null && failure == null) {
             asOf = upstreams.stream().mapToLong(each -> each.asOf).min().orElse(asOf);
@@ -292,6 +294,9 @@ final class CopyRelay {
     }
 
     private void addDefinitions(ByteBuf commands) {
+        if (inTransaction != null) {
+            return;
+        }
         String refusal = definitions.addChanges(command -> RespArray.write(command, commands));
         if (!refusal.isEmpty()) {
             failure = Reply.error(ErrorCode.COMMAND_FAILED, refusal + RdbTarget.ADVICE);

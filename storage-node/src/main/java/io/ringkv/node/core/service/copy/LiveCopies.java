@@ -116,7 +116,7 @@ public final class LiveCopies {
                         target,
                         primaries,
                         views,
-                        users,
+                        new CopiedDefinitions(target, Users.ofBackup(reply).libraries(), users),
                         ports.memory().reservation(Purpose.CHANGE_FEEDS));
                 positions.forEach(relay::advance);
                 byId.put(id, new Open(connection, relay));

@@ -4,6 +4,7 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.service.follow.Positions;
 import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
@@ -53,7 +54,14 @@ final class Round {
                     position,
                     role.newest(),
                     role.slot().watermarks().flushed(),
-                    writes.needsScan() && Positions.isGap(role, position));
+                    writes.needsScan()
+                            && (Positions.isGap(role, position) || skipsTerm(role, position)));
+        }
+
+        /** No node knows where an earlier term began, so it may have begun without writes that the copy has. */
+        private static boolean skipsTerm(PrimaryRole role, Version position) {
+            SlotReport recovered = role.recovered();
+            return recovered != null && position.term() < recovered.syncedTerm();
         }
     }
 
@@ -129,7 +137,7 @@ final class Round {
 
     /** Whether the commands so far end within a transaction. */
     boolean isInTransaction() {
-        return commands.isInTransaction();
+        return out.isInTransaction();
     }
 
     boolean isInvalidated() {
@@ -154,6 +162,9 @@ final class Round {
         } catch (DamagedCollectionException e) {
             throw new CopyStoppedException("the collection " + keyName
                     + " has lost some of its data; delete or restore that key");
+        }
+        if (isDone) {
+            out.commit();
         }
         steps += out.length() / BYTES_PER_STEP;
         return out.take();
@@ -182,7 +193,7 @@ final class Round {
         }
         FrozenRows old = baseOf(slot);
         if (old == null) {
-            throw new CopyStoppedException("the deletes in slot " + slot.number
+            throw new CopyStoppedException("the changes in slot " + slot.number
                     + " since the copy's position are no longer known");
         }
         return newer.then(() -> scan(old, slot, key -> {
