@@ -1,6 +1,5 @@
 package io.ringkv.protocol.value;
 
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
@@ -8,27 +7,12 @@ import java.util.HexFormat;
  * do the commands here. But release 0.4.0 stored such documents, and they must remain usable.
  */
 public final class HalfSurrogates {
-    private static final byte[] REPLACEMENT = "\\ufffd".getBytes(StandardCharsets.US_ASCII);
-    private static final int ESCAPE_BYTES = REPLACEMENT.length;
+    private static final int ESCAPE_BYTES = 6;
 
     private HalfSurrogates() {}
 
     public static boolean areIn(byte[] text) {
-        return find(text, 0) >= 0;
-    }
-
-    /** Returns a copy with the replacement character for each half. */
-    public static byte[] replaced(byte[] text) {
-        byte[] copy = text.clone();
-        for (int at = find(copy, 0); at >= 0; at = find(copy, at)) {
-            System.arraycopy(REPLACEMENT, 0, copy, at, ESCAPE_BYTES);
-        }
-        return copy;
-    }
-
-    /** Returns the position of the next half, or -1. */
-    private static int find(byte[] text, int from) {
-        int at = from;
+        int at = 0;
         while (at < text.length) {
             if (text[at] != '\\') {
                 at++;
@@ -38,10 +22,10 @@ public final class HalfSurrogates {
                     escapedAt(text, at), escapedAt(text, at + ESCAPE_BYTES))) {
                 at += 2 * ESCAPE_BYTES;
             } else {
-                return at;
+                return true;
             }
         }
-        return -1;
+        return false;
     }
 
     /** Returns the character of a hexadecimal escape, or 0 if there is none at this position. */

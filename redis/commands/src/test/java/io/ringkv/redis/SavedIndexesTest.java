@@ -32,7 +32,7 @@ class SavedIndexesTest {
     private static final String CREATE =
             "FT.CREATE docs ON HASH PREFIX 1 doc: SCORE 1.0 LANGUAGE english SCHEMA ";
     private static final String UNKNOWN =
-            "the list of search indexes, which is too long or has an unknown encoding,";
+            "the list of search indexes, which is too long or has an unknown encoding";
 
     private final List<String> found = new ArrayList<>();
 
@@ -140,7 +140,7 @@ class SavedIndexesTest {
                         "FT.ALIASUPDATE one first",
                         "FT.ALIASUPDATE two first",
                         CREATE + "g GEO",
-                        "the list of synonyms of the search index first");
+                        "the synonyms of the search index first");
     }
 
     @ParameterizedTest

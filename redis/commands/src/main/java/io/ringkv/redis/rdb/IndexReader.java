@@ -1,5 +1,22 @@
 package io.ringkv.redis.rdb;
 
+import static io.ringkv.redis.rdb.SavedIndexes.ALGORITHMS;
+import static io.ringkv.redis.rdb.SavedIndexes.CASE_SENSITIVE;
+import static io.ringkv.redis.rdb.SavedIndexes.ELEMENTS;
+import static io.ringkv.redis.rdb.SavedIndexes.FIELD_FLAGS;
+import static io.ringkv.redis.rdb.SavedIndexes.FIELD_NUMBERS;
+import static io.ringkv.redis.rdb.SavedIndexes.FIELD_TYPES;
+import static io.ringkv.redis.rdb.SavedIndexes.FREQUENCIES;
+import static io.ringkv.redis.rdb.SavedIndexes.HIGHLIGHTING;
+import static io.ringkv.redis.rdb.SavedIndexes.LANGUAGES;
+import static io.ringkv.redis.rdb.SavedIndexes.MANY_TEXT_FIELDS;
+import static io.ringkv.redis.rdb.SavedIndexes.METRICS;
+import static io.ringkv.redis.rdb.SavedIndexes.OFFSETS;
+import static io.ringkv.redis.rdb.SavedIndexes.STOP_WORDS;
+import static io.ringkv.redis.rdb.SavedIndexes.SYNONYMS;
+import static io.ringkv.redis.rdb.SavedIndexes.TEMPORARY;
+import static io.ringkv.redis.rdb.SavedIndexes.names;
+
 import io.ringkv.protocol.index.IndexDefinition;
 import io.ringkv.redis.collection.CommandSink;
 
@@ -14,7 +31,6 @@ import java.util.List;
  * RingKV lacks too, so that the server refuses them by name.
  */
 final class IndexReader {
-    static final String TYPE_NAME = "ft_index0";
 
     // The versions of the encoding, by what they introduced.
     private static final int FIRST = 17;
@@ -26,31 +42,6 @@ final class IndexReader {
     private static final int NO_CAPACITIES = 25;
     private static final int RERANKING = 27;
     private static final int LAST = RERANKING;
-
-    // The flags of an index.
-    private static final int OFFSETS = 0x1;
-    private static final int FIELD_NUMBERS = 0x2;
-    private static final int STOP_WORDS = 0x8;
-    private static final int FREQUENCIES = 0x10;
-    private static final int HIGHLIGHTING = 0x40;
-    private static final int MANY_TEXT_FIELDS = 0x80;
-    private static final int SYNONYMS = 0x100;
-    private static final int TEMPORARY = 0x200;
-
-    private static final int CASE_SENSITIVE = 0x1;
-
-    // Each list is in the order of the saved numbers or bits.
-    private static final List<String> FIELD_TYPES = names("TEXT NUMERIC GEO TAG VECTOR GEOSHAPE");
-    private static final List<String> FIELD_FLAGS = names(
-            "SORTABLE NOSTEM NOINDEX PHONETIC - UNF WITHSUFFIXTRIE - INDEXEMPTY INDEXMISSING");
-    private static final List<String> ALGORITHMS = names("FLAT HNSW TIERED SVS-VAMANA");
-    private static final List<String> ELEMENTS =
-            names("FLOAT32 FLOAT64 BFLOAT16 FLOAT16 INT8 UINT8");
-    private static final List<String> METRICS = names("L2 IP COSINE");
-    private static final List<String> LANGUAGES = names("""
-            english arabic basque catalan chinese danish dutch finnish french german greek hindi hungarian italian indonesian
-            irish lithuanian nepali norwegian portuguese romanian russian spanish swedish tamil turkish armenian serbian yiddish
-            tagalog malay""");
 
     private static final String PART = "the definition of a search index";
 
@@ -75,10 +66,6 @@ final class IndexReader {
         reader.indexes.forEach(handler::index);
         reader.omitted.forEach(handler::omitted);
         return true;
-    }
-
-    private static List<String> names(String text) {
-        return List.of(text.split("\\s", -1));
     }
 
     private void readAll() throws RdbException {
@@ -110,7 +97,7 @@ final class IndexReader {
         }
         if ((flags & SYNONYMS) != 0) {
             skipSynonyms();
-            omitted.add("the list of synonyms of the search index " + name);
+            omitted.add("the synonyms of the search index " + name);
         }
         // The lifetime of a temporary index.
         skip(1);

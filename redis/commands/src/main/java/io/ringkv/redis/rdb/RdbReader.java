@@ -22,10 +22,10 @@ public final class RdbReader {
 
     private static final int VALKEY_SLOT_IMPORT = 243;
     private static final int SLOT_SIZES = 244;
-    private static final int MODULE_DATA = 247;
+    static final int MODULE_DATA = 247;
     private static final int IDLE_TIME = 248;
     private static final int FREQUENCY = 249;
-    private static final int PROPERTY = 250;
+    static final int PROPERTY = 250;
     private static final int DATABASE_SIZES = 251;
     private static final int EXPIRY_SECONDS = 253;
 
@@ -135,14 +135,15 @@ public final class RdbReader {
         List<Object> values = data.rest(MODULE_BYTES_MAX);
         // The first value says whether the data precedes the keys. Some modules also save an empty
         // list.
-        if (values != null && values.size() == 2 && values.get(1).equals(0L)) {
+        if (values != null
+                && (values.size() == 1 || values.size() == 2 && values.get(1).equals(0L))) {
             return;
         }
-        if (!data.typeName().equals(IndexReader.TYPE_NAME)) {
+        if (!data.typeName().equals(SavedIndexes.TYPE_NAME)) {
             handler.omitted("the global data of the module type " + data.typeName());
         } else if (values == null || !IndexReader.read(values, data.version(), handler)) {
             handler.omitted(
-                    "the list of search indexes, which is too long or has an unknown encoding,");
+                    "the list of search indexes, which is too long or has an unknown encoding");
         }
     }
 

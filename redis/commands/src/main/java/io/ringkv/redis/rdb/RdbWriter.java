@@ -5,6 +5,7 @@ import io.ringkv.protocol.record.Row;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.zip.CheckedOutputStream;
 
@@ -15,6 +16,8 @@ public final class RdbWriter {
     public interface Buffer {
         void writeTo(OutputStream out) throws IOException;
     }
+
+    private static final int BEFORE_KEYS = 1;
 
     private final Crc64 checksum = new Crc64();
     private final OutputStream checked;
@@ -32,6 +35,31 @@ public final class RdbWriter {
 
     public void library(byte[] source) {
         out.unsignedByte(RdbReader.FUNCTION).string(source);
+    }
+
+    /** Writes data of a module that precedes the keys. Each value is a Double, another Number or a byte array. */
+    public void moduleData(String typeName, int version, List<Object> values) {
+        out.unsignedByte(RdbReader.MODULE_DATA).number(ModuleData.id(typeName, version));
+        out.number(ModuleData.UNSIGNED).number(BEFORE_KEYS);
+        for (Object value : values) {
+            if (value instanceof byte[] string) {
+                out.number(ModuleData.STRING).string(string);
+            } else if (value instanceof Double number) {
+                out.number(ModuleData.DOUBLE)
+                        .littleEndian(Double.doubleToLongBits(number), Long.BYTES);
+            } else {
+                out.number(ModuleData.UNSIGNED).number(((Number) value).longValue());
+            }
+        }
+        out.number(ModuleData.END);
+    }
+
+    /** Sends a property that every reader ignores, so that a replica does not time out between two keys. */
+    public void keepAlive() throws IOException {
+        out.unsignedByte(RdbReader.PROPERTY)
+                .string("ringkv".getBytes(StandardCharsets.US_ASCII))
+                .string(new byte[0]);
+        checked.flush();
     }
 
     /** @param expiryMs {@link Row#NEVER} for none */

@@ -1,5 +1,6 @@
 package io.ringkv.redis.stream;
 
+import io.ringkv.protocol.Formats;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.StreamId;
 import io.ringkv.redis.collection.StreamValue;
@@ -28,6 +29,10 @@ final class Claim {
     private long deliveries = -1;
     private boolean forces;
     private boolean onlyIds;
+
+    /** Lets a load restore a pending id whose entry has been deleted. */
+    private boolean takesDeleted;
+
     private StreamId lastId = StreamId.MIN;
 
     private Claim(Args args, Keyspace keys) {
@@ -69,6 +74,10 @@ final class Claim {
                 forces = true;
             } else if (args.is(i, "justid", 0)) {
                 onlyIds = true;
+            } else if (args.is(i, "deleted", 0)
+                    && onlyIds
+                    && keys.format() >= Formats.SAFE_DEFAULTS) {
+                takesDeleted = true;
             } else if (args.is(i, "idle", 1)) {
                 deliveredMs = keys.nowMs() - number(++i, "IDLE option");
             } else if (args.is(i, "time", 1)) {
@@ -116,7 +125,7 @@ final class Claim {
     }
 
     private void claim(StreamValue stream, ConsumerGroup group, StreamId id) {
-        if (stream.get(id) == null) {
+        if (!takesDeleted && stream.get(id) == null) {
             group.acknowledge(id);
             add(deleted, id);
             return;

@@ -35,7 +35,7 @@ public final class PendingCommands {
                     .key(1, READ)
                     .summary("Returns a summary of a group's pending entries, or a range of them."),
             write(
-                            "XCLAIM key group consumer min-idle-time id... [IDLE ms] [TIME unix-time-ms] [RETRYCOUNT count] [FORCE] [JUSTID] [LASTID id]",
+                            "XCLAIM key group consumer min-idle-time id... [IDLE ms] [TIME unix-time-ms] [RETRYCOUNT count] [FORCE] [JUSTID [DELETED]] [LASTID id]",
                             -6,
                             Claim::xclaim)
                     .key(1, READ_WRITE)

@@ -23,6 +23,7 @@ import java.util.Map;
  */
 public record IndexInfo(
         String name,
+        List<String> aliases,
         Schema schema,
         Census census,
         boolean isBuilding,
@@ -66,6 +67,7 @@ public record IndexInfo(
             entries.put("stopwords_list", () -> writeWords(schema.stopWords(), out));
         }
         entries.put("Index Errors", () -> writeErrors(out));
+        entries.put("aliases", () -> writeWords(aliases, out));
         write(entries, out);
     }
 

@@ -81,12 +81,17 @@ class LiveCopyTest extends MigrationTestBase {
 
     /** No Redis with the search module is available, but one without it logs each command that it does not know. */
     @Test
-    void indexesAreSentOnlyToATargetWithSearch() throws IOException {
+    void indexesAreSentToATargetWithSearchAndStopAnyOther() throws IOException {
         call(node.port(), "FT.CREATE docs SCHEMA color TAG", "SET k v");
         RealRedis without = redis(REDIS_7, "");
-        follow(without, node);
-        assertEqualAfterWait(without, 0);
-        assertThat(node.logText()).contains("the file lacks the search index docs");
+        call(without.port(), "REPLICAOF 127.0.0.1 " + node.port());
+        Await.until(
+                "the snapshot is refused",
+                Tool.TIMEOUT,
+                () -> kv("live-copy", "status", without.address())
+                        .out()
+                        .contains("the search index docs, which redis-7 could not load"));
+        call(without.port(), "REPLICAOF NO ONE");
 
         RealRedis with = redis(REDIS_7, "");
         call(node.port(), "CONFIG SET rdb-target redis-stack-7.2");
@@ -98,7 +103,6 @@ class LiveCopyTest extends MigrationTestBase {
         awaitLog(with, "'FT.CREATE', with args beginning with: 'docs' 'SCHEMA' 'color' 'TAG'");
         call(node.port(), "FT.DROPINDEX docs");
         awaitLog(with, "'FT.DROPINDEX', with args beginning with: 'docs'");
-        assertEqualAfterWait(without, 0);
     }
 
     private static void awaitLog(RealRedis redis, String text) {
@@ -106,6 +110,20 @@ class LiveCopyTest extends MigrationTestBase {
                 text,
                 Tool.TIMEOUT,
                 () -> contentOf(redis.dir().resolve("log").toFile()).contains(text));
+    }
+
+    /** The list takes several pages, during which the file has only properties. */
+    @Test
+    void aReplicaGetsBytesWhileTheSnapshotHasNoKeyForIt() throws IOException {
+        for (int i = 0; i < 20; i++) {
+            call(node.port(), "RPUSH list" + (" " + "e".repeat(10_000)).repeat(20));
+        }
+        RealRedis redis = redis(REDIS_7, "--loglevel debug");
+
+        follow(redis, node);
+
+        assertEqualAfterWait(redis, 0);
+        awaitLog(redis, "Unrecognized RDB AUX field: 'ringkv'");
     }
 
     @Test
@@ -166,6 +184,20 @@ class LiveCopyTest extends MigrationTestBase {
                                 "snapshot: the function library copied calls the API by Valkey's name"));
         assertThat(kv("live-copy", "status", redis.address()).exitCode()).isEqualTo(9);
         assertThat(call(redis.port(), "PING")).isEqualTo("PONG");
+    }
+
+    @Test
+    void waitingFailsIfOneOfTwoCopiesWithTheSameAddressHasStopped() throws IOException {
+        String announced = "--replica-announce-ip 127.0.0.9 --replica-announce-port 6379";
+        RealRedis first = redis(REDIS_7, announced);
+        follow(first, node);
+        follow(redis(REDIS_7, announced), node);
+
+        call(first.port(), "REPLICAOF NO ONE");
+
+        assertThat(kv("live-copy", "wait", "127.0.0.9:6379").exitCode()).isEqualTo(9);
+        follow(first, node);
+        kv("live-copy", "wait", "127.0.0.9:6379").assertSucceeded();
     }
 
     @Test

@@ -315,12 +315,13 @@ class RdbFilesTest extends SharedClusterTestBase {
 
         Tool.Result partial = shell("kv load - --format=rdb --partial < dump.rdb");
         assertThat(partial.exitCode()).as(partial.err()).isZero();
-        assertThat(partial.err()).contains(named).contains("stream is loaded without 1 pending id");
+        assertThat(partial.err()).contains(named);
         if (program.equals(REDIS_8)) {
             assertThat(partial.err()).contains("XNACK", "IDMP");
         }
         try (SeededCollections target = new SeededCollections(node.port(), 0)) {
             assertThat(target.content()).containsOnlyKeys("stream");
+            assertThat(target.list("XPENDING", "stream", "g", "1-1", "1-1", 1)).hasSize(1);
             assertThat(target.call("FCALL", "answer", 0)).isEqualTo(42L);
         }
     }

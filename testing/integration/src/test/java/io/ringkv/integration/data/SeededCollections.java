@@ -133,7 +133,7 @@ final class SeededCollections implements AutoCloseable {
     }
 
     /**
-     * Leaves out what the manual says that a move may lose: a group's lag, and the pending ids of deleted entries. A
+     * Leaves out what the manual says that a move may lose: a group's lag. A
      * HyperLogLog is compared by its count, because replayed commands may encode the same registers differently.
      */
     Map<String, String> movableContent() {
@@ -207,9 +207,6 @@ final class SeededCollections implements AutoCloseable {
             state.add(group);
             state.add(list("XPENDING", key, group.get("name"), "-", "+", LARGE).stream()
                     .map(pending -> (List<?>) pending)
-                    .filter(pending -> isExact
-                            || !list("XRANGE", key, pending.get(0), pending.get(0))
-                                    .isEmpty())
                     .map(pending -> List.of(pending.get(0), pending.get(1), pending.get(3)))
                     .toList()
                     .hashCode());

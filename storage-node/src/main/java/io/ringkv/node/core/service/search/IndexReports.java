@@ -18,7 +18,7 @@ import java.util.TreeSet;
 final class IndexReports {
     private IndexReports() {}
 
-    static void info(long now, ClientCommand command) {
+    static void info(long now, ClientCommand command, List<String> aliases) {
         command.gather(now, PartRequest.of(PartRequest.Kind.STATE, List.of()), (parts, at) -> {
             StatePart.State sum = parts.stream()
                     .map(StatePart.State::decode)
@@ -27,6 +27,7 @@ final class IndexReports {
             LocalIndex index = command.index();
             IndexInfo info = new IndexInfo(
                     index.definition().name(),
+                    aliases,
                     index.schema(),
                     sum.census(),
                     sum.isBuilding(),

@@ -223,7 +223,7 @@ public final class Searches implements StatsSource {
         switch (args.name()) {
             case "ft.search" -> Queries.search(now, command);
             case "ft.aggregate" -> Queries.aggregate(now, command, cursors);
-            case "ft.info" -> IndexReports.info(now, command);
+            case "ft.info" -> IndexReports.info(now, command, definition.aliases());
             case "ft.tagvals" -> IndexReports.tags(now, command);
             default -> {
                 KeyDeletion deletion = new KeyDeletion(command, context.requests().data);

@@ -4,12 +4,12 @@ import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.LargeValues;
+import io.ringkv.client.command.content.LeftOut;
 import io.ringkv.client.command.content.LoadRequests;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.invocation.TransferProgress;
-import io.ringkv.client.command.rdb.LeftOut;
 import io.ringkv.client.command.rdb.SnapshotLoader;
 import io.ringkv.client.command.redis.RedisOptions;
 import io.ringkv.client.command.redis.live.CommandApplier;
@@ -87,13 +87,16 @@ public final class AofLoad {
         } catch (CommandException e) {
             throw withOutcome(e, NOTHING);
         }
+        TransferProgress progress = new TransferProgress(options, "loaded", UNIT);
+        LeftOut leftOut = new LeftOut(progress::print, redisOptions.partial(), true);
         try (InterruptHook interruption =
                 new InterruptHook(() -> options.printMessage("interrupted; " + INCOMPLETE))) {
             Objects.requireNonNull(interruption);
-            replay(files);
+            replay(files, leftOut, progress);
         } catch (CommandException | KvException e) {
             throw withOutcome(e, INCOMPLETE);
         }
+        leftOut.finish("all others are loaded");
     }
 
     private void check(List<AofReader> files) {
@@ -147,16 +150,14 @@ public final class AofLoad {
         options.printMessage(risk);
     }
 
-    private void replay(List<AofReader> files) {
+    private void replay(List<AofReader> files, LeftOut leftOut, TransferProgress progress) {
         entries = 0;
-        TransferProgress progress = new TransferProgress(options, "loaded", UNIT);
-        LeftOut leftOut = new LeftOut(progress::print, redisOptions.partial(), true);
         CommandApplier applier =
                 new CommandApplier(client, timeout, leftOut, (database, command, error) -> {
                     if (command.name().startsWith("bf.")) {
                         leftOut.noteFilter();
                     }
-                    leftOut.add(LoggedCommands.describe(database, command.words()), error);
+                    leftOut.refused(LoggedCommands.describe(database, command.words()), error);
                 });
         files.forEach(file -> read(file, applier, leftOut, progress));
         if (expiry.isUsed()) {
@@ -170,10 +171,6 @@ public final class AofLoad {
             applier.flush();
         }
         progress.end(entries);
-        if (leftOut.count() > 0) {
-            options.printMessage(
-                    leftOut.count() + " keys or commands are left out, as listed above");
-        }
     }
 
     /** @param applier null to write nothing */

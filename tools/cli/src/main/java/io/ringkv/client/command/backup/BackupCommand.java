@@ -4,6 +4,7 @@ import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.CrossSlotAdvice;
 import io.ringkv.client.command.cluster.InspectCommand;
+import io.ringkv.client.command.content.LeftOut;
 import io.ringkv.client.command.invocation.Confirmation;
 import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.client.command.output.OutputFormat;
@@ -11,6 +12,7 @@ import io.ringkv.client.command.output.Report;
 import io.ringkv.client.command.storage.Storage;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.DataKind;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -359,16 +361,38 @@ public final class BackupCommand extends InspectCommand {
                             yes || replace || preview.overwritten() == 0,
                             "this overwrites " + preview.overwritten() + " keys",
                             "nothing was written");
-            return reportRefused(new Restorer(options(), backup, scope()).write(cluster));
+            return restore(new Restorer(options(), backup, scope()), cluster, false);
         }
         return ExitCode.OK;
     }
 
-    private int reportRefused(long keys) {
-        if (keys > 0) {
-            warn("the " + keys + " key(s) named above are not restored; all others are");
+    private int restore(Restorer restorer, Cluster cluster, boolean replacesLibraries) {
+        boolean isWhole = scope().isEverything();
+        LeftOut leftOut = new LeftOut(this::warn, false);
+        MetadataRestorer metadata =
+                new MetadataRestorer(options(), cluster, restorer.metadata(), leftOut);
+        long[] refused = {0};
+        boolean[] isEqual = {true};
+        DataKind.forEach(kind -> switch (kind) {
+            case LIBRARIES -> isWhole ? () -> metadata.libraries(replacesLibraries) : DataKind.SKIP;
+            case INDEXES -> () -> metadata.indexes(scope());
+            case KEYS ->
+                () -> {
+                    refused[0] = restorer.write(cluster);
+                    isEqual[0] = !isWhole || restorer.matches(this::write);
+                };
+            case SETTINGS -> isWhole ? metadata::settings : DataKind.SKIP;
+            case USERS -> users ? () -> restorer.setUsers(cluster) : DataKind.SKIP;
+        });
+        if (refused[0] > 0) {
+            warn("the " + refused[0] + " key(s) named above are not restored; all others are");
+        } else if (!isEqual[0]) {
+            warn(
+                    "the cluster and the backup differ. Either something else writes to the cluster, or it had keys that the backup lacks");
+            return ExitCode.FOUND_PROBLEMS;
         }
-        return keys > 0 ? ExitCode.REJECTED : ExitCode.OK;
+        leftOut.finish("the rest is restored");
+        return refused[0] > 0 ? ExitCode.REJECTED : ExitCode.OK;
     }
 
     private int restoreAll(BackupChain backup, Cluster cluster) {
@@ -381,20 +405,8 @@ public final class BackupCommand extends InspectCommand {
         if (!isOwn) {
             EpochBump.raiseEpoch(cluster, manifest.epoch(), options().requestTimeout());
         }
-        // FLUSHALL leaves the libraries, so the cluster's own backup would conflict with them.
-        restorer.setMetadata(cluster, replace || isOwn);
         CrossSlotAdvice.forBackup(options(), cluster, manifest.crossSlot());
-        long refused = restorer.write(cluster);
-        boolean isEqual = restorer.matches(this::write);
-        // Restore the users last, because that may revoke this command's own permissions.
-        if (users) {
-            restorer.setUsers(cluster);
-        }
-        if (!isEqual && refused == 0) {
-            warn(
-                    "the cluster and the backup differ. Either something else writes to the cluster, or it had keys that the backup lacks");
-            return ExitCode.FOUND_PROBLEMS;
-        }
-        return reportRefused(refused);
+        // FLUSHALL leaves the libraries, so the cluster's own backup would conflict with them.
+        return restore(restorer, cluster, replace || isOwn);
     }
 }

@@ -1,5 +1,7 @@
 package io.ringkv.client.command.backup;
 
+import io.ringkv.protocol.index.IndexDefinition;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
@@ -17,6 +19,14 @@ record RestoreScope(@Nullable Integer database, byte[] prefix) {
 
     boolean hasDatabase(int number) {
         return database == null || database == number;
+    }
+
+    /** Whether the index covers any of the keys. */
+    boolean overlaps(IndexDefinition index) {
+        return hasDatabase(0)
+                && index.prefixes().stream()
+                        .anyMatch(covered ->
+                                hasKey(covered) || new RestoreScope(0, covered).hasKey(prefix));
     }
 
     boolean hasKey(byte[] key) {

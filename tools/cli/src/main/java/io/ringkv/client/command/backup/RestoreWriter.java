@@ -4,6 +4,8 @@ import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.content.PartRequests;
+import io.ringkv.client.command.content.RefusedKeys;
+import io.ringkv.client.command.content.RefusedKeys.Write;
 import io.ringkv.client.command.content.RequestPipeline;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.FailureMessage;
@@ -16,41 +18,20 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.CollectionPart;
-import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.keys.PartBuilder;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Writes the entries of a backup. A key that the cluster refuses is named and left out, so that it does not cost the others. An
  * error that is not about its key, such as a full or unavailable cluster, ends the restore.
  */
 final class RestoreWriter implements BackupChain.Entries, RequestPipeline.ReplyHandler {
-    /** @param key one character for each byte */
-    private record Name(int database, String key) {
-        Name(int database, byte[] key) {
-            this(database, new String(key, StandardCharsets.ISO_8859_1));
-        }
-
-        byte[] bytes() {
-            return key.getBytes(StandardCharsets.ISO_8859_1);
-        }
-
-        @Override
-        public String toString() {
-            return KeyText.forMessage(database, bytes());
-        }
-    }
-
-    private record Sent(Name name, boolean isFirst, boolean isLast) {}
 
     private final CommonOptions options;
     private final RingKvClient client;
@@ -59,10 +40,9 @@ final class RestoreWriter implements BackupChain.Entries, RequestPipeline.ReplyH
     private final long nowMs = System.currentTimeMillis();
     private final TransferProgress progress;
     private final RequestPipeline pipeline;
-    private final Deque<Sent> sent = new ArrayDeque<>();
+    private final Deque<Write> sent = new ArrayDeque<>();
 
-    /** The refused keys of several parts, each with whether some are written. */
-    private final Map<Name, Boolean> abandoned = new LinkedHashMap<>();
+    private final RefusedKeys refusedKeys = new RefusedKeys();
 
     private long written;
     private long refused;
@@ -89,7 +69,7 @@ final class RestoreWriter implements BackupChain.Entries, RequestPipeline.ReplyH
                 && value.isSparse(PartBuilder.HOLE_BYTES_MIN)) {
             writeExtents(database, new PartBuilder(put.key(), ValueType.STRING, expiryMs), value);
         } else {
-            send(new Sent(new Name(database, put.key()), true, true), put);
+            send(Write.of(database, put.key()), put);
         }
     }
 
@@ -107,19 +87,14 @@ final class RestoreWriter implements BackupChain.Entries, RequestPipeline.ReplyH
 
     @Override
     public void part(int database, CollectionPart part) {
-        Name name = new Name(database, part.key());
+        Write write = Write.of(database, part);
         if (scope.hasKey(part.key()) && BackupChain.isLive(part.expiryMs(), nowMs)) {
-            if (!part.isFirst()) {
-                pipeline.await(part.key());
-            }
-            if (!abandoned.containsKey(name)) {
-                send(
-                        new Sent(name, part.isFirst(), !part.more()),
-                        PartRequests.write(forced(part)));
+            if (!refusedKeys.skips(write, pipeline)) {
+                send(write, PartRequests.write(forced(part)));
             }
         } else if (scope.isEverything() && part.isFirst() && part.more()) {
             // An interrupted restore may have left the first parts, which have no expiry.
-            delete(name);
+            send(write, Request.of(Verb.DELETE, part.key(), null));
         }
     }
 
@@ -136,24 +111,15 @@ final class RestoreWriter implements BackupChain.Entries, RequestPipeline.ReplyH
                 part.key(), part.type(), part.expiryMs(), part.number(), false, commands);
     }
 
-    private void delete(Name name) {
-        send(new Sent(name, true, false), Request.of(Verb.DELETE, name.bytes(), null));
-    }
-
-    private void send(Sent entry, Request request) {
+    private void send(Write entry, Request request) {
         sent.add(entry);
-        pipeline.send(client.database(entry.name.database), request);
+        pipeline.send(client.database(entry.name().database()), request);
     }
 
     /** Waits for all writes, and removes what was written of refused keys. Returns the number of those keys. */
     long finish() {
         pipeline.finish();
-        for (Name name : List.copyOf(abandoned.keySet())) {
-            if (abandoned.getOrDefault(name, false)) {
-                delete(name);
-            }
-        }
-        pipeline.finish();
+        refusedKeys.deleteIncomplete(client, options.requestTimeout());
         progress.end(written);
         return refused;
     }
@@ -162,7 +128,7 @@ final class RestoreWriter implements BackupChain.Entries, RequestPipeline.ReplyH
     public void onReply(Reply reply) {
         if (reply.isError()) {
             fail(ExitCode.of(reply), reply.text());
-        } else if (sent.remove().isLast) {
+        } else if (sent.remove().isLast()) {
             progress.show(++written);
         }
     }
@@ -173,16 +139,14 @@ final class RestoreWriter implements BackupChain.Entries, RequestPipeline.ReplyH
     }
 
     private void fail(int exitCode, String why) {
-        Sent entry = sent.remove();
-        String message = "cannot restore " + entry.name + ": " + why;
+        Write entry = sent.remove();
+        String message = "cannot restore " + entry.name() + ": " + why;
         progress.clearLine();
         if (exitCode != ExitCode.REJECTED) {
             throw new CommandException(exitCode, message);
         }
         options.printMessage(message);
         refused++;
-        if (!entry.isFirst || !entry.isLast) {
-            abandoned.put(entry.name, !entry.isFirst);
-        }
+        refusedKeys.refused(entry);
     }
 }

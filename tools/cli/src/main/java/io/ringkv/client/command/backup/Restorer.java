@@ -3,7 +3,6 @@ package io.ringkv.client.command.backup;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.content.ContentDigest;
-import io.ringkv.client.command.content.IndexCreation;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.output.Report;
@@ -13,12 +12,7 @@ import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Libraries;
-import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.protocol.index.Indexes;
-import io.ringkv.protocol.message.KeyEvents;
 
 import org.jspecify.annotations.Nullable;
 
@@ -116,43 +110,10 @@ final class Restorer {
         return allMatch;
     }
 
-    /** Restores the backup's function libraries, search indexes and settings, which are in the file of its users. */
-    void setMetadata(Cluster cluster, boolean replace) {
+    /** Returns the backup's function libraries, search indexes and settings, which are in the file of its users. */
+    Users metadata() {
         byte[] file = usersFile();
-        if (file == null) {
-            return;
-        }
-        Users saved = Users.decode(file);
-        KeyEvents keyEvents = saved.settings().keyEvents();
-        if (!keyEvents.isEmpty()) {
-            Reply unused = cluster.sendChecked(Request.builder(Verb.SET_CONFIG)
-                    .argument(KeyEvents.NAME)
-                    .argument(keyEvents.toString())
-                    .build());
-        }
-        Libraries libraries = saved.libraries();
-        if (!libraries.isEmpty()) {
-            Reply unused = cluster.sendChecked(LibraryChange.restore(
-                    libraries.encode(),
-                    replace ? Libraries.Policy.REPLACE : Libraries.Policy.APPEND));
-            options.printMessage("restored " + libraries.all().size() + " function libraries");
-        }
-        saved.indexes().all().forEach(index -> create(cluster, index));
-    }
-
-    private void create(Cluster cluster, IndexDefinition index) {
-        String error = IndexCreation.create(index, cluster::sendChecked);
-        if (Indexes.NAME_IN_USE.equals(error)) {
-            options.printMessage("kept the existing search index " + index.name());
-            return;
-        }
-        if (error != null) {
-            throw new CommandException(
-                    ExitCode.REJECTED,
-                    "the search index " + index.name() + " was not restored: " + error
-                            + "; no key was written");
-        }
-        options.printMessage("restored the search index " + index.name());
+        return file == null ? Users.NONE : Users.decode(file);
     }
 
     /** Restores the backup's users, {@code default} last, since this command may be running as that user. */

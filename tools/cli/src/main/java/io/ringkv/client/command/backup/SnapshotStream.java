@@ -8,6 +8,7 @@ import io.ringkv.client.command.rdb.RdbExport;
 import io.ringkv.client.command.rdb.Spool;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.DataKind;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
@@ -112,20 +113,28 @@ public final class SnapshotStream {
     }
 
     private void write(BackupSnapshot snapshot, OutputStream to) {
-        RdbExport file = new RdbExport(
-                to,
-                target,
-                message -> RdbExport.fail(message + RdbTarget.ADVICE),
-                SnapshotStream::log);
-        byte[] users = snapshot.beginReply().block();
-        if (users != null) {
-            Users metadata = Users.decode(users);
-            metadata.libraries().all().forEach(library -> file.library(library.source()));
-            // A live copy gets its indexes as commands.
-            if (!SyncOption.REPLICA.isIn(options) || !target.hasSearch()) {
-                metadata.indexes().all().forEach(index -> file.omitIndex(index.name()));
-            }
-        }
+        RdbExport file =
+                new RdbExport(to, target, message -> RdbExport.fail(message + RdbTarget.ADVICE));
+        Users metadata = Users.ofBackup(snapshot.beginReply());
+        DataKind.forEach(kind -> switch (kind) {
+            case LIBRARIES ->
+                () -> metadata.libraries().all().forEach(library -> file.library(library.source()));
+            case INDEXES ->
+                hasIndexes() ? () -> file.indexes(metadata.indexes().all()) : DataKind.SKIP;
+            case KEYS -> () -> writeKeys(snapshot, file);
+            // An RDB file cannot hold them.
+            case SETTINGS, USERS -> DataKind.SKIP;
+        });
+        file.finish();
+    }
+
+    /** A live copy gets its indexes as commands, if it can have any. */
+    private boolean hasIndexes() {
+        return !SyncOption.ONLY_FUNCTIONS.isIn(options)
+                && !(SyncOption.REPLICA.isIn(options) && target.hasSearch());
+    }
+
+    private void writeKeys(BackupSnapshot snapshot, RdbExport file) {
         // The shards take turns, so each may be in the middle of a collection.
         Map<Map.Entry<Integer, ByteBuffer>, RdbExport> open = new HashMap<>();
         for (BackupSnapshot.Page page = snapshot.next(); page != null; page = snapshot.next()) {
@@ -144,8 +153,10 @@ public final class SnapshotStream {
                     open.put(key, ofKey);
                 }
             }
+            if (!open.isEmpty() && SyncOption.END_MARK.isIn(options)) {
+                file.keepAlive();
+            }
         }
-        file.finish();
     }
 
     private void reply(String text) throws IOException {

@@ -2,6 +2,7 @@ package io.ringkv.client.command.bulk;
 
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
+import io.ringkv.client.command.content.RefusedKeys;
 import io.ringkv.client.command.content.RequestPipeline;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.options.CommandException;
@@ -25,15 +26,20 @@ final class EntryLoader implements RequestPipeline.ReplyHandler {
     private static final long UNTIL_MS_MIN = 100_000_000_000L;
 
     /** @param isResumable whether no collection is incomplete after this entry */
-    private record Sent(boolean endsKey, boolean isResumable) {}
+    private record Sent(RefusedKeys.Write write, boolean isResumable) {}
 
+    private final RefusedKeys refused = new RefusedKeys();
+    private final int database;
+    private final Duration timeout;
     private final OpenCollections open = new OpenCollections();
     private final Deque<Sent> sent = new ArrayDeque<>();
     private final RingKvClient client;
     private final LoadProgress progress;
     private final RequestPipeline inFlight;
 
-    EntryLoader(RingKvClient client, Duration timeout, LoadProgress progress) {
+    EntryLoader(RingKvClient client, int database, Duration timeout, LoadProgress progress) {
+        this.database = database;
+        this.timeout = timeout;
         this.client = client;
         this.progress = progress;
         this.inFlight = new RequestPipeline(timeout, this);
@@ -62,6 +68,7 @@ final class EntryLoader implements RequestPipeline.ReplyHandler {
             throw malformed;
         }
         inFlight.finish();
+        refused.deleteIncomplete(client, timeout);
     }
 
     private void skipEntry(long skip) {
@@ -85,23 +92,39 @@ final class EntryLoader implements RequestPipeline.ReplyHandler {
                             + Instant.ofEpochMilli(untilMs)
                             + "; write milliseconds since 1970, not seconds, or leave it out for no expiry");
         }
+        RefusedKeys.Write entry = part == null
+                ? RefusedKeys.Write.of(database, write.key())
+                : RefusedKeys.Write.of(database, part);
+        if (refused.skips(entry, inFlight)) {
+            inFlight.finish();
+            progress.entryDone(false, open.isEmpty());
+            return;
+        }
         progress.sending(untilMs);
-        sent.add(new Sent(part == null || !part.more(), open.isEmpty()));
+        sent.add(new Sent(entry, open.isEmpty()));
         inFlight.send(client, write);
     }
 
     @Override
     public void onReply(Reply reply) {
-        long number = progress.done() + 1;
         if (reply.isError()) {
-            throw progress.failure(number, ExitCode.of(reply), reply.text());
+            fail(ExitCode.of(reply), reply.text());
+            return;
         }
         Sent entry = sent.remove();
-        progress.entryDone(entry.endsKey, entry.isResumable);
+        refused.accepted(entry.write);
+        progress.entryDone(entry.write.isLast(), entry.isResumable);
     }
 
     @Override
     public void onFailure(KvException why) {
-        throw progress.failure(progress.done() + 1, ExitCode.of(why), FailureMessage.text(why));
+        fail(ExitCode.of(why), FailureMessage.text(why));
+    }
+
+    private void fail(int exitCode, String error) {
+        Sent entry = sent.remove();
+        progress.refused(progress.done() + 1, exitCode, entry.write.name() + ": " + error);
+        refused.refused(entry.write);
+        progress.entryDone(false, entry.isResumable);
     }
 }

@@ -52,6 +52,7 @@ public final class EntryWriter implements KeyWriter {
     private final Writer text;
     private final boolean toTerminal;
     private long formulaRows;
+    private boolean mayDropExpiries;
     private long lostExpiries;
 
     /**
@@ -139,6 +140,11 @@ public final class EntryWriter implements KeyWriter {
         }
     }
 
+    /** Lets the format {@code lines} take keys that expire. */
+    void allowDroppingExpiries() {
+        mayDropExpiries = true;
+    }
+
     /** Returns a warning about the entries written so far, if any is needed. */
     Optional<String> warning() {
         if (formulaRows > 0) {
@@ -199,6 +205,12 @@ public final class EntryWriter implements KeyWriter {
                             + " loaded from a line; the export is incomplete. Use --format=jsonl");
         }
         if (expiryMs != Row.NEVER) {
+            if (!mayDropExpiries) {
+                throw new CommandException(
+                        ExitCode.REJECTED,
+                        TerminalEscaper.key(utf8(key))
+                                + " has an expiry, which a line cannot hold; the export is incomplete. Use --format=jsonl, or add --partial");
+            }
             lostExpiries++;
         }
         out.writeBytes(escapeForTerminal(key));
@@ -229,7 +241,7 @@ public final class EntryWriter implements KeyWriter {
         return word.toString().getBytes(StandardCharsets.US_ASCII);
     }
 
-    private void command(List<byte[]> words) {
+    void command(List<byte[]> words) {
         out.print("*" + words.size() + "\r\n");
         words.forEach(word -> bulk(escapeForTerminal(word)));
     }

@@ -3,12 +3,14 @@ package io.ringkv.client.command.bulk;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.LargeValues;
+import io.ringkv.client.command.content.LeftOut;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.client.command.rdb.RdbExport;
 import io.ringkv.hashing.Slots;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.DataKind;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
@@ -36,6 +38,7 @@ import java.util.stream.IntStream;
             "meanwhile may be in the file or not. Only jsonl, resp and rdb hold collections.",
             "An RDB file has all databases, unless --database names one. The other formats",
             "hold one, and need --database or a PREFIX if databases 1-15 have keys.",
+            "Only resp and rdb hold function libraries and search indexes.",
             "",
             "Examples:",
             "  kv export > all.jsonl",
@@ -63,16 +66,16 @@ public final class ExportCommand extends InspectCommand {
 
     @picocli.CommandLine.Option(
             names = "--partial",
-            description = "Leave keys that the target could not load out of an RDB file.")
+            description =
+                    "Leaves out the libraries, indexes and expiry times that the format cannot hold, and the keys that the --target could not load.")
     private boolean partial;
 
     @Override
     public int inspect(Cluster cluster) {
-        if (fileFormat != FileFormat.rdb && (target != null || partial)) {
+        if (fileFormat != FileFormat.rdb && target != null) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    (partial ? "--partial" : "--target")
-                            + " applies only to an RDB file; add --format=rdb, or leave it out");
+                    "--target applies only to an RDB file; add --format=rdb, or leave it out");
         }
         if (fileFormat == FileFormat.aof) {
             throw new CommandException(
@@ -152,10 +155,31 @@ public final class ExportCommand extends InspectCommand {
                 options().streams().out(),
                 selection.cursor().isEmpty(),
                 options().context().stdoutIsTerminal());
+        if (partial) {
+            writer.allowDroppingExpiries();
+        }
+        try (PageExporter exporter = new PageExporter(options(), timeout, writer)) {
+            LeftOut leftOut = new LeftOut(options()::printMessage, partial);
+            TextDefinitions definitions =
+                    new TextDefinitions(fileFormat, exporter, writer, leftOut);
+            export(
+                    cluster,
+                    leftOut,
+                    definitions::libraries,
+                    definitions::indexes,
+                    () -> exportKeys(cluster, scan, exporter, transfer));
+        }
+        writer.warning().ifPresent(options()::printMessage);
+    }
+
+    private void exportKeys(
+            Cluster cluster,
+            Request.Builder scan,
+            PageExporter exporter,
+            TransferProgress transfer) {
         KeyPages pages = new KeyPages(cluster, scan, selection.cursor(), "--after ");
-        try (PageExporter exporter = new PageExporter(options(), timeout, writer);
-                InterruptHook interruption = new InterruptHook(() ->
-                        options().printMessage("interrupted; " + pages.stopAndGetResumeHint()))) {
+        try (InterruptHook interruption = new InterruptHook(
+                () -> options().printMessage("interrupted; " + pages.stopAndGetResumeHint()))) {
             Objects.requireNonNull(interruption);
             pages.forEach(Long.MAX_VALUE, page -> {
                 exporter.write(options().database(), page);
@@ -163,7 +187,25 @@ public final class ExportCommand extends InspectCommand {
             });
         }
         transfer.end(pages.count());
-        writer.warning().ifPresent(options()::printMessage);
+    }
+
+    /** A selection of keys has no definitions. */
+    private void export(
+            Cluster cluster, LeftOut leftOut, Runnable libraries, Runnable indexes, Runnable keys) {
+        boolean isWhole = selection.isEverything() && !options().namesDatabase();
+        int format = cluster.view().format();
+        DataKind.forEach(kind -> switch (kind) {
+            case LIBRARIES -> isWhole && format >= Formats.COLLECTIONS ? libraries : DataKind.SKIP;
+            case INDEXES -> isWhole && format >= Formats.SEARCH ? indexes : DataKind.SKIP;
+            case KEYS ->
+                () -> {
+                    leftOut.finish(
+                            "no key was exported. Add --partial to accept that, or name a --database for its keys alone");
+                    keys.run();
+                };
+            // Only a backup holds them.
+            case SETTINGS, USERS -> DataKind.SKIP;
+        });
     }
 
     private void exportRdb(
@@ -180,31 +222,34 @@ public final class ExportCommand extends InspectCommand {
                 rdbTarget,
                 partial
                         ? options()::printMessage
-                        : message -> RdbExport.fail(
-                                message
-                                        + "; the file is incomplete. kv export --partial leaves out such keys"),
-                options()::printMessage);
+                        : message -> RdbExport.fail(message
+                                + "; the file is incomplete. kv export --partial leaves that out"));
         long[] keys = {0};
         try (PageExporter exporter = new PageExporter(options(), timeout, file)) {
-            boolean hasFunctions = cluster.view().format() >= Formats.COLLECTIONS;
-            if (hasFunctions && selection.isEverything() && !options().namesDatabase()) {
-                file.libraries(exporter.server(0));
-                if (cluster.view().format() >= Formats.SEARCH) {
-                    file.omitIndexes(cluster);
-                }
-            }
+            LeftOut leftOut = new LeftOut(options()::printMessage, partial);
             IntStream databases = options().namesDatabase()
                     ? IntStream.of(options().database())
                     : IntStream.range(0, Slots.DATABASES);
-            databases.forEach(database -> {
-                file.select(database);
-                new KeyPages(cluster, scan.option(Option.DB, database), selection.cursor(), "")
-                        .forEach(Long.MAX_VALUE, page -> {
-                            exporter.write(database, page);
-                            keys[0] += page.size();
-                            transfer.show(keys[0]);
-                        });
-            });
+            export(
+                    cluster,
+                    leftOut,
+                    () -> exporter.definitions()
+                            .libraries(leftOut)
+                            .forEach(library -> file.library(library.source())),
+                    () -> file.indexes(exporter.definitions().indexes(leftOut)),
+                    () -> databases.forEach(database -> {
+                        file.select(database);
+                        new KeyPages(
+                                        cluster,
+                                        scan.option(Option.DB, database),
+                                        selection.cursor(),
+                                        "")
+                                .forEach(Long.MAX_VALUE, page -> {
+                                    exporter.write(database, page);
+                                    keys[0] += page.size();
+                                    transfer.show(keys[0]);
+                                });
+                    }));
         }
         file.finish();
         transfer.end(keys[0] - file.keysLeftOut());

@@ -203,7 +203,8 @@ public final class LoadCommand implements Callable<Integer> {
     private void load(
             InputStream in, RingKvClient client, List<String> ignoredFields, LoadProgress progress)
             throws IOException {
-        EntryLoader entries = new EntryLoader(client, options().requestTimeout(), progress);
+        EntryLoader entries =
+                new EntryLoader(client, options().database(), options().requestTimeout(), progress);
         EntryFields fields =
                 new EntryFields(options().database(), ignoredFields, progress::warnOnce);
         try (InterruptHook interruption = new InterruptHook(

@@ -3,6 +3,7 @@ package io.ringkv.client.command.bulk;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 
 import java.util.HashSet;
 import java.util.Set;
@@ -20,6 +21,7 @@ final class LoadProgress {
     private final AtomicLong resumable = new AtomicLong();
     private long keys;
     private long expired;
+    private long refused;
 
     /**
      * @param countsCommands whether the file has commands, and not entries
@@ -84,6 +86,23 @@ final class LoadProgress {
         if (expired > 0) {
             options.printMessage(expired + " keys had already expired, and are not stored");
         }
+        if (refused > 0) {
+            throw new CommandException(
+                    ExitCode.REJECTED,
+                    "the " + refused
+                            + (countsCommands
+                                    ? " command(s) named above have failed; all others are executed"
+                                    : " key(s) named above are not loaded; all others are"));
+        }
+    }
+
+    /** Names an entry or a command that the cluster has refused. Throws if the error is not about that, as from a full cluster. */
+    void refused(long number, int exitCode, String problem) {
+        if (exitCode != ExitCode.REJECTED) {
+            throw failure(number, exitCode, problem);
+        }
+        refused++;
+        transfer.print((countsCommands ? "command " : "entry ") + number + ": " + problem);
     }
 
     /** Returns the exception that aborts the load at an entry or command. */

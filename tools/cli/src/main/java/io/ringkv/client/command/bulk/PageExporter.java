@@ -4,6 +4,7 @@ import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.content.CollectionReader;
 import io.ringkv.client.command.content.CommandServer;
+import io.ringkv.client.command.content.Definitions;
 import io.ringkv.client.command.content.KeyWriter;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.protocol.keys.ListedKey;
@@ -62,13 +63,20 @@ final class PageExporter implements AutoCloseable {
         writer.write(page.subList(written, page.size()));
     }
 
-    CommandServer server(int database) {
+    Definitions definitions() {
+        return Definitions.of(client(), timeout);
+    }
+
+    private CommandServer server(int database) {
+        return servers.computeIfAbsent(
+                database, any -> CommandServer.of(client().database(database), timeout));
+    }
+
+    private RingKvClient client() {
         if (client == null) {
             client = Cluster.connect(options, "kv-export");
         }
-        RingKvClient connected = client;
-        return servers.computeIfAbsent(
-                database, any -> CommandServer.of(connected.database(database), timeout));
+        return client;
     }
 
     @Override

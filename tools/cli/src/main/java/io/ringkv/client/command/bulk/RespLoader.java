@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.ClientLimits;
+import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.content.RequestPipeline;
 import io.ringkv.client.command.content.RespFile;
 import io.ringkv.client.command.invocation.FailureMessage;
@@ -14,7 +15,11 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.Libraries;
+import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.redis.RespCodec;
+import io.ringkv.redis.call.ClientCall;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.wire.RespValue;
@@ -91,7 +96,7 @@ final class RespLoader implements RequestPipeline.ReplyHandler {
                 queued.clear();
                 commandNumbers.add(number);
                 progress.sending(request.longOption(Option.UNTIL, Long.MAX_VALUE));
-                inFlight.send(client, request);
+                inFlight.send(client, forNode(request));
             } else if (next instanceof Refusal local) {
                 // The codec translates replies in the order of the commands.
                 inFlight.finish();
@@ -101,6 +106,18 @@ final class RespLoader implements RequestPipeline.ReplyHandler {
                 inFlight.finish();
             }
         }
+    }
+
+    /** The library would send this request to a coordinator, but only a node compiles a library. */
+    private static Request forNode(Request request) {
+        if (request.verb() != Verb.LIBRARIES || !LibraryChange.is(request, "LOAD")) {
+            return request;
+        }
+        byte[] source = request.requiredValue();
+        return ClientCall.request(
+                LibraryChange.policy(request) == Libraries.Policy.REPLACE
+                        ? KeyCalls.words("FUNCTION", "LOAD", "REPLACE", source)
+                        : KeyCalls.words("FUNCTION", "LOAD", source));
     }
 
     private void handleLocalReply(byte[] command, long number, Refusal local) {
@@ -125,6 +142,13 @@ final class RespLoader implements RequestPipeline.ReplyHandler {
             }
             inFlight.finish();
             progress.done(number);
+        } else if (reply.startsWith("-")) {
+            // After a failed SELECT or a malformed command, the rest of the file may have another
+            // meaning.
+            throw progress.failure(
+                    number,
+                    ExitCode.REJECTED,
+                    String.valueOf(RespValue.errorIn(reply.getBytes(StandardCharsets.ISO_8859_1))));
         } else {
             complete(number, reply, ExitCode.REJECTED);
         }
@@ -156,7 +180,7 @@ final class RespLoader implements RequestPipeline.ReplyHandler {
         String error =
                 RespValue.parse(reply.getBytes(StandardCharsets.ISO_8859_1)).firstError();
         if (error != null) {
-            throw progress.failure(
+            progress.refused(
                     number,
                     exitCode,
                     reply.startsWith("-")

@@ -11,10 +11,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Sends the writes of a load so that a failover does not end it. The library retries a write to a key under its request
- * id. Flushes and changes of function libraries have no such id, but a load may repeat them, because it sends nothing else
+ * id. Flushes and changes of function libraries and search indexes have no such id, but a load may repeat them, because it sends nothing else
  * while one is in flight.
  */
 public final class LoadRequests {
@@ -47,7 +48,7 @@ public final class LoadRequests {
 
     private static boolean isRepeatable(Request request) {
         return !request.hasKey()
-                && (request.name().startsWith("FLUSH") || request.name().startsWith("FUNCTION"));
+                && Stream.of("FLUSH", "FUNCTION", "FT.").anyMatch(request.name()::startsWith);
     }
 
     private static boolean isUnknownOutcome(Throwable failure) {

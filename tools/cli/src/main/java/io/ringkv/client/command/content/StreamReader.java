@@ -106,7 +106,7 @@ final class StreamReader {
         return now == null || number(now) > number(entriesAdded);
     }
 
-    /** Leaves out ids whose entries were deleted, because XCLAIM cannot make those pending. */
+    /** Only the ids whose entries were deleted get the option {@code DELETED}, which Redis lacks. */
     private void addPending(byte[] group, List<RespValue> page, long nowMs) {
         List<KeyCalls.Call> lookups = new ArrayList<>();
         for (RespValue pending : page) {
@@ -115,23 +115,14 @@ final class StreamReader {
         }
         for (int i = 0; i < page.size(); i++) {
             List<RespValue> pending = page.get(i).elements();
-            if (!calls.await(lookups.get(i)).isEmpty()) {
-                long deliveredMs = nowMs - Long.parseLong(pending.get(2).text());
-                List<byte[]> claim = words(
-                        "XCLAIM",
-                        group,
-                        pending.get(1).bytes(),
-                        0,
-                        pending.get(0).bytes());
-                claim.addAll(words(
-                        "RETRYCOUNT",
-                        pending.get(3).bytes(),
-                        "JUSTID",
-                        "FORCE",
-                        "TIME",
-                        deliveredMs));
-                commands.accept(claim);
+            List<byte[]> claim = words(
+                    "XCLAIM", group, pending.get(1).bytes(), 0, pending.get(0).bytes());
+            claim.addAll(words("RETRYCOUNT", pending.get(3).bytes(), "JUSTID", "FORCE"));
+            if (calls.await(lookups.get(i)).isEmpty()) {
+                claim.addAll(words("DELETED"));
             }
+            claim.addAll(words("TIME", nowMs - Long.parseLong(pending.get(2).text())));
+            commands.accept(claim);
         }
     }
 

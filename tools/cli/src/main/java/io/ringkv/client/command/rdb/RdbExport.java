@@ -1,13 +1,10 @@
 package io.ringkv.client.command.rdb;
 
-import io.ringkv.client.command.cluster.Cluster;
-import io.ringkv.client.command.content.CommandServer;
-import io.ringkv.client.command.content.KeyCalls;
+import io.ringkv.client.command.content.IndexEncoding;
 import io.ringkv.client.command.content.KeyWriter;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
-import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.index.IndexDefinition;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ExpiringField;
 import io.ringkv.protocol.keys.KeyText;
@@ -15,20 +12,19 @@ import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
-import io.ringkv.protocol.value.HalfSurrogates;
-import io.ringkv.redis.call.ClientCall;
 import io.ringkv.redis.collection.bloom.ClassicHeader;
 import io.ringkv.redis.collection.bloom.FilterChunk;
 import io.ringkv.redis.rdb.RdbTarget;
 import io.ringkv.redis.rdb.RdbWriter;
+import io.ringkv.redis.rdb.SavedIndexes;
 import io.ringkv.redis.rdb.ValueWriter;
 import io.ringkv.redis.wire.Doubles;
-import io.ringkv.redis.wire.RespValue;
 
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -38,7 +34,7 @@ public final class RdbExport implements KeyWriter {
     private final RdbWriter file;
     private final RdbTarget target;
     private final Consumer<String> onUnloadable;
-    private final Consumer<String> warnings;
+
     private final Spool spool = new Spool();
     private ValueWriter value;
 
@@ -55,24 +51,16 @@ public final class RdbExport implements KeyWriter {
 
     private long keysLeftOut;
 
-    /** @param onUnloadable takes the message for a key or library that the target could not load. Unless it throws, that is left out */
-    public RdbExport(
-            OutputStream out,
-            RdbTarget target,
-            Consumer<String> onUnloadable,
-            Consumer<String> warnings) {
-        this(new RdbWriter(new BufferedOutputStream(out), target), target, onUnloadable, warnings);
+    /** @param onUnloadable takes the message for a key, library or index that the target could not load. Unless it throws, that is left out */
+    public RdbExport(OutputStream out, RdbTarget target, Consumer<String> onUnloadable) {
+        this(new RdbWriter(new BufferedOutputStream(out), target), target, onUnloadable);
     }
 
-    private RdbExport(
-            RdbWriter file,
-            RdbTarget target,
-            Consumer<String> onUnloadable,
-            Consumer<String> warnings) {
+    private RdbExport(RdbWriter file, RdbTarget target, Consumer<String> onUnloadable) {
         this.file = file;
         this.target = target;
         this.onUnloadable = onUnloadable;
-        this.warnings = warnings;
+
         value = new ValueWriter(spool, target, false);
         withDeadlines = new ValueWriter(spoolWithDeadlines, target, true);
     }
@@ -84,7 +72,7 @@ public final class RdbExport implements KeyWriter {
 
     /** Returns another export into the same file, for a collection whose parts arrive between those of other keys. */
     public RdbExport fork() {
-        return new RdbExport(file, target, onUnloadable, warnings);
+        return new RdbExport(file, target, onUnloadable);
     }
 
     public void library(byte[] source) {
@@ -96,32 +84,29 @@ public final class RdbExport implements KeyWriter {
         }
     }
 
-    /** Writes the server's function libraries. */
-    public void libraries(CommandServer server) {
-        RespValue reply =
-                server.send(KeyCalls.words("FUNCTION", "LIST", "WITHCODE")).join();
-        if (reply.type() != RespValue.Type.ARRAY) {
-            throw server.failure("FUNCTION LIST", reply);
+    /** They must precede the keys, which Redis indexes while it loads them. */
+    public void indexes(List<IndexDefinition> indexes) {
+        List<IndexDefinition> loadable = new ArrayList<>();
+        for (IndexDefinition index : indexes) {
+            if (target.hasSearch() && IndexEncoding.suitsRedis(index)) {
+                loadable.add(index);
+            } else {
+                onUnloadable.accept(target.refusalOfIndex(index.name()));
+            }
         }
-        // The source is the last field.
-        reply.elements()
-                .forEach(library -> library(
-                        library.elements().get(library.elements().size() - 1).bytes()));
+        // A Redis without the search module refuses even an empty list.
+        if (!loadable.isEmpty()) {
+            file.moduleData(
+                    SavedIndexes.TYPE_NAME, IndexEncoding.VERSION, IndexEncoding.values(loadable));
+        }
     }
 
-    /** A Redis without the search module would refuse a file that has indexes. */
-    public void omitIndex(String name) {
-        warnings.accept("the file lacks the search index " + name
-                + "; run FT.CREATE on the server that loads it");
-    }
-
-    /** Names the cluster's search indexes, unless the user may not list them. */
-    public void omitIndexes(Cluster cluster) {
-        Reply listed = cluster.send(ClientCall.request(KeyCalls.words("FT._LIST")));
-        if (!listed.isError(ErrorCode.NOT_AUTHORIZED)) {
-            RespValue.parse(Objects.requireNonNull(Cluster.throwIfError(listed).block()))
-                    .elements()
-                    .forEach(name -> omitIndex(name.text()));
+    /** Writes a few bytes. A collection cannot begin before its size is known, and a replica would time out meanwhile. */
+    public void keepAlive() {
+        try {
+            file.keepAlive();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -187,7 +172,7 @@ public final class RdbExport implements KeyWriter {
                 case STREAM -> stream.add(command, value);
                 case STRING -> value.extent(Extent.ofCommand(command));
                 case HASH -> fields(command);
-                case JSON -> value.element(loadable(part.key(), command.get(2)));
+                case JSON -> value.element(command.get(2));
                 case BLOOM -> filterChunk(FilterChunk.ofCommand(command));
                 case LIST, SET, ZSET -> elements(part.type(), command);
             }
@@ -200,17 +185,6 @@ public final class RdbExport implements KeyWriter {
         } else {
             value.filterBits(chunk);
         }
-    }
-
-    /** One such document would keep Redis or Valkey from loading the whole file. */
-    private byte[] loadable(byte[] key, byte[] document) {
-        if (!HalfSurrogates.areIn(document)) {
-            return document;
-        }
-        warnings.accept(
-                "the JSON document " + KeyText.forMessage(database, key)
-                        + " has half of a surrogate pair, which Redis could not read; the file has U+FFFD in its place");
-        return HalfSurrogates.replaced(document);
     }
 
     private void fields(List<byte[]> command) {

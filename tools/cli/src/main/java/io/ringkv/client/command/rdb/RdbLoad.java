@@ -3,6 +3,7 @@ package io.ringkv.client.command.rdb;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.LargeValues;
+import io.ringkv.client.command.content.LeftOut;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.invocation.TransferProgress;
@@ -59,7 +60,7 @@ public final class RdbLoad {
         if (leftOut.count() > 0 && !isPartial) {
             throw new CommandException(
                     ExitCode.REJECTED,
-                    leftOut.count() + " keys cannot be loaded; " + NOTHING
+                    leftOut.count() + " keys or other items cannot be loaded; " + NOTHING
                             + "; add --partial to load the others");
         }
         isChecked = true;
@@ -78,9 +79,7 @@ public final class RdbLoad {
                         loader.expired() + " keys had already expired, and are not stored");
             }
         }
-        if (leftOut.count() > 0) {
-            options.printMessage(leftOut.count() + " are left out, as listed above");
-        }
+        leftOut.finish("all others are loaded");
     }
 
     private SnapshotLoader read(

@@ -1,6 +1,9 @@
 package io.ringkv.client.command.rdb;
 
 import io.ringkv.client.RingKvClient;
+import io.ringkv.client.command.content.Definitions;
+import io.ringkv.client.command.content.IndexEncoding;
+import io.ringkv.client.command.content.LeftOut;
 import io.ringkv.client.command.content.PartRequests;
 import io.ringkv.hashing.Slots;
 import io.ringkv.options.CommandException;
@@ -162,16 +165,14 @@ public final class SnapshotLoader implements RdbReader.Handler {
     }
 
     private void write(PartsOfValue ended) {
-        if (!ended.rounding().isEmpty()) {
-            leftOut.warnOfRounding(key.toString(), ended.rounding());
-        }
+        leftOut.addRounding(key.toString(), ended.rounding());
         byte[] string = ended.finish();
         if (writer == null) {
             countKey();
         } else if (string != null) {
             writer.writeString(key, string);
         }
-        ended.omitted().forEach(detail -> warn(key + " is loaded without " + detail));
+        ended.omitted().forEach(detail -> leftOut.add("a part of " + key, detail));
     }
 
     private void countKey() {
@@ -187,22 +188,18 @@ public final class SnapshotLoader implements RdbReader.Handler {
 
     @Override
     public void index(IndexDefinition index) {
-        if (indexes.size() < Indexes.COUNT_MAX) {
+        String problem = indexes.size() < Indexes.COUNT_MAX
+                ? IndexEncoding.problem(index.arguments())
+                : "RingKV holds " + Indexes.COUNT_MAX + " indexes";
+        if (problem.isEmpty()) {
             indexes.add(index);
         } else {
-            omitted("the search index " + index.name() + ", one of more than " + Indexes.COUNT_MAX
-                    + ",");
+            leftOut.add(Definitions.describe(index.name()), problem);
         }
     }
 
     @Override
     public void omitted(String what) {
-        warn(what + " is not loaded");
-    }
-
-    private void warn(String message) {
-        if (writer != null) {
-            leftOut.warn(message);
-        }
+        leftOut.add(what, "RingKV cannot store that");
     }
 }

@@ -2,29 +2,34 @@ package io.ringkv.client.command.rdb;
 
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
-import io.ringkv.client.command.content.IndexCreation;
+import io.ringkv.client.command.content.Definitions;
 import io.ringkv.client.command.content.KeyCalls;
+import io.ringkv.client.command.content.LeftOut;
 import io.ringkv.client.command.content.PartRequests;
+import io.ringkv.client.command.content.RefusedKeys;
 import io.ringkv.client.command.content.RequestPipeline;
-import io.ringkv.client.command.content.Window;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.protocol.index.Indexes;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.call.ClientCall;
 import io.ringkv.redis.wire.RespValue;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 
 /** Sends the writes of a snapshot, small keys in batches, and checks their replies. */
 final class SnapshotWriter implements RequestPipeline.ReplyHandler {
@@ -38,7 +43,16 @@ final class SnapshotWriter implements RequestPipeline.ReplyHandler {
     private final SlotBatches batches;
     private final Runnable onKeySent;
 
-    /** What each request in flight writes, for messages. */
+    /** @param stream the part, if it is one of a stream */
+    private record Sent(RefusedKeys.Write write, @Nullable CollectionPart stream) {}
+
+    /** The claims of a stream's pending ids whose entries are deleted. */
+    private record Claims(RefusedKeys.Name stream, Request batch) {}
+
+    private final RefusedKeys refusedKeys = new RefusedKeys();
+    private final Deque<Claims> unclaimed = new ArrayDeque<>();
+
+    /** What each request in flight writes: a {@link Sent}, a {@link SlotBatch}, {@link Claims}, or a description. */
     private final Deque<Object> subjects = new ArrayDeque<>();
 
     /** The values of refused batches. Sent one by one, they show which key is the cause, and need no permission for MSET. */
@@ -62,13 +76,21 @@ final class SnapshotWriter implements RequestPipeline.ReplyHandler {
         write(new SlotBatch.Value(key, string, null));
     }
 
-    /** A stream is sent alone, because its reply may cause a warning about its key. */
+    /** A stream is sent alone, because its reply tells which of its pending ids lack an entry. */
     void writePart(SnapshotKey key, CollectionPart part) {
         if (part.isFirst() && !part.more() && part.type() != ValueType.STREAM) {
             write(new SlotBatch.Value(key, null, part));
             return;
         }
-        send(key.database(), key, PartRequests.write(part));
+        RefusedKeys.Write write = RefusedKeys.Write.of((int) key.database(), part);
+        if (refusedKeys.skips(write, inFlight)) {
+            return;
+        }
+        send(
+                key.database(),
+                new Sent(write, part.type() == ValueType.STREAM ? part : null),
+                PartRequests.write(part));
+        resendRefused();
         if (!part.more()) {
             onKeySent.run();
         }
@@ -85,7 +107,7 @@ final class SnapshotWriter implements RequestPipeline.ReplyHandler {
 
     /** Deletes a key of which only some parts could be written, and waits for that. */
     void delete(SnapshotKey key) {
-        send(key.database(), key, Request.of(Verb.DELETE, key.bytes(), null));
+        send(key, Request.of(Verb.DELETE, key.bytes(), null));
         inFlight.finish();
     }
 
@@ -97,12 +119,7 @@ final class SnapshotWriter implements RequestPipeline.ReplyHandler {
     }
 
     void writeIndex(IndexDefinition index) {
-        String error = IndexCreation.create(
-                index, request -> Window.await(client.request(request, timeout)));
-        // Every shard of a Redis Cluster has all indexes.
-        if (error != null && !error.equals(Indexes.NAME_IN_USE)) {
-            leftOut.warnOfIndex("the search index " + index.name(), error);
-        }
+        Definitions.of(client, timeout).create(index, leftOut);
     }
 
     /** Returns once everything is written. */
@@ -111,6 +128,7 @@ final class SnapshotWriter implements RequestPipeline.ReplyHandler {
         inFlight.finish();
         resendRefused();
         inFlight.finish();
+        refusedKeys.deleteIncomplete(client, timeout);
     }
 
     private void sendBatch(SlotBatch batch) {
@@ -129,10 +147,21 @@ final class SnapshotWriter implements RequestPipeline.ReplyHandler {
         while (!refused.isEmpty()) {
             sendAlone(refused.remove());
         }
+        while (!unclaimed.isEmpty()) {
+            Claims claims = unclaimed.remove();
+            send(claims.stream.database(), claims, claims.batch);
+        }
     }
 
     private void sendAlone(SlotBatch.Value value) {
-        send(value.key().database(), value.key(), value.request());
+        send(value.key(), value.request());
+    }
+
+    private void send(SnapshotKey key, Request request) {
+        send(
+                key.database(),
+                new Sent(RefusedKeys.Write.of((int) key.database(), key.bytes()), null),
+                request);
     }
 
     private void send(long database, Object subject, Request request) {
@@ -151,24 +180,54 @@ final class SnapshotWriter implements RequestPipeline.ReplyHandler {
         }
         String error = reply.isError() ? reply.text() : RespValue.errorIn(reply.block());
         if (error != null) {
-            int exitCode = reply.isError() ? ExitCode.of(reply) : ExitCode.REJECTED;
-            if (subject instanceof SnapshotKey || exitCode != ExitCode.REJECTED) {
-                throw new CommandException(exitCode, subject + ": " + error);
-            }
-            leftOut.add(subject.toString(), error);
+            fail(subject, reply.isError() ? ExitCode.of(reply) : ExitCode.REJECTED, error);
+        } else if (subject instanceof Sent sent && sent.stream != null) {
+            noteUnclaimed(sent.write.name(), sent.stream, reply.items());
         }
-        long unclaimed = reply.items().stream()
-                .filter(item -> Arrays.equals(item.block(), NOTHING_CLAIMED))
-                .count();
-        if (unclaimed > 0) {
-            leftOut.warn(subject + " is loaded without " + unclaimed
-                    + " pending id(s) whose entries are deleted");
+    }
+
+    /** A snapshot has the entries before the pending ids, so only the cluster knows which of those lack one. */
+    private void noteUnclaimed(RefusedKeys.Name name, CollectionPart part, List<Item> replies) {
+        List<List<byte[]>> commands = part.commandsWithKey();
+        List<Request> claims = new ArrayList<>();
+        // The first part begins with a delete.
+        int first = part.isFirst() ? 1 : 0;
+        for (int i = 0; i < commands.size(); i++) {
+            if (Arrays.equals(replies.get(first + i).block(), NOTHING_CLAIMED)) {
+                List<byte[]> claim = new ArrayList<>(commands.get(i));
+                claim.addAll(KeyCalls.words("DELETED"));
+                claims.add(ClientCall.request(claim));
+            }
+        }
+        if (!claims.isEmpty()) {
+            unclaimed.add(
+                    new Claims(name, Request.builder(Verb.BATCH).parts(claims).build()));
         }
     }
 
     @Override
     public void onFailure(KvException why) {
-        throw new CommandException(
-                ExitCode.of(why), subjects.remove() + ": " + FailureMessage.text(why));
+        fail(subjects.remove(), ExitCode.of(why), FailureMessage.text(why));
+    }
+
+    /** An error that is not about its key, such as that of a full or unavailable cluster, ends the load. */
+    private void fail(Object subject, int exitCode, String error) {
+        String name = subject instanceof Sent sent
+                ? sent.write.name().toString()
+                : subject instanceof Claims claims
+                        ? "the pending ids of deleted entries in " + claims.stream
+                        : subject.toString();
+        if (exitCode != ExitCode.REJECTED) {
+            throw new CommandException(exitCode, name + ": " + error);
+        }
+        if (subject instanceof SlotBatch batch) {
+            refused.addAll(batch.values());
+        } else if (subject instanceof Sent sent) {
+            refusedKeys.refused(sent.write);
+            leftOut.refusedKey(name, error);
+        } else if (!(subject instanceof Claims && error.contains("NOGROUP"))) {
+            // A stream that has expired meanwhile has no group.
+            leftOut.refused(name, error);
+        }
     }
 }

@@ -5,12 +5,12 @@ import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.CrossSlotAdvice;
+import io.ringkv.client.command.content.LeftOut;
 import io.ringkv.client.command.content.LoadRequests;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.output.ProgressLine;
-import io.ringkv.client.command.rdb.LeftOut;
 import io.ringkv.client.command.rdb.SnapshotLoader;
 import io.ringkv.client.command.redis.copy.Destination;
 import io.ringkv.client.command.redis.copy.Target;
@@ -47,7 +47,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** {@code kv load --from-redis --live}: follows every shard until the user ends it, and then compares both sides. */
 final class LiveLoad {
     static final String NOT_VERIFIED =
-            "the copy is not verified; for each database, repeat the command with --final instead of --live";
+            "the copy is not verified; repeat the command with --final instead of --live";
 
     private static final String START_OVER =
             "RingKV has an incomplete copy; empty it with FLUSHALL, and start again";
@@ -118,9 +118,10 @@ final class LiveLoad {
                             address,
                             database,
                             changes.suspects,
-                            isCompared ? changes.unverified.take(database) : null));
+                            isCompared ? changes.unverified.take(database) : null,
+                            database == 0 ? leftOut.countWithoutKeys() : 0));
         }
-        if (leftOut.count() > 0) {
+        if (leftOut.count() > 0 && redisOptions.partial()) {
             options.printMessage(
                     leftOut.count() + " keys or commands are left out, as listed above");
         }
@@ -176,6 +177,8 @@ final class LiveLoad {
     private boolean follow(Cutover cutover, RingKvClient client, Limits limits)
             throws IOException, InterruptedException {
         cutover.awaitSnapshots(snapshotKeys::get);
+        // The user must know before the writers are stopped.
+        leftOut.requireTolerated("add --partial to accept that");
         if (redisOptions.isFinal()) {
             cutover.catchUp();
             return false;
@@ -198,6 +201,15 @@ final class LiveLoad {
     }
 
     private Replica replicaOf(RedisServer server, RingKvClient client, Limits limits, int shards) {
+        LoggedCommands log = new LoggedCommands(
+                limits.valueBytesMax(),
+                leftOut,
+                shards == 1 && !redisOptions.amongOthers()
+                        ? LoggedCommands.Ownership.of(client, timeout())
+                        : LoggedCommands.Ownership.NONE);
+        if (!server.isValkey()) {
+            log.expectRounding();
+        }
         return new Replica(
                 server,
                 () -> new ReplicationSocket(server.address(), tls, options.requestTimeout()),
@@ -208,12 +220,7 @@ final class LiveLoad {
                         limits,
                         leftOut,
                         keys -> snapshotKeys.incrementAndGet()),
-                new LoggedCommands(
-                        limits.valueBytesMax(),
-                        leftOut,
-                        shards == 1 && !redisOptions.amongOthers()
-                                ? LoggedCommands.Ownership.of(client, timeout())
-                                : LoggedCommands.Ownership.NONE),
+                log,
                 new CommandApplier(
                         client, timeout(), leftOut, new ReplicatedWrites(changes, leftOut)),
                 this::print);

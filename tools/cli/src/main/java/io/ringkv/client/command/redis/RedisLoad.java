@@ -3,25 +3,21 @@ package io.ringkv.client.command.redis;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
-import io.ringkv.client.command.cluster.CrossSlotAdvice;
 import io.ringkv.client.command.cluster.LargeValues;
+import io.ringkv.client.command.content.LeftOut;
 import io.ringkv.client.command.invocation.CommonOptions;
 import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.invocation.InterruptHook;
-import io.ringkv.client.command.invocation.Prompter;
 import io.ringkv.client.command.invocation.TransferProgress;
-import io.ringkv.client.command.rdb.LeftOut;
 import io.ringkv.client.command.redis.copy.BoundedKeySet;
 import io.ringkv.client.command.redis.copy.CollectionCopier;
 import io.ringkv.client.command.redis.copy.CopiedKeys;
 import io.ringkv.client.command.redis.copy.CopyPass;
 import io.ringkv.client.command.redis.copy.Destination;
 import io.ringkv.client.command.redis.copy.ExtraKeys;
-import io.ringkv.client.command.redis.copy.FunctionLibraries;
 import io.ringkv.client.command.redis.copy.KeyCopier;
 import io.ringkv.client.command.redis.copy.PreflightScan;
 import io.ringkv.client.command.redis.copy.RedisLoadReport;
-import io.ringkv.client.command.redis.copy.SearchIndexes;
 import io.ringkv.client.command.redis.copy.Target;
 import io.ringkv.client.command.redis.live.Cutover;
 import io.ringkv.client.command.redis.source.KeySource;
@@ -35,11 +31,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
 
-/** Copies a Redis in passes, until few keys change. Before the final passes, all writers to Redis must be stopped. */
+/** Copies one database of a Redis in passes, until few keys change. Before the final passes, all writers to Redis must be stopped. */
 final class RedisLoad {
     /** Stop once at most one key in this many has changed, since another pass gains little. */
     private static final int CONVERGENCE_RATIO = 100;
@@ -74,11 +71,6 @@ final class RedisLoad {
         this.copied = copied;
     }
 
-    /** Returns the exit code. */
-    static int run(CommonOptions options, RedisOptions redisOptions, RedisAddress address) {
-        return run(options, redisOptions, address, options.database(), RedisLoad::copy);
-    }
-
     /** Compares one database after a live copy, and repairs what differs. Returns the exit code.
      *
      * @param unverified the only keys that may differ; null for all */
@@ -88,13 +80,20 @@ final class RedisLoad {
             RedisAddress address,
             int database,
             BoundedKeySet suspects,
-            @Nullable List<byte[]> unverified) {
+            @Nullable List<byte[]> unverified,
+            long otherOmissions) {
         return run(
-                options, redisOptions, address.at(address.server(), database), database, load -> {
+                options,
+                redisOptions,
+                address.at(address.server(), database),
+                database,
+                new AtomicLong(),
+                load -> {
                     if (unverified != null) {
                         load.limitTo(unverified);
                     }
-                    return load.finish(key -> suspects.contains(database, key));
+                    return load.finish(
+                            key -> suspects.contains(database, key), otherOmissions, true);
                 });
     }
 
@@ -108,12 +107,14 @@ final class RedisLoad {
         }
     }
 
-    private static int run(
+    /** @param written counts the keys that the command has written, in all databases */
+    static <T> T run(
             CommonOptions options,
             RedisOptions redisOptions,
             RedisAddress address,
             int database,
-            ToIntFunction<RedisLoad> steps) {
+            AtomicLong written,
+            Function<RedisLoad, T> steps) {
         try (RedisSource redis =
                 new RedisSource(address, redisOptions.tls(address), options.requestTimeout())) {
             Destination destination = Destination.of(options, database);
@@ -122,7 +123,8 @@ final class RedisLoad {
                     RingKvClient client = Cluster.connect(options, "kv-load");
                     InterruptHook interruption = new InterruptHook(() -> {
                         copied.flush();
-                        options.printMessage("interrupted; " + resumeHint(redisOptions, copied));
+                        options.printMessage("interrupted; "
+                                + resumeHint(redisOptions, written.get() + copied.added()));
                     })) {
                 Objects.requireNonNull(interruption);
                 Target target = new Target(
@@ -130,69 +132,31 @@ final class RedisLoad {
                         LargeValues.timeout(
                                 options.requestTimeout(), destination.limits().valueBytesMax()));
                 return new RedisLoad(options, redisOptions, redis, target, destination, copied)
-                        .run(steps);
+                        .run(steps, written);
             }
         }
     }
 
-    private static String resumeHint(RedisOptions redisOptions, CopiedKeys copied) {
+    static String resumeHint(RedisOptions redisOptions, long written) {
         if (redisOptions.isLive()) {
             return LiveLoad.NOT_VERIFIED;
         }
-        return copied.added() == 0
+        return written == 0
                 ? "nothing is written"
-                : copied.added() + " keys are written; the same command resumes, and does not write"
-                        + " unchanged keys again";
+                : written
+                        + " keys are written; the same command resumes, and does not write unchanged keys again";
     }
 
-    private int run(ToIntFunction<RedisLoad> steps) {
+    private <T> T run(Function<RedisLoad, T> steps, AtomicLong written) {
         try (collections) {
-            return steps.applyAsInt(this);
+            return steps.apply(this);
         } catch (CommandException | KvException e) {
             throw new CommandException(
                     ExitCode.of(e),
-                    FailureMessage.text(e) + "; " + resumeHint(redisOptions, copied));
-        }
-    }
-
-    private int copy() {
-        warnOfOtherDatabases();
-        preflight();
-        if (database == 0 && !redis.isCluster()) {
-            CrossSlotAdvice.forSingleRedis(options);
-        }
-        if (redisOptions.isFinal()) {
-            warnIfNoCopiedKeys();
-            return finish();
-        }
-        CopyPass pass = copyUntilConverged();
-        Prompter prompter = options.context().prompter();
-        String answer = prompter.isInteractive()
-                ? prompter.prompt("Stop every program that writes to " + redis
-                        + ", then answer y for the last pass. [y/N] ")
-                : null;
-        if (answer != null && (answer.startsWith("y") || answer.startsWith("Y"))) {
-            return finish();
-        }
-        options.printMessage("for the last pass, stop every program that writes to " + redis
-                + ", and repeat the command with --final");
-        return new RedisLoadReport(options, database, passes, copied).copied(pass);
-    }
-
-    /** Points out other Redis databases that have keys, since each must be copied separately. */
-    private void warnOfOtherDatabases() {
-        Optional<List<String>> known = redis.otherDatabases();
-        if (known.isEmpty()) {
-            options.printMessage(
-                    redis + " refuses INFO, so check yourself whether other databases have keys");
-        }
-        List<String> others = known.orElse(List.of());
-        if (options.database() != 0 || !others.isEmpty()) {
-            options.printMessage("copying " + redis + " into database " + options.database());
-        }
-        if (!others.isEmpty() && !redisOptions.isFinal()) {
-            options.printMessage("this Redis has keys in database " + String.join(", ", others)
-                    + " too; copy each separately, with --from-redis=HOST:PORT/N and --database=N");
+                    FailureMessage.text(e) + "; "
+                            + resumeHint(redisOptions, written.get() + copied.added()));
+        } finally {
+            written.addAndGet(copied.added());
         }
     }
 
@@ -200,7 +164,7 @@ final class RedisLoad {
      * Warns if there is no list of copied keys for this address. With --among-others, nothing else identifies the keys
      * to delete.
      */
-    private void warnIfNoCopiedKeys() {
+    void warnIfNoCopiedKeys() {
         if (redisOptions.amongOthers() && !copied.hasKeys() && !target.isEmpty()) {
             options.printMessage("no keys are known to have been copied from " + redis
                     + ", so none will be deleted; after an earlier load, write its address as you did"
@@ -208,26 +172,31 @@ final class RedisLoad {
         }
     }
 
-    private void preflight() {
+    /** Returns the number of keys that RingKV cannot store. */
+    long preflight(LeftOut leftOut) {
         TransferProgress transfer = new TransferProgress(options, "checked");
-        PreflightScan preflight = new PreflightScan(transfer);
+        PreflightScan preflight =
+                new PreflightScan(redis.seed().address().database(), transfer, leftOut);
         preflight.run(redis, collections, valueBytesMax);
         transfer.end(preflight.keys());
         preflight.lines().forEach(options::printMessage);
-        if (preflight.skipped() > 0 && !redisOptions.partial()) {
-            throw new CommandException(
-                    ExitCode.REJECTED,
-                    preflight.skipped()
-                            + " keys cannot be copied; add --partial to copy the others");
-        }
+        return preflight.skipped();
     }
 
-    private CopyPass copyUntilConverged() {
+    /** Returns what writes the report, and gives the exit code. */
+    IntSupplier copyUntilConverged(long otherOmissions) {
         CopyPass pass = pass(false);
         while (pass.written() > pass.keys() / CONVERGENCE_RATIO && passes < redisOptions.passes()) {
             pass = pass(true);
         }
-        return pass;
+        CopyPass last = pass;
+        RedisLoadReport report = report(otherOmissions);
+        return () -> report.copied(last);
+    }
+
+    private RedisLoadReport report(long otherOmissions) {
+        return new RedisLoadReport(
+                options, database, passes, copied, otherOmissions, redisOptions.partial());
     }
 
     /** @param isRepetition whether the pass before has named the keys that are left out */
@@ -235,7 +204,8 @@ final class RedisLoad {
         passes++;
         String name = "pass " + passes + ": ";
         TransferProgress transfer = new TransferProgress(options, name + "compared");
-        LeftOut leftOut = new LeftOut(options::printMessage, redisOptions.partial(), isRepetition);
+        LeftOut leftOut =
+                new LeftOut(options::printMessage, true, isRepetition && redisOptions.partial());
         CopyPass pass = new CopyPass(
                 target,
                 new KeyCopier(redis, target, collections, valueBytesMax),
@@ -253,29 +223,20 @@ final class RedisLoad {
         return pass;
     }
 
-    private int finish() {
-        FunctionLibraries.copy(
-                redis,
-                target.commands(),
-                new LeftOut(options::printMessage, redisOptions.partial()));
-        return finish(key -> false);
-    }
-
-    /** Runs the final passes. A pass that writes nothing has verified every key. */
-    private int finish(Predicate<byte[]> isSuspect) {
-        if (database == 0) {
-            SearchIndexes.copy(
-                    redis,
-                    target.commands(),
-                    new LeftOut(options::printMessage, redisOptions.partial()));
-        }
+    /**
+     * Runs the final passes, and returns the exit code. A pass that writes nothing has verified every key.
+     *
+     * @param coversAll whether the command copies all databases, of which some may well have been emptied
+     */
+    int finish(Predicate<byte[]> isSuspect, long otherOmissions, boolean coversAll) {
         int maxPasses = passes + Math.max(2, redisOptions.passes());
         CopyPass pass = pass(false);
         while (pass.written() > 0 && passes < maxPasses) {
             pass = pass(true);
         }
         long keys = changedKeys == null ? pass.keys() : redis.count("keys") - pass.skipped();
-        if (keys + pass.skipped() == 0 && copied.hasKeys()) {
+        boolean hasOtherKeys = coversAll && !redis.databases().orElse(List.of()).isEmpty();
+        if (keys + pass.skipped() == 0 && copied.hasKeys() && !hasOtherKeys) {
             throw new CommandException(
                     ExitCode.REJECTED,
                     redis + " has no keys any more, and nothing was deleted in RingKV; did it start"
@@ -287,7 +248,6 @@ final class RedisLoad {
         ExtraKeys extraKeys =
                 new ExtraKeys(redis, target, copied, keys == 0 ? key -> false : isSuspect);
         extraKeys.reconcile(changedKeys == null ? target : changedKeys);
-        return new RedisLoadReport(options, database, passes, copied)
-                .compared(keys, pass, extraKeys, redisOptions.amongOthers());
+        return report(otherOmissions).compared(keys, pass, extraKeys, redisOptions.amongOthers());
     }
 }

@@ -27,7 +27,7 @@ public final class RedisOptions {
             names = "--from-redis",
             paramLabel = "HOST:PORT",
             description =
-                    "Copies a running Redis or Redis Cluster; redis://HOST:PORT/N names a database,"
+                    "Copies a running Redis or Redis Cluster; redis://HOST:PORT/N names one database,"
                             + " rediss:// speaks TLS.")
     private @Nullable String from;
 
@@ -46,7 +46,7 @@ public final class RedisOptions {
 
     @Option(
             names = "--partial",
-            description = "Leaves out the keys that RingKV cannot store, and copies the others.")
+            description = "Leaves out what RingKV cannot store, and copies the rest.")
     private boolean partial;
 
     @Option(
@@ -138,7 +138,12 @@ public final class RedisOptions {
         RedisAddress address = address(options);
         return isLive
                 ? new LiveLoad(options, this, address).run()
-                : RedisLoad.run(options, this, address);
+                : new LoadInPasses(
+                                options,
+                                this,
+                                address,
+                                RedisAddress.namesDatabase(String.valueOf(from)))
+                        .run();
     }
 
     private RedisAddress address(CommonOptions options) {

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** {@code kv load} and {@code kv export} against a node with scripted replies. */
@@ -48,7 +49,12 @@ class KvLoadTest extends InProcessKv {
 
     private final AtomicBoolean refusesNext = new AtomicBoolean();
 
+    private volatile Predicate<Request> refuses = request -> false;
+
     private Reply reply(Request request) {
+        if (refuses.test(request)) {
+            return Reply.error(ErrorCode.TOO_LARGE, "too large");
+        }
         if (refusesNext.getAndSet(false)) {
             return Reply.error(ErrorCode.OVERLOADED, "nothing was applied");
         }
@@ -128,6 +134,49 @@ class KvLoadTest extends InProcessKv {
                 .as(err())
                 .isZero();
         assertThat(err()).contains("loaded 1 keys");
+    }
+
+    static Stream<Arguments> filesWithARefusedKey() {
+        return Stream.of(
+                arguments("a.txt", "bad 1\nbad 2\nlast 3\n"),
+                arguments("a.resp", "SET bad 1\nSET bad 2\nSET last 3\n"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("filesWithARefusedKey")
+    void aRefusedKeyIsNamedAndTheOthersAreWritten(String name, String file) throws IOException {
+        refuses = request -> request.hasKey() && new String(request.key(), UTF_8).equals("bad");
+
+        assertThat(load(name, file)).as(err()).isEqualTo(4);
+
+        assertThat(applied).containsExactly("PUT last=3");
+        assertThat(err()).contains(" 1: ", " 2: ", "all others are");
+    }
+
+    @Test
+    void nothingStaysOfACollectionWithARefusedPart() throws IOException {
+        refuses = request -> request.verb() == Verb.BATCH && applied.size() == 1;
+
+        assertThat(load(
+                        "a.jsonl",
+                        part(1, true) + part(2, true) + part(3, false)
+                                + "{\"key\":\"k\",\"value\":\"v\"}\n"))
+                .isEqualTo(4);
+
+        assertThat(applied).containsExactly("BATCH l", "PUT k=v", "DELETE l");
+        assertThat(err()).contains("entry 2: l: too large", "the 1 key(s)");
+    }
+
+    @Test
+    void anExportOfLinesDropsNoExpiryUnlessItIsPartial() throws IOException {
+        Reply page = Reply.value(ListedKeys.encode(List.of(new ListedKey(
+                "k".getBytes(UTF_8), Version.NONE, Long.MAX_VALUE / 2, "v".getBytes(UTF_8)))));
+
+        assertThat(kvAgainst(request -> page, "export", "--format=lines")).isEqualTo(4);
+        assertThat(err()).contains("k has an expiry");
+        assertThat(kvAgainst(request -> page, "export", "--format=lines", "--partial"))
+                .isZero();
+        assertThat(out()).isEqualTo("k v\n");
     }
 
     static Stream<Arguments> refusedFiles() {

@@ -49,8 +49,8 @@ class RdbExportTest {
     }
 
     @Test
-    void halves_of_surrogate_pairs_are_replaced_and_their_keys_named() {
-        RdbExport export = new RdbExport(file, RdbTarget.DEFAULT, RdbExport::fail, warnings::add);
+    void a_document_with_half_of_a_surrogate_pair_is_named_and_left_out() {
+        RdbExport export = new RdbExport(file, RdbTarget.DEFAULT, warnings::add);
         String whole = "[\"\\\\ud83d\",\"\\ud83d\\ude00\"]";
 
         export.write(document("whole", whole));
@@ -58,13 +58,17 @@ class RdbExportTest {
         export.finish();
 
         assertThat(file.toString(StandardCharsets.ISO_8859_1))
-                .contains(whole, "{\"\\ufffd\":\"\\ufffd\\ufffd\\n\"}");
-        assertThat(warnings).singleElement().asString().contains("document cut has half");
+                .contains(whole)
+                .doesNotContain("cut");
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains("the key cut is a JSON document with half");
     }
 
     @Test
     void a_filter_in_the_earlier_layout_ends_the_export() {
-        RdbExport export = new RdbExport(file, RdbTarget.DEFAULT, RdbExport::fail, warnings::add);
+        RdbExport export = new RdbExport(file, RdbTarget.DEFAULT, RdbExport::fail);
         List<byte[]> header = KeyCalls.words("BF.LOADCHUNK", 1, BLOCKED_HEADER);
 
         assertThatThrownBy(() -> export.write(part("seen", ValueType.BLOOM, 1, false, header)))
@@ -74,10 +78,7 @@ class RdbExportTest {
     @Test
     void a_partial_export_has_nothing_of_a_key_whose_later_part_does_not_suit_the_target() {
         RdbExport export = new RdbExport(
-                file,
-                Objects.requireNonNull(RdbTarget.parse("redis-7.2.4")),
-                warnings::add,
-                warnings::add);
+                file, Objects.requireNonNull(RdbTarget.parse("redis-7.2.4")), warnings::add);
         List<byte[]> plain = KeyCalls.words("HSET", "dropped field", "v");
 
         export.write(part("session", ValueType.HASH, 1, true, plain));

@@ -1,10 +1,10 @@
 package io.ringkv.client.command.rdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.ScriptedServer;
+import io.ringkv.client.command.content.LeftOut;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,8 +27,10 @@ import java.util.function.Function;
 class SnapshotWriterTest {
     private static final Reply REFUSED = Reply.error(ErrorCode.TOO_LARGE, "refused");
 
+    private final List<String> messages = new ArrayList<>();
+
     /** Writes keys into three slots in turn, and returns the requests. */
-    private static List<Request> write(
+    private List<Request> write(
             int keys, long bufferBytes, Function<Request, @Nullable Reply> handler)
             throws IOException {
         try (ScriptedServer node = ScriptedServer.node(handler);
@@ -37,7 +40,7 @@ class SnapshotWriterTest {
                     client,
                     Duration.ofMinutes(1),
                     bufferBytes,
-                    new LeftOut(message -> {}, false),
+                    new LeftOut(messages::add, false),
                     sent::incrementAndGet);
             for (int i = 0; i < keys; i++) {
                 writer.writeString(
@@ -80,15 +83,17 @@ class SnapshotWriterTest {
     }
 
     @Test
-    void theErrorNamesTheKeyThatIsRefused() {
+    void aRefusedKeyIsNamedAndTheOthersAreWritten() throws IOException {
         byte[] bad = "{2}17".getBytes(StandardCharsets.UTF_8);
 
-        assertThatThrownBy(() -> write(
+        assertThat(write(
                         30,
                         1 << 20,
                         request -> request.keys().stream().anyMatch(key -> Arrays.equals(key, bad))
                                 ? REFUSED
                                 : Reply.ok()))
-                .hasMessage("{2}17: refused");
+                .filteredOn(request -> request.verb() == Verb.PUT)
+                .hasSize(10);
+        assertThat(messages).containsExactly("cannot take {2}17: refused");
     }
 }

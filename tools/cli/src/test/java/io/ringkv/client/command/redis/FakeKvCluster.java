@@ -3,6 +3,7 @@ package io.ringkv.client.command.redis;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.ringkv.client.ScriptedServer;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -16,6 +17,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /** A fake cluster that keeps its keys in a map. Bytes are stored as ISO 8859-1 characters. */
 final class FakeKvCluster implements AutoCloseable {
     record Row(String value, String version, long expiryMs) {}
+
+    /** A value that the cluster does not take. */
+    static final String REFUSED = "refused";
 
     final Map<String, Row> rows = new ConcurrentSkipListMap<>();
     private final ScriptedServer server = ScriptedServer.node(this::reply);
@@ -57,7 +61,9 @@ final class FakeKvCluster implements AutoCloseable {
                 long ttlMs = request.nanosOption(Option.TTL, 0) / 1_000_000;
                 long expiryMs = ttlMs == 0 ? 0 : System.currentTimeMillis() + ttlMs;
                 String value = new String(request.requiredValue(), ISO_8859_1);
-                return Reply.ok().with("v", put(key, value, expiryMs).version());
+                return value.equals(REFUSED)
+                        ? Reply.error(ErrorCode.TOO_LARGE, "too large")
+                        : Reply.ok().with("v", put(key, value, expiryMs).version());
             }
             case GET -> {
                 if (row == null) {

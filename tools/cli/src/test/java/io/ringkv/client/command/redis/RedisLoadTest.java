@@ -205,10 +205,36 @@ class RedisLoadTest {
     }
 
     @Test
-    void functionLibrariesThatCannotBeListedAreMentioned() {
+    void functionLibrariesThatCannotBeListedFailTheLoad() {
         redis.replies.put("FUNCTION", "-NOPERM no\r\n");
-        assertThat(load("--final")).as(err).isZero();
-        assertThat(err).contains("function libraries are not copied");
+
+        assertThat(load("--final")).as(err).isEqualTo(4);
+        assertThat(err).contains("function libraries", "+function|list");
+
+        assertThat(load("--final", "--partial")).as(err).isZero();
+        assertThat(out).contains("left-out=1");
+    }
+
+    @Test
+    void aKeyThatTheClusterRefusesDoesNotCostTheOthers() {
+        for (int i = 0; i < 20; i++) {
+            redis.strings.put("key" + i, i == 0 ? FakeKvCluster.REFUSED : "1");
+        }
+
+        assertThat(load("--final")).as(err).isEqualTo(4);
+
+        assertThat(err).contains("cannot take key0: ");
+        assertThat(out).startsWith("result=incomplete");
+        assertThat(cluster.rows).hasSize(19);
+    }
+
+    @Test
+    void aDatabaseThatRingKvLacksFailsTheLoad() {
+        redis.info = "db0:keys=1\r\ndb16:keys=1\r\n";
+
+        assertThat(load("--final")).as(err).isEqualTo(4);
+        assertThat(err).contains("database 16");
+        assertThat(load(redis.address() + "/0", "", false, "--final")).as(err).isZero();
     }
 
     @Test
@@ -356,8 +382,9 @@ class RedisLoadTest {
         assertThat(load("--final")).isEqualTo(4);
         assertThat(err).contains("CLUSTERDOWN");
         redis.replies.put("HELLO", "*2\r\n+mode\r\n+standalone\r\n");
-        assertThat(load("--final")).as(err).isZero();
+        assertThat(load("--final")).as(err).isEqualTo(4);
         assertThat(err).contains("refuses INFO", "other databases");
+        assertThat(load(redis.address() + "/0", "", false, "--final")).as(err).isZero();
         assertThat(value("key")).isEqualTo("1");
     }
 

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.redis.copy;
 
+import io.ringkv.client.KvException;
 import io.ringkv.client.command.content.CollectionReader;
 import io.ringkv.client.command.content.Window;
 import io.ringkv.client.command.redis.source.Entry;
@@ -58,7 +59,7 @@ public final class CollectionCopier implements AutoCloseable {
                     inRedis, mode == KeyCopier.Mode.WRITE ? null : inRingKv(key, type));
             return inRedis == null || difference.isEmpty() || mode == KeyCopier.Mode.COMPARE
                     ? CopyResult.notWritten(key, difference)
-                    : CopyResult.written(key, difference, write(key, type, inRedis));
+                    : write(key, type, inRedis, difference);
         });
     }
 
@@ -75,12 +76,20 @@ public final class CollectionCopier implements AutoCloseable {
                 : Entry.of(type.typeName(), summary.digest(), ttlMs);
     }
 
-    /** Returns the version that the last part got; {@link Version#NONE} if the key is gone. */
-    private Version write(byte[] key, ValueType type, Entry inRedis) {
+    /** The result has the version that the last part got; {@link Version#NONE} if the key is gone. */
+    private CopyResult write(byte[] key, ValueType type, Entry inRedis, String difference) {
         Version[] version = {Version.NONE};
-        new CollectionReader(redis, key, type)
-                .read(Row.NEVER, part -> version[0] = target.write(part, inRedis));
-        return version[0];
+        try {
+            new CollectionReader(redis, key, type)
+                    .read(Row.NEVER, part -> version[0] = target.write(part, inRedis));
+        } catch (KvException e) {
+            CopyResult refused = CopyResult.refused(key, e);
+            if (!version[0].isNone()) {
+                boolean unused = Window.await(target.delete(key));
+            }
+            return refused;
+        }
+        return CopyResult.written(key, difference, version[0]);
     }
 
     private <T> CompletableFuture<T> submit(Supplier<T> work) {

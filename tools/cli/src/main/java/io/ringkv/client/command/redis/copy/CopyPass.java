@@ -28,7 +28,7 @@ public final class CopyPass {
     private long skipped;
     private long written;
 
-    /** @param leftOut gets each key that RingKV cannot store, with the reason; it may throw to end the pass */
+    /** @param leftOut gets each key that RingKV cannot store, with the reason */
     public CopyPass(
             Target target,
             KeyCopier copier,

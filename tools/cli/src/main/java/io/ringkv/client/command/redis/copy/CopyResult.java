@@ -1,6 +1,11 @@
 package io.ringkv.client.command.redis.copy;
 
+import io.ringkv.client.KvException;
+import io.ringkv.client.command.invocation.FailureMessage;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.record.Version;
+
+import java.util.concurrent.CompletionException;
 
 /**
  * What a pass did with one key.
@@ -16,6 +21,15 @@ public record CopyResult(byte[] key, String difference, Version version, boolean
 
     static CopyResult written(byte[] key, String difference, Version version) {
         return new CopyResult(key, difference, version, false);
+    }
+
+    /** Throws the failure of a write, unless it is only about this key. */
+    static CopyResult refused(byte[] key, Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof KvException refusal && ExitCode.of(refusal) == ExitCode.REJECTED) {
+            return leftOut(key, FailureMessage.text(refusal));
+        }
+        throw new CompletionException(cause);
     }
 
     static CopyResult leftOut(byte[] key, String reason) {

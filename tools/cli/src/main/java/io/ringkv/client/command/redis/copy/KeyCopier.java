@@ -71,6 +71,7 @@ public final class KeyCopier {
         return inRedis == null || difference.isEmpty() || mode == Mode.COMPARE
                 ? CompletableFuture.completedFuture(CopyResult.notWritten(key, difference))
                 : target.put(key, inRedis)
-                        .thenApply(version -> CopyResult.written(key, difference, version));
+                        .thenApply(version -> CopyResult.written(key, difference, version))
+                        .exceptionally(failure -> CopyResult.refused(key, failure));
     }
 }

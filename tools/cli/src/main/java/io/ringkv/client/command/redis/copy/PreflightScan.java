@@ -1,8 +1,8 @@
 package io.ringkv.client.command.redis.copy;
 
+import io.ringkv.client.command.content.LeftOut;
 import io.ringkv.client.command.content.Window;
 import io.ringkv.client.command.invocation.TransferProgress;
-import io.ringkv.client.command.rdb.LeftOut;
 import io.ringkv.client.command.redis.source.RedisKeyInfo;
 import io.ringkv.client.command.redis.source.RedisSource;
 import io.ringkv.protocol.keys.KeyText;
@@ -30,12 +30,14 @@ public final class PreflightScan {
 
     private final Map<String, UnsupportedKeys> unsupported = new TreeMap<>();
     private final TransferProgress progress;
-    private final LeftOut warnings;
+    private final LeftOut leftOut;
+    private final int database;
     private long keys;
 
-    public PreflightScan(TransferProgress progress) {
+    public PreflightScan(int database, TransferProgress progress, LeftOut leftOut) {
         this.progress = progress;
-        warnings = new LeftOut(progress::print, true);
+        this.leftOut = leftOut;
+        this.database = database;
     }
 
     public void run(RedisSource redis, CollectionCopier collections, long valueBytesMax) {
@@ -70,7 +72,10 @@ public final class PreflightScan {
                 group.examples.add(KeyText.of(checked.key));
             }
         } else if (!checked.rounding.isEmpty()) {
-            warnings.warnOfRounding(KeyText.forMessage(0, checked.key), checked.rounding);
+            progress.clearLine();
+            leftOut.refused(
+                    "all digits of a number in " + KeyText.forMessage(database, checked.key),
+                    checked.rounding);
         }
         progress.show(keys);
     }

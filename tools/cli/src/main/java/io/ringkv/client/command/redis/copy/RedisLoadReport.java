@@ -14,8 +14,22 @@ public final class RedisLoadReport {
     private final int database;
     private final int passes;
     private final long written;
+    private final long otherOmissions;
+    private final boolean isPartial;
 
-    public RedisLoadReport(CommonOptions options, int database, int passes, CopiedKeys copied) {
+    /**
+     * @param otherOmissions the number of things besides whole keys that are left out
+     * @param isPartial whether the user has accepted omissions
+     */
+    public RedisLoadReport(
+            CommonOptions options,
+            int database,
+            int passes,
+            CopiedKeys copied,
+            long otherOmissions,
+            boolean isPartial) {
+        this.otherOmissions = otherOmissions;
+        this.isPartial = isPartial;
         this.database = database;
         this.options = options;
         this.passes = passes;
@@ -25,7 +39,20 @@ public final class RedisLoadReport {
     /** Reports passes that ran while Redis was still written to, so equality is unknown. */
     public int copied(CopyPass pass) {
         write(report("copied", pass.keys(), pass));
-        return ExitCode.OK;
+        return exitCode(pass, ExitCode.OK);
+    }
+
+    private boolean isIncomplete(CopyPass pass) {
+        return !isPartial && pass.skipped() + otherOmissions > 0;
+    }
+
+    private int exitCode(CopyPass pass, int ifComplete) {
+        if (!isIncomplete(pass)) {
+            return ifComplete;
+        }
+        options.printMessage(
+                "what is named above is left out, and all the rest is copied; add --partial to accept that");
+        return ExitCode.REJECTED;
     }
 
     /**
@@ -59,15 +86,15 @@ public final class RedisLoadReport {
                     "keys that only RingKV has are not known to come from this load, and stay; if they"
                             + " belong there, add --among-others");
         }
-        return equal ? ExitCode.OK : ExitCode.FOUND_PROBLEMS;
+        return exitCode(pass, equal ? ExitCode.OK : ExitCode.FOUND_PROBLEMS);
     }
 
     private Report report(String result, long keys, CopyPass pass) {
         return new Report("differences", List.of("key", "difference"))
-                .field("result", result)
+                .field("result", isIncomplete(pass) ? "incomplete" : result)
                 .field("passes", passes)
                 .field("keys", keys)
-                .field("left-out", pass.skipped())
+                .field("left-out", pass.skipped() + otherOmissions)
                 .field("written", written)
                 .field("database", database);
     }

@@ -1,9 +1,9 @@
 package io.ringkv.client.command.redis.live;
 
 import io.ringkv.client.RingKvClient;
+import io.ringkv.client.command.content.LeftOut;
 import io.ringkv.client.command.content.LoadRequests;
 import io.ringkv.client.command.content.Window;
-import io.ringkv.client.command.rdb.LeftOut;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Option;
@@ -175,7 +175,7 @@ public final class CommandApplier {
         if (command.command().group() != CommandGroup.SEARCH) {
             listener.failed(inDatabase, command, error);
         } else if (!LoggedIndexes.isRepetition(command.name(), error)) {
-            leftOut.warnOfIndex(LoggedCommands.describe(0, command.words()), error);
+            leftOut.refused(LoggedCommands.describe(0, command.words()), error);
         }
     }
 }

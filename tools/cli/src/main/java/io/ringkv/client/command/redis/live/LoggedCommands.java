@@ -2,9 +2,9 @@ package io.ringkv.client.command.redis.live;
 
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.content.KeyCalls;
+import io.ringkv.client.command.content.LeftOut;
 import io.ringkv.client.command.content.LoadRequests;
 import io.ringkv.client.command.content.Window;
-import io.ringkv.client.command.rdb.LeftOut;
 import io.ringkv.hashing.Slots;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
@@ -56,11 +56,17 @@ public final class LoggedCommands {
     private final LeftOut leftOut;
     private final Ownership ownership;
     private long database;
+    private boolean mayKeepDigits = true;
 
     public LoggedCommands(int valueBytesMax, LeftOut leftOut, Ownership ownership) {
         this.limits = Limits.DEFAULT.withValueBytesMax(valueBytesMax);
         this.leftOut = leftOut;
         this.ownership = ownership;
+    }
+
+    /** Is called for a Redis, which rounds the numbers of JSON as RingKV does. Valkey keeps their text. */
+    public void expectRounding() {
+        mayKeepDigits = false;
     }
 
     /** Sets the database of the commands before the next SELECT. */
@@ -122,8 +128,8 @@ public final class LoggedCommands {
             CallRequests.requireValueLengths(words, limits);
         }
         command.validateKeys(limits);
-        if (name.startsWith("JSON.")) {
-            warnOfRounding(name, words);
+        if (name.startsWith("JSON.") && mayKeepDigits) {
+            addRoundings(name, words);
         }
         return command;
     }
@@ -140,14 +146,14 @@ public final class LoggedCommands {
         }
     }
 
-    private void warnOfRounding(String name, List<byte[]> words) {
+    private void addRoundings(String name, List<byte[]> words) {
         // Each value follows a key and a path, but only JSON.MSET has several of those.
         int step = name.equals("JSON.MSET") ? 3 : 1;
         for (int i = 3; i < words.size(); i += step) {
             String rounding = new ForeignDocument(words.get(i)).rounding();
             if (!rounding.isEmpty()) {
                 byte[] key = words.get(step == 1 ? 1 : i - 2);
-                leftOut.warnOfRounding(KeyText.forMessage(database, key), rounding);
+                leftOut.addRounding(KeyText.forMessage(database, key), rounding);
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.ringkv.client.command.redis.live;
 
-import io.ringkv.client.command.rdb.LeftOut;
+import io.ringkv.client.command.content.LeftOut;
 import io.ringkv.redis.command.Args;
 
 import java.util.List;
@@ -36,7 +36,7 @@ public final class ReplicatedWrites implements CommandApplier.Listener {
         String subject = LoggedCommands.describe(database, command.words());
         changes.addSuspects(database, command);
         if (command.keys().isEmpty()) {
-            leftOut.add(subject, error);
+            leftOut.refused(subject, error);
         } else if (++warnings <= WARNINGS_MAX) {
             leftOut.warn(subject + " has failed: " + error
                     + "; the final comparison repairs or reports the key"

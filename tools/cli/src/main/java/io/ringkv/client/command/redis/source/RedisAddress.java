@@ -64,6 +64,11 @@ public record RedisAddress(
                 decoded(userInfo[userInfo.length - 1]));
     }
 
+    /** Whether a valid address ends with a database, which may be 0. */
+    public static boolean namesDatabase(String text) {
+        return DATABASE_SETTING.matcher(text).find() || text.matches("(?s).*[^/]/[0-9]+");
+    }
+
     private static int database(String text) {
         if (!text.matches("[0-9]{1,9}")) {
             throw new IllegalArgumentException(

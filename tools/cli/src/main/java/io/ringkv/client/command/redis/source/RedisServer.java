@@ -63,6 +63,10 @@ public final class RedisServer implements AutoCloseable {
         return address;
     }
 
+    public boolean isValkey() {
+        return info("server").orElse("").contains("valkey_version:");
+    }
+
     boolean isClusterNode() {
         return info("cluster")
                 .map(text -> text.contains("cluster_enabled:1"))

@@ -2,6 +2,7 @@ package io.ringkv.client.command.redis.source;
 
 import io.ringkv.client.Tls;
 import io.ringkv.client.command.content.CommandServer;
+import io.ringkv.client.command.content.Definitions;
 import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.content.Window;
 import io.ringkv.client.command.redis.source.RedisReply.ReplyType;
@@ -83,13 +84,8 @@ public final class RedisSource implements CommandServer, KeySource, AutoCloseabl
                 .sum();
     }
 
-    /** Returns the numbers of the other databases that have keys; empty if INFO is unavailable. */
-    public Optional<List<String>> otherDatabases() {
-        return databases()
-                .map(all -> all.stream()
-                        .filter(number -> number != seed.address().database())
-                        .map(String::valueOf)
-                        .toList());
+    public Definitions definitions() {
+        return new Definitions(command -> Window.await(seed.send(command)).toValue());
     }
 
     /** Passes the keys to the consumer page by page, while prefetching the next page. */

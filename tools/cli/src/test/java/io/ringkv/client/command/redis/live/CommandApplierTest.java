@@ -7,7 +7,7 @@ import io.ringkv.client.RingKvClient;
 import io.ringkv.client.ScriptedServer;
 import io.ringkv.client.UnknownOutcomeException;
 import io.ringkv.client.command.content.KeyCalls;
-import io.ringkv.client.command.rdb.LeftOut;
+import io.ringkv.client.command.content.LeftOut;
 import io.ringkv.protocol.Reply;
 
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,13 @@ class CommandApplierTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"FLUSHDB", "FUNCTION DELETE library"})
+    @ValueSource(
+            strings = {
+                "FLUSHDB",
+                "FUNCTION DELETE library",
+                "FT._CREATEIFNX i SCHEMA t TEXT",
+                "FT.ALIASUPDATE a i"
+            })
     void aCommandWhoseReplyIsLostIsSentAgain(String command) throws IOException {
         apply(command, 1);
 

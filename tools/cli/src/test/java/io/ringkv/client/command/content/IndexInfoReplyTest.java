@@ -1,9 +1,8 @@
-package io.ringkv.client.command.redis.copy;
+package io.ringkv.client.command.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.client.command.redis.source.RedisReply;
-import io.ringkv.client.command.redis.source.RedisReply.ReplyType;
+import io.ringkv.redis.wire.RespValue;
 
 import org.junit.jupiter.api.Test;
 
@@ -11,28 +10,24 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 
-class SearchIndexesTest {
-    private static RedisReply reply(Object value) {
-        if (value instanceof List<?> list) {
-            return new RedisReply(
-                    ReplyType.ARRAY,
-                    new byte[0],
-                    0,
-                    list.stream().map(SearchIndexesTest::reply).toList());
-        }
-        return value instanceof Integer number
-                ? new RedisReply(ReplyType.NUMBER, new byte[0], number, List.of())
-                : new RedisReply(
-                        ReplyType.STRING,
+class IndexInfoReplyTest {
+    private static RespValue reply(Object value) {
+        return value instanceof List<?> list
+                ? new RespValue(
+                        RespValue.Type.ARRAY,
+                        new byte[0],
+                        list.stream().map(IndexInfoReplyTest::reply).toList())
+                : new RespValue(
+                        RespValue.Type.BULK,
                         value.toString().getBytes(StandardCharsets.UTF_8),
-                        0,
                         List.of());
     }
 
     private static String commandFor(Object... info) {
-        return SearchIndexes.createCommand(new byte[] {'i'}, reply(List.of(info))).stream()
-                .map(word -> new String(word, StandardCharsets.UTF_8))
-                .collect(Collectors.joining(" "));
+        return new IndexInfoReply(reply(List.of(info)))
+                .arguments().stream()
+                        .map(word -> new String(word, StandardCharsets.UTF_8))
+                        .collect(Collectors.joining(" "));
     }
 
     @Test
@@ -94,7 +89,7 @@ class SearchIndexesTest {
                         "num_docs", 7,
                         "stopwords_list", List.of()))
                 .isEqualTo(
-                        "FT.CREATE i ON JSON PREFIX 2 a: b: SCORE 1 NOHL STOPWORDS 0 SCHEMA $.t AS t TEXT WEIGHT 2 SORTABLE UNF NOSTEM"
+                        "ON JSON PREFIX 2 a: b: SCORE 1 NOHL STOPWORDS 0 SCHEMA $.t AS t TEXT WEIGHT 2 SORTABLE UNF NOSTEM"
                                 + " $.g AS g TAG $.v AS v VECTOR HNSW 8 TYPE FLOAT32 DIM 3 DISTANCE_METRIC L2 M 16 INDEXMISSING");
     }
 
@@ -109,6 +104,6 @@ class SearchIndexesTest {
                                 "__language",
                                 "score_field",
                                 "rank")))
-                .isEqualTo("FT.CREATE i filter @age>16 score_field rank SCHEMA");
+                .isEqualTo("filter @age>16 score_field rank SCHEMA");
     }
 }
