@@ -51,7 +51,14 @@ final class Layers {
                     "runtime",
                     "http"),
             mayDependOn(
-                    "client", "hashing", "protocol", "redis", "transport", "runtime", "options"),
+                    "client",
+                    "hashing",
+                    "protocol",
+                    "redis",
+                    "search",
+                    "transport",
+                    "runtime",
+                    "options"),
             mayDependOn("options", "protocol", "runtime", "client"),
             mayDependOn("grpc", "protocol", "transport", "runtime", "client", "options"),
             mayDependOn(

@@ -145,15 +145,16 @@ class SearchTest {
     }
 
     @Test
-    void an_export_names_the_indexes_if_its_user_may_list_them(@TempDir Path home)
+    void an_export_fails_if_its_user_may_not_list_the_indexes(@TempDir Path home)
             throws IOException {
         String server = "127.0.0.1:" + KV.get().port();
-        assertThat(Tool.kv(home, server, "", "export", "--format=rdb").err())
-                .contains("the file lacks the search index docs");
 
         call("ACL SETUSER default -ft._list");
         try {
-            Tool.kv(home, server, "", "export", "--format=rdb").assertSucceeded();
+            Tool.Result export = Tool.kv(home, server, "", "export", "--format=rdb");
+            assertThat(export.exitCode()).isEqualTo(4);
+            assertThat(export.err()).contains("+ft._list");
+            Tool.kv(home, server, "", "export", "--format=jsonl").assertSucceeded();
         } finally {
             call("ACL SETUSER default +@all");
         }

@@ -97,9 +97,9 @@ class AppendOnlyFilesTest extends MigrationTestBase {
 
         Tool.Result loaded = load(file.toString());
 
-        loaded.assertSucceeded();
+        assertThat(loaded.exitCode()).isEqualTo(4);
         assertThat(loaded.err().lines())
-                .filteredOn(line -> line.contains("left out"))
+                .filteredOn(line -> line.contains("cannot take"))
                 .singleElement()
                 .asString()
                 .contains("FT.CREATE shapes", "GEOSHAPE");
@@ -158,17 +158,15 @@ class AppendOnlyFilesTest extends MigrationTestBase {
     }
 
     @Test
-    void theFirstDocumentsWhoseNumbersLoseDigitsAreNamedOnce() throws IOException {
+    void aNumberThatLosesDigitsNeedsPartial() throws IOException {
         String log =
-                "JSON.SET exact $ 19.90\n" + "JSON.SET id $ 12345678901234567890123\n".repeat(12);
+                file("a.aof", "JSON.SET exact $ 19.90\nJSON.SET id $ 12345678901234567890123\n");
 
-        Tool.Result loaded = load(file("a.aof", log));
-
-        loaded.assertSucceeded();
-        assertThat(loaded.err()).doesNotContain("exact").containsOnlyOnce("further documents");
-        assertThat(loaded.err().lines())
-                .filteredOn(line -> line.contains("loses digits in id: 12345678901234567890123"))
-                .hasSize(10);
+        assertRefused(load(log), "a number in id: 12345678901234567890123", "nothing is written");
+        assertThat(load(log, "--partial").assertSucceeded().err())
+                .doesNotContain("exact")
+                .containsOnlyOnce("a number in id");
+        assertRefused(load(log, "--partial"), "has keys already");
     }
 
     @Test
@@ -180,6 +178,7 @@ class AppendOnlyFilesTest extends MigrationTestBase {
         String prefix = redis.dir().resolve("appendonlydir/appendonly.aof").toString();
 
         assertRefused(load(prefix + ".2.incr.aof"), "only a part", "name its directory");
+        assertRefused(load(prefix + ".2.base.rdb"), "only a part", "--format=rdb");
         load(prefix + ".manifest").assertSucceeded();
         assertRefused(load(prefix + ".manifest"), "has keys already", "nothing is written");
 

@@ -187,6 +187,23 @@ class LiveCopyTest extends MigrationTestBase {
     }
 
     @Test
+    @Tag("full")
+    void waitingForAllCopiesFailsWhileANodeIsDown() throws IOException {
+        RealRedis redis = redis(REDIS_7, "");
+        follow(redis, node);
+
+        cluster.nodes().get(2).kill9();
+
+        Await.until(
+                "the node is down",
+                Tool.TIMEOUT,
+                () -> kv("live-copy").err().contains("is not up"));
+        assertThat(kv("live-copy", "wait").exitCode()).isEqualTo(9);
+        kv("live-copy", "wait", redis.address()).assertSucceeded();
+        cluster.restore();
+    }
+
+    @Test
     void waitingFailsIfOneOfTwoCopiesWithTheSameAddressHasStopped() throws IOException {
         String announced = "--replica-announce-ip 127.0.0.9 --replica-announce-port 6379";
         RealRedis first = redis(REDIS_7, announced);

@@ -137,6 +137,20 @@ class MigrationSourcesTest extends MigrationTestBase {
         }
     }
 
+    @Test
+    void everyDatabaseIsCopiedAndEmptiedLikeItsSource() throws IOException {
+        RealRedis redis = redis(REDIS_7, "");
+        call(redis.port(), "SELECT 1", "SET kept 1", "SELECT 2", "SET deleted 1");
+        load("--from-redis=" + redis.address()).assertSucceeded();
+        assertThat(call(node.port(), "SELECT 2", "GET deleted")).isEqualTo("1");
+        call(redis.port(), "SELECT 2", "DEL deleted");
+
+        load("--from-redis=" + redis.address(), "--final").assertSucceeded();
+
+        assertThat(call(node.port(), "SELECT 1", "GET kept")).isEqualTo("1");
+        assertThat(call(node.port(), "SELECT 2", "DBSIZE")).isEqualTo("0");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {REDIS_8, VALKEY})
     void expiringFieldsMoveWithoutInfoAndInALiveMove(String program) throws IOException {
@@ -146,11 +160,12 @@ class MigrationSourcesTest extends MigrationTestBase {
                 "HSET plain f v",
                 "HSET cart f v",
                 "HEXPIRE cart 9999 FIELDS 1 f",
-                "ACL SETUSER reader on >secret ~* +@read");
+                "ACL SETUSER reader on >secret ~* +@read +function|list");
 
         String deadlines = "HPEXPIRETIME cart FIELDS 2 f g";
 
-        load("--final", "--from-redis=redis://reader:secret@" + redis.address()).assertSucceeded();
+        load("--final", "--from-redis=redis://reader:secret@" + redis.address() + "/0")
+                .assertSucceeded();
         assertThat(call(node.port(), deadlines)).isEqualTo(call(redis.port(), deadlines));
 
         call(node.port(), "FLUSHALL");

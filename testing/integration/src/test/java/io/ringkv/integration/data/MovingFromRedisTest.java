@@ -123,7 +123,7 @@ class MovingFromRedisTest extends SharedClusterTestBase {
         stop.set(true);
         writer.join();
         assertThat(copied.exitCode()).as("%s", copied).isZero();
-        assertThat(copied.err()).contains("pass 2: wrote ").doesNotContain("pass 2: wrote 0 keys");
+        assertThat(copied.err()).containsPattern("pass 2: wrote [1-9]");
 
         Tool.Result last = load("--partial", "--final", "--output=json");
         assertThat(last.exitCode()).as("%s", last).isZero();
@@ -134,7 +134,7 @@ class MovingFromRedisTest extends SharedClusterTestBase {
     }
 
     @Test
-    void eachDatabaseIsMigratedSeparately() {
+    void aNamedDatabaseIsMigratedAlone() {
         String from = "127.0.0.1:" + redis.port() + "/2";
         try (Jedis source = new Jedis("127.0.0.1", redis.port());
                 Jedis target = new Jedis("127.0.0.1", node.port(), 60_000)) {
@@ -145,7 +145,7 @@ class MovingFromRedisTest extends SharedClusterTestBase {
             source.set("session", "abc", withTtl(600_000));
             Tool.Result copied = intoDatabase(3, from);
             assertThat(copied.exitCode()).as("%s", copied).isZero();
-            assertThat(copied.err()).contains("copying " + from + " into database 3", "5 too;");
+            assertThat(copied.err()).contains("copying " + from + " into database 3");
             source.del("name");
             String otherName = "localhost:" + redis.port() + "/2";
             assertThat(intoDatabase(3, otherName, "--final", "--among-others").err())

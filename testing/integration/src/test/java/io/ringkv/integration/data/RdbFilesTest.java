@@ -306,7 +306,8 @@ class RdbFilesTest extends SharedClusterTestBase {
             source.call("SET", "far", "value");
             save(redis);
             assertThat(shell("kv load --from-redis " + redis.address()).err())
-                    .contains("value longer than");
+                    .contains("value longer than", "database 16")
+                    .contains(program.equals(REDIS_8) ? "XADD IDMP" : "list");
         }
         Tool.Result refused = shell("kv load dump.rdb");
         assertThat(refused.exitCode()).isEqualTo(4);

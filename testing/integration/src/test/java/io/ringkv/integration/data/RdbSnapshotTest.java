@@ -162,6 +162,10 @@ class RdbSnapshotTest {
     void aClientThatKnowsNoEndMarkGetsTheLength() throws IOException {
         try (RespWire wire = new RespWire(port, Tool.TIMEOUT)) {
             String length = wire.send(RespWire.command(List.of("SYNC"))).line().strip();
+            // Empty lines keep the connection alive until the file is ready.
+            while (length.isEmpty()) {
+                length = wire.line().strip();
+            }
             String file = wire.readToEnd();
 
             assertThat(length).isEqualTo("$" + file.length());

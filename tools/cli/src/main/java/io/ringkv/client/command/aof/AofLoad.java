@@ -130,24 +130,18 @@ public final class AofLoad {
         options.printMessage(problem + ", which is left out");
     }
 
-    /** @param isOnlyCommands whether it is one file without a snapshot, which earlier releases load into any cluster */
+    /** @param isOnlyCommands whether it is one file without a snapshot, which may go into any database */
     private void checkTarget(boolean isOnlyCommands) {
         if (!isOnlyCommands && options.database() != 0) {
             throw new CommandException(
                     ExitCode.USAGE,
                     "the log names the database of each key; leave out " + CommonOptions.DATABASE);
         }
-        if (ownership.keys() || redisOptions.amongOthers()) {
-            return;
-        }
-        String risk =
-                "RingKV has keys already, and commands such as INCR add to those of the same name";
-        if (!isOnlyCommands) {
+        if (!ownership.keys() && !redisOptions.amongOthers()) {
             throw new CommandException(
                     ExitCode.REJECTED,
-                    risk + "; empty it with FLUSHALL, or add --among-others if they belong there");
+                    "RingKV has keys already, and commands such as INCR add to those of the same name; empty it with FLUSHALL, or add --among-others if they belong there");
         }
-        options.printMessage(risk);
     }
 
     private void replay(List<AofReader> files, LeftOut leftOut, TransferProgress progress) {

@@ -107,12 +107,11 @@ public final class LoadCommand implements Callable<Integer> {
         FileFormat format = format();
         List<String> ignoredFields = checkOptions(format);
         if (givenFormat == null && AofFiles.isPart(file)) {
-            String problem = file
-                    + " is only a part of an append-only log; name its directory to load all of it";
-            if (format == FileFormat.aof) {
-                throw new CommandException(ExitCode.USAGE, problem + ", or add --format=aof");
-            }
-            options().printMessage(problem);
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    file
+                            + " is only a part of an append-only log; name its directory to load all of it, or add --format="
+                            + format);
         }
         LoadProgress progress = new LoadProgress(options(), isFromRedis(format), skip);
         try (InputStream in = new BufferedInputStream(input());

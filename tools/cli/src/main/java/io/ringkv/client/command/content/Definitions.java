@@ -10,6 +10,7 @@ import io.ringkv.protocol.index.Indexes;
 import io.ringkv.redis.call.ClientCall;
 import io.ringkv.redis.rdb.IndexCommands;
 import io.ringkv.redis.wire.RespValue;
+import io.ringkv.search.schema.IndexEncoding;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

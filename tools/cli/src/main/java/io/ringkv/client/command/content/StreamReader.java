@@ -90,11 +90,12 @@ final class StreamReader {
                     required(calls.elements(consumer, 0), "name")));
         }
         long unused = forEachPage(
-                (from, count) -> calls.send("XPENDING", key, group, from, lastId, count), page -> {
+                (from, count) -> calls.send("XPENDING", key, group, from, "+", count), page -> {
                     long nowMs = System.currentTimeMillis();
                     for (int i = 0; i < page.size(); i += LOOKUPS_MAX) {
                         addPending(
                                 group,
+                                id(lastId),
                                 page.subList(i, Math.min(page.size(), i + LOOKUPS_MAX)),
                                 nowMs);
                     }
@@ -107,7 +108,7 @@ final class StreamReader {
     }
 
     /** Only the ids whose entries were deleted get the option {@code DELETED}, which Redis lacks. */
-    private void addPending(byte[] group, List<RespValue> page, long nowMs) {
+    private void addPending(byte[] group, StreamId lastId, List<RespValue> page, long nowMs) {
         List<KeyCalls.Call> lookups = new ArrayList<>();
         for (RespValue pending : page) {
             byte[] id = calls.elements(pending, 4).get(0).bytes();
@@ -120,6 +121,9 @@ final class StreamReader {
             claim.addAll(words("RETRYCOUNT", pending.get(3).bytes(), "JUSTID", "FORCE"));
             if (calls.await(lookups.get(i)).isEmpty()) {
                 claim.addAll(words("DELETED"));
+            } else if (id(pending.get(0).bytes()).isAfter(lastId)) {
+                // Its entry was added meanwhile, and is not copied.
+                continue;
             }
             claim.addAll(words("TIME", nowMs - Long.parseLong(pending.get(2).text())));
             commands.accept(claim);

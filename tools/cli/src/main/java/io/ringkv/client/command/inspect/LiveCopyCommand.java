@@ -8,6 +8,7 @@ import io.ringkv.client.command.output.Report;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.LiveCopy;
+import io.ringkv.protocol.view.Member;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,8 @@ import java.util.List;
             "  wait    returns once each has all writes acknowledged before the command began",
             "",
             "Only a copy's own node knows it, so name the copy that you rely on.",
-            "Exits with 9 if a copy has stopped. wait exits with 1 if there is no copy.",
+            "Exits with 9 if a copy has stopped. wait exits with 1 if there is no copy, and",
+            "without an address with 9 if a node is down.",
             "",
             "Example: kv live-copy wait 10.0.0.9:6379"
         })
@@ -101,15 +103,15 @@ public final class LiveCopyCommand extends InspectCommand {
                                 (only == null ? "no Redis follows" : only + " does not follow")
                                         + " the cluster; start a copy with REPLICAOF")
                         : report);
-        if (only == null) {
-            Servers.members(cluster.view()).stream()
-                    .filter(node -> !node.isUp())
-                    .forEach(
-                            node -> warn(
-                                    node.id()
-                                            + " is not up; a copy that has followed it is not listed, and lacks later writes"));
-        }
-        if (copies.all().stream().anyMatch(each -> !each.copy().problem().isEmpty())) {
+        List<Member> down = only != null
+                ? List.of()
+                : Servers.members(cluster.view()).stream()
+                        .filter(node -> !node.isUp())
+                        .toList();
+        down.forEach(node -> warn(node.id()
+                + " is not up; a copy that has followed it is not listed, and lacks later writes"));
+        if (action == Action.wait && !down.isEmpty()
+                || copies.all().stream().anyMatch(each -> !each.copy().problem().isEmpty())) {
             return ExitCode.FOUND_PROBLEMS;
         }
         return action == Action.wait && copies.all().isEmpty() ? ExitCode.NOT_FOUND : ExitCode.OK;

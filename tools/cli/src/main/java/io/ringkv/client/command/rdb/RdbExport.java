@@ -1,6 +1,5 @@
 package io.ringkv.client.command.rdb;
 
-import io.ringkv.client.command.content.IndexEncoding;
 import io.ringkv.client.command.content.KeyWriter;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
@@ -19,6 +18,7 @@ import io.ringkv.redis.rdb.RdbWriter;
 import io.ringkv.redis.rdb.SavedIndexes;
 import io.ringkv.redis.rdb.ValueWriter;
 import io.ringkv.redis.wire.Doubles;
+import io.ringkv.search.schema.IndexEncoding;
 
 import java.io.BufferedOutputStream;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package io.ringkv.client.command.rdb;
 
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.content.Definitions;
-import io.ringkv.client.command.content.IndexEncoding;
 import io.ringkv.client.command.content.LeftOut;
 import io.ringkv.client.command.content.PartRequests;
 import io.ringkv.hashing.Slots;
@@ -16,6 +15,7 @@ import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.rdb.RdbException;
 import io.ringkv.redis.rdb.RdbReader;
 import io.ringkv.redis.rdb.ValueSink;
+import io.ringkv.search.schema.IndexEncoding;
 
 import org.jspecify.annotations.Nullable;
 

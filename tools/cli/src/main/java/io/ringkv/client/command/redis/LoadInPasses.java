@@ -170,6 +170,9 @@ final class LoadInPasses {
         List<T> results = new ArrayList<>();
         for (int database : databases) {
             boolean isFirst = results.isEmpty();
+            if (databases.size() > 1) {
+                options.printMessage("database " + database + ":");
+            }
             results.add(RedisLoad.run(
                     options,
                     redisOptions,

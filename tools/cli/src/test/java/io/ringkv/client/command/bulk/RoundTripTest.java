@@ -171,13 +171,15 @@ class RoundTripTest extends InProcessKv {
     }
 
     @Test
-    void theLinesFormatRejectsOrRoundTripsAnEntryAndWarnsOfALostExpiry() throws IOException {
+    void theLinesFormatRejectsOrRoundTripsAnEntryAndWarnsOfAnExpiryThatItMayDrop()
+            throws IOException {
         int written = 0;
         for (int i = 0; i < 2_000; i++) {
             ListedKey entry = entry();
             out.reset();
             EntryWriter writer = new EntryWriter(
                     FileFormat.lines, new PrintStream(out, false, UTF_8), true, false);
+            writer.allowDroppingExpiries();
             Throwable refusal = catchThrowable(() -> writer.write(List.of(entry)));
             if (refusal == null) {
                 written++;

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.redis.copy;
 
+import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.content.LeftOut;
 import io.ringkv.client.command.content.Window;
 import io.ringkv.client.command.invocation.TransferProgress;
@@ -7,6 +8,7 @@ import io.ringkv.client.command.redis.source.RedisKeyInfo;
 import io.ringkv.client.command.redis.source.RedisSource;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.wire.RespValue;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +28,7 @@ public final class PreflightScan {
         private long keys;
     }
 
-    private record CheckedKey(byte[] key, String reason, String rounding) {}
+    private record CheckedKey(byte[] key, String reason, String rounding, boolean hasProducers) {}
 
     private final Map<String, UnsupportedKeys> unsupported = new TreeMap<>();
     private final TransferProgress progress;
@@ -44,22 +46,42 @@ public final class PreflightScan {
         Window<CheckedKey> window = new Window<>(this::onChecked);
         redis.forEachPage(page -> page.forEach(key -> window.add(
                 redis.keyInfo(key)
-                        .thenCompose(info -> check(key, info, collections, valueBytesMax)),
+                        .thenCompose(info -> check(redis, key, info, collections, valueBytesMax)),
                 0)));
         window.finish();
     }
 
     private static CompletableFuture<CheckedKey> check(
-            byte[] key, RedisKeyInfo info, CollectionCopier collections, long valueBytesMax) {
+            RedisSource redis,
+            byte[] key,
+            RedisKeyInfo info,
+            CollectionCopier collections,
+            long valueBytesMax) {
         ValueType type = info.collectionType();
         if (type == null) {
             return CompletableFuture.completedFuture(
-                    new CheckedKey(key, info.unsupportedReason(key, valueBytesMax), ""));
+                    new CheckedKey(key, info.unsupportedReason(key, valueBytesMax), "", false));
         }
         return collections
                 .summarize(key, type)
-                .thenApply(summary -> new CheckedKey(
-                        key, summary.unsupportedReason(valueBytesMax), summary.rounding()));
+                .thenCombine(
+                        type == ValueType.STREAM
+                                ? hasProducers(redis, key)
+                                : CompletableFuture.completedFuture(false),
+                        (summary, hasProducers) -> new CheckedKey(
+                                key,
+                                summary.unsupportedReason(valueBytesMax),
+                                summary.rounding(),
+                                hasProducers));
+    }
+
+    /** Whether Redis remembers ids of {@code XADD IDMP} for the stream. */
+    private static CompletableFuture<Boolean> hasProducers(RedisSource redis, byte[] key) {
+        return redis.send(KeyCalls.words("XINFO", "STREAM", key)).thenApply(reply -> {
+            List<String> words = reply.elements().stream().map(RespValue::text).toList();
+            int at = words.indexOf("iids-tracked");
+            return at >= 0 && at + 1 < words.size() && !words.get(at + 1).equals("0");
+        });
     }
 
     private void onChecked(CheckedKey checked) {
@@ -71,6 +93,11 @@ public final class PreflightScan {
             if (group.examples.size() < EXAMPLES) {
                 group.examples.add(KeyText.of(checked.key));
             }
+        } else if (checked.hasProducers) {
+            progress.clearLine();
+            leftOut.refused(
+                    "a part of " + KeyText.forMessage(database, checked.key),
+                    "the ids of XADD IDMP");
         } else if (!checked.rounding.isEmpty()) {
             progress.clearLine();
             leftOut.refused(

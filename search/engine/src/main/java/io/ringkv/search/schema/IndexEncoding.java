@@ -1,15 +1,8 @@
-package io.ringkv.client.command.content;
+package io.ringkv.search.schema;
 
-import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.index.IndexDefinition;
 import io.ringkv.redis.rdb.SavedIndexes;
 import io.ringkv.redis.wire.RespException;
-import io.ringkv.search.schema.Field;
-import io.ringkv.search.schema.FieldFlag;
-import io.ringkv.search.schema.FieldType;
-import io.ringkv.search.schema.Schema;
-import io.ringkv.search.schema.VectorOptions;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -74,7 +67,7 @@ public final class IndexEncoding {
     }
 
     /** Whether two valid lists of arguments define the same index. */
-    static boolean areEqual(List<byte[]> some, List<byte[]> others) {
+    public static boolean areEqual(List<byte[]> some, List<byte[]> others) {
         return Arrays.deepEquals(of(some).values.toArray(), of(others).values.toArray());
     }
 
@@ -93,9 +86,8 @@ public final class IndexEncoding {
         try {
             return new IndexEncoding(Schema.parse(arguments));
         } catch (RespException e) {
-            throw new CommandException(
-                    ExitCode.REJECTED,
-                    "this kv cannot read the definition of a search index: " + e.error());
+            throw new IllegalArgumentException(
+                    "the definition of a search index cannot be read: " + e.error(), e);
         }
     }
 
