@@ -36,6 +36,9 @@ public final class MembersEndpoint implements Endpoint {
     private static final String MOVES = "moves";
     private static final int SLOW_REQUESTS = 10;
 
+    /** @param showsKeys whether the user may see the lists that can contain keys */
+    private record Access(boolean showsInfo, boolean showsKeys) {}
+
     private record Member(
             String id,
             String role,
@@ -75,11 +78,18 @@ public final class MembersEndpoint implements Endpoint {
         return ask(Request.of(Verb.GET_VIEW), httpRequest)
                 .thenCompose(view -> view.isError()
                         ? CompletableFuture.completedFuture(Problem.of(view))
-                        : ask(request(Verb.SLOWLOG, "0"), httpRequest)
-                                .thenComposeAsync(permission -> report(
+                        : access(httpRequest)
+                                .thenComposeAsync(access -> report(
                                         ViewCodec.decode(requireNonNull(view.block())),
                                         seconds,
-                                        !permission.isError())));
+                                        access)));
+    }
+
+    private CompletableFuture<Access> access(HttpCall httpRequest) {
+        return ask(request(Verb.INFO, ProcessInfo.SECTION), httpRequest)
+                .thenCombine(
+                        ask(request(Verb.SLOWLOG, "0"), httpRequest),
+                        (info, slowLog) -> new Access(!info.isError(), !slowLog.isError()));
     }
 
     private CompletableFuture<Reply> ask(Request request, HttpCall httpRequest) {
@@ -94,16 +104,20 @@ public final class MembersEndpoint implements Endpoint {
         return Request.builder(verb).argument(argument).build();
     }
 
-    /** @param showsKeys whether the user may see the lists that can contain keys */
-    private CompletableFuture<HttpReply> report(View view, String seconds, boolean showsKeys) {
+    private CompletableFuture<HttpReply> report(View view, String seconds, Access access) {
+        boolean showsKeys = access.showsKeys;
         Map<String, Request> ofNodes = new LinkedHashMap<>();
-        ofNodes.put(PROCESS, request(Verb.INFO, ProcessInfo.SECTION));
+        if (access.showsInfo) {
+            ofNodes.put(PROCESS, request(Verb.INFO, ProcessInfo.SECTION));
+        }
         if (showsKeys) {
             ofNodes.put("events", request(Verb.EVENTS, seconds));
         }
         Map<String, Request> ofCoordinators = new LinkedHashMap<>(ofNodes);
         ofCoordinators.put(MOVES, request(Verb.REBALANCE, "STATUS"));
-        ofNodes.put("history", request(Verb.HISTORY, seconds));
+        if (access.showsInfo) {
+            ofNodes.put("history", request(Verb.HISTORY, seconds));
+        }
         if (showsKeys) {
             ofNodes.put("hot-keys", Request.of(Verb.HOT_KEYS));
             ofNodes.put("slow", request(Verb.SLOWLOG, Integer.toString(SLOW_REQUESTS)));

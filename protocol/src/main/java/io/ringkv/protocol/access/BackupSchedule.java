@@ -2,6 +2,7 @@ package io.ringkv.protocol.access;
 
 import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -14,6 +15,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 
 /** The cluster's backup schedule and its progress. Both are settings, so that every server has them, also after a restart. */
@@ -21,6 +24,13 @@ public record BackupSchedule(Settings settings) {
     public static final long INTERVAL_SECONDS_MIN = 60;
 
     private static final int ERROR_CHARS_MAX = 500;
+
+    /** Whether a {@code BACKUP} request is for the schedule. All others can return keys. */
+    public static boolean isControlledBy(Request backup) {
+        return !backup.has(Option.FORWARDED)
+                && List.of("RUN", "SAVED", "START", "STATUS")
+                        .contains(backup.argument(0).toUpperCase(Locale.ROOT));
+    }
 
     /** Returns null if none has been set. A requested backup then goes into the runner's data directory. */
     public @Nullable BackupDestination destination() {

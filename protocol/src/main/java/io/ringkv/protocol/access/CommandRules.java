@@ -66,11 +66,13 @@ final class CommandRules {
                 command, rule -> true, allowedByDefault || root == null || !root.deny(command));
     }
 
-    /** A rule that allows one database, such as {@code +select|1}, would mean nothing if the others stayed open. */
+    /** Database 0, which clients select when they connect, needs no permission unless a rule such as {@code +select|1} lists the allowed ones. */
     boolean allowSelect(AclCommand select, int database) {
         return allow(
                 new AclCommand(SELECT_ONE + database, select.categories(), false),
-                !namesDatabases() && (root == null || root.allowSelect(select, database)));
+                database == 0
+                        && !namesDatabases()
+                        && (root == null || root.allowSelect(select, database)));
     }
 
     private boolean namesDatabases() {

@@ -123,7 +123,7 @@ public record PermissionSet(
      *
      * @param isListing whether to say so if there are no channels, as {@code ACL LIST} does
      */
-    String rules(boolean isListing) {
+    public String rules(boolean isListing) {
         List<String> words = new ArrayList<>();
         if (!keys.isEmpty()) {
             words.add(keyRules());

@@ -38,6 +38,8 @@ public enum Setting {
 
     /** See {@link AppliedLines}. It is not listed. */
     APPLIED_LINES("", AppliedLines::parse),
+    /** 1 if the users' rules imply none of the permissions that they did in format 5. Only the leader sets it. */
+    EXPLICIT_RULES("0", integer(0, 1)),
 
     // These record the progress of the BackupSchedule, and are not listed.
     BACKUP_SAVED_AT("0", integer(0, Long.MAX_VALUE / 2)),
@@ -135,7 +137,7 @@ public enum Setting {
             case NOTIFY_KEYSPACE_EVENTS -> Formats.MESSAGES;
             case CROSS_SLOT -> Formats.CONSISTENCY_GROUPS;
             case INITIAL_LOAD, RDB_TARGET -> Formats.REDIS_FILES;
-            case APPLIED_LINES -> Formats.SAFE_DEFAULTS;
+            case APPLIED_LINES, EXPLICIT_RULES -> Formats.SAFE_DEFAULTS;
             default -> Formats.SETTINGS;
         };
     }

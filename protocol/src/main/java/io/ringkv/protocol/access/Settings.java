@@ -74,7 +74,7 @@ public record Settings(Map<Setting, String> values) {
         Map<Setting, String> saved = new EnumMap<>(Setting.class);
         saved.putAll(values);
         saved.keySet()
-                .removeIf(setting -> !setting.isListed()
+                .removeIf(setting -> !setting.isListed() && setting != Setting.EXPLICIT_RULES
                         || setting.concernsBackups()
                         || setting == Setting.CROSS_SLOT);
         return new Settings(saved);
@@ -130,7 +130,7 @@ public record Settings(Map<Setting, String> values) {
         Settings next = this;
         for (int i = 0; i < count; i += 2) {
             Setting setting = Setting.named(change.argument(i));
-            if (setting == null) {
+            if (setting == null || setting == Setting.EXPLICIT_RULES) {
                 String name = change.argument(i);
                 throw new IllegalArgumentException("there is no setting " + name + "; "
                         + (RedisParameter.exists(name)

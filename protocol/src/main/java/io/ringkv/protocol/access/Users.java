@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * All users of a cluster, with its function libraries, search indexes and settings, which servers store and exchange with them. Immutable.
@@ -177,6 +178,13 @@ public final class Users {
             throw new BadRuleException(name, "A cluster has at most " + COUNT_MAX + " users");
         }
         return new Users(version + 1, next, libraries, indexes, settings);
+    }
+
+    /** Returns the same version, in which each user is replaced by one of the same name. */
+    public Users map(UnaryOperator<User> change) {
+        Map<String, User> next = new TreeMap<>(byName);
+        next.replaceAll((name, user) -> change.apply(user));
+        return new Users(version, next, libraries, indexes, settings);
     }
 
     private static void requireName(String name) throws BadRuleException {

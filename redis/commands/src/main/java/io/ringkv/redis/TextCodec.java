@@ -196,9 +196,11 @@ public final class TextCodec implements ClientCodec {
         Request inDatabase = request.in(client.database());
         Reply refusal = VerbPermissions.refusal(
                 login, inDatabase, denial -> client.logDenial(denial, login, false));
-        return refusal == null
-                ? marked(login.withPermissions(inDatabase))
-                : refusal(request, refusal);
+        if (refusal != null) {
+            return refusal(request, refusal);
+        }
+        client.allowed(request);
+        return marked(login.withPermissions(inDatabase));
     }
 
     /** Marks a verb with keys in several slots, so that its connection keeps it in order with other requests. */

@@ -7,6 +7,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.AclCommand;
+import io.ringkv.protocol.access.BackupSchedule;
 import io.ringkv.protocol.access.Databases;
 import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.access.LibraryChange;
@@ -14,7 +15,6 @@ import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.PermissionSet;
 import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.request.CopyStep;
 import io.ringkv.protocol.request.SyncHandshake;
 import io.ringkv.protocol.request.SyncOption;
 import io.ringkv.redis.command.Args;
@@ -145,10 +145,11 @@ public final class VerbPermissions {
         if (name == null) {
             return null;
         }
-        if (request.verb() == Verb.SET_CONFIG
-                && Settings.concernsBackups(request)
-                && !permissions.may(acl("backup"))) {
-            return Denial.ofCommand("backup");
+        if (request.verb() == Verb.SET_CONFIG && Settings.concernsBackups(request)) {
+            Denial ofBackups = AdminPermissions.backupDenial(permissions);
+            if (ofBackups != null) {
+                return ofBackups;
+            }
         }
         if (!permissions.may(acl(name))) {
             return Denial.ofCommand(name);
@@ -183,8 +184,7 @@ public final class VerbPermissions {
                     ? null
                     : Denial.ofKey(prefix(request));
         }
-        if (request.verb() == Verb.BACKUP
-                && (SyncHandshake.of(request) != null || CopyStep.of(request) != null)) {
+        if (request.verb() == Verb.BACKUP && !BackupSchedule.isControlledBy(request)) {
             return permissions.mayUsePrefix(new byte[0], true, false)
                     ? null
                     : Denial.ofKey(new byte[0]);

@@ -58,8 +58,10 @@ class SelectorsTest {
             ~* (db=1 ~* +get)                   ; get a           ; DATABASE 0
             ~a +sort (%R~* +get)                ; sort a by w*    ; KEY w*
             ~a +sort (%R~* +sort)               ; sort a get w*   ; -
-            (+get)                              ; info            ; -
-            (-info)                             ; info            ; -
+            (+get)                              ; info            ; COMMAND info
+            (+get)                              ; time            ; -
+            (-time)                             ; time            ; -
+            -time (+get)                        ; time            ; COMMAND time
             -info (+get)                        ; info            ; COMMAND info
             -info (+@all -@dangerous)           ; info            ; COMMAND info
             -info (+info)                       ; info            ; -
@@ -68,8 +70,9 @@ class SelectorsTest {
             -select (+@connection)              ; select 1        ; -
             +select|1 (+get)                    ; select 2        ; COMMAND select
             +select|1 (+select|2)               ; select 2        ; -
-            db=0 (db=1 +get)                    ; select 1        ; -
-            db=0 (db=1 +get)                    ; select 2        ; DATABASE 2
+            db=0 (db=1 +get)                    ; select 1        ; COMMAND select
+            db=0 (db=1 +select)                 ; select 1        ; -
+            db=0 (db=1 +select)                 ; select 2        ; DATABASE 2
             """)
     void a_command_is_checked_alike_for_a_client_and_its_scripts(
             String rules, String command, String denied) throws BadRuleException, RespException {
@@ -99,9 +102,18 @@ class SelectorsTest {
             -flushdb (~* +flushall)             ; DELETE_ALL         ; COMMAND flushdb
             -flushdb (~* +flushall +flushdb)    ; DELETE_ALL         ; -
             -info (+get)                        ; STATS              ; COMMAND info
-            db=0 (db=1 ~a +get)                 ; GET --db=1 a       ; -
+            db=0 (db=1 ~a +get +select)         ; GET --db=1 a       ; -
+            ~* +@read                           ; GET --db=1 a       ; COMMAND select
+            ~app:* +backup                      ; BACKUP BEGIN       ; 'KEY '
+            ~app:* +backup                      ; BACKUP READ 1      ; 'KEY '
+            ~app:* +backup                      ; BACKUP --forwarded RUN ; 'KEY '
+            %W~* +backup                        ; BACKUP begin       ; 'KEY '
+            %R~* +backup                        ; BACKUP BEGIN       ; -
+            +backup                             ; BACKUP STATUS      ; -
+            ~a +backup +config|set              ; SET_CONFIG backup-destination /b ; 'KEY '
+            ~* +backup +config|set              ; SET_CONFIG backup-destination /b ; -
             -select (~a +get)                   ; GET --db=1 a       ; COMMAND select
-            db=0 (db=1 ~a +get -select)         ; GET --db=1 a       ; DATABASE 1
+            db=0 +select (db=1 ~a +get -select) ; GET --db=1 a       ; DATABASE 1
             (db=0 +backup)                      ; BACKUP RUN         ; DATABASE 1
             """)
     void a_verb_is_checked_like_its_command(String rules, String line, String denied)

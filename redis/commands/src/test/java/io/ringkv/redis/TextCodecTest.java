@@ -20,6 +20,7 @@ import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.state.CommandMonitor;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,14 +29,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Redis commands typed on a connection of the text protocol, against a node that executes them on a map. */
 class TextCodecTest {
     private final MapKeyStore keys = new MapKeyStore();
     private final CommandExecutor executor = new CommandExecutor(Limits.DEFAULT);
     private final Login login = new Login(Users.NONE);
+    private final CommandMonitor monitor = new CommandMonitor(() -> 0);
     private final TextCodec codec = new TextCodec(
-            new ClientState(1, "", false), login, Limits.DEFAULT, any -> true, () -> 0);
+            new ClientState(1, "", "", false, monitor, null, () -> 0),
+            login,
+            Limits.DEFAULT,
+            any -> true,
+            () -> 0);
     private final List<Request> received = new ArrayList<>();
 
     /** Returns the lines of the replies. */
@@ -77,6 +84,23 @@ class TextCodecTest {
             }
             default -> Reply.ok().with("place", "1.1");
         };
+    }
+
+    @Test
+    void a_monitor_sees_no_password_and_nothing_that_is_refused() throws BadRuleException {
+        List<String> seen = new ArrayList<>();
+        monitor.sendTo(line -> seen.add(new String(line, StandardCharsets.UTF_8)));
+        Users users = Users.NONE.with("app", List.of("on", "~a", "+get", "+strlen"));
+        login.updateUsers(users.with("default", List.of("off")));
+
+        type("CALL AUTH app s3cret", "CALL HELLO 2 AUTH app s3cret", "GET a");
+        assertThat(seen).isEmpty();
+
+        login.logInAs(Objects.requireNonNull(users.find("app")));
+        type("GET b", "STRLEN b", "GET a", "STRLEN a", "CALL AUTH app s3cret");
+        assertThat(seen)
+                .map(line -> line.substring(line.indexOf('"')))
+                .containsExactly("\"GET\" \"a\"", "\"STRLEN\" \"a\"", "\"AUTH\"");
     }
 
     @Test

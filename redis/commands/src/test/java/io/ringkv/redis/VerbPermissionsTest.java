@@ -161,6 +161,20 @@ class VerbPermissionsTest {
             +config -config|get ; config get x        ; false
             -config|get +config ; config get x        ; true
             +@all -@admin       ; slowlog len         ; false
+            ~* +@read           ; select 0            ; true
+            ~* +@read           ; select 1            ; false
+            ~* +@connection     ; select 1            ; true
+            +@all -@connection  ; select 1            ; false
+            ~* +@read           ; info                ; false
+            ~* +@read           ; role                ; false
+            ~* +@read           ; cluster nodes       ; false
+            ~* +@read           ; cluster countkeysinslot 1 ; false
+            +@all -@dangerous   ; info                ; false
+            +@all -@dangerous   ; role                ; false
+            +@all -@dangerous   ; cluster nodes       ; true
+            +@all -@admin       ; info                ; true
+            +@all -@admin       ; role                ; false
+            +@all -@admin       ; lastsave            ; false
             """)
     void a_call_needs_the_permission_for_its_command_and_its_keys(
             String rules, String command, boolean allowed) throws BadRuleException, RespException {

@@ -76,6 +76,7 @@ import io.ringkv.node.core.storage.transfer.MoveThrottle;
 import io.ringkv.node.core.storage.transfer.StagedTransfers;
 import io.ringkv.node.core.storage.transfer.TransferInstaller;
 import io.ringkv.node.core.storage.transfer.TransferWriter;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.memory.MemoryAccount;
@@ -167,7 +168,8 @@ final class NodeParts {
         durableEffects = new DurableEffects(rows, ports.disk(), config);
         peers = new Peers(config, ports, views);
         frameSender = new FrameSender(peers, views);
-        PermissionCache permissions = new PermissionCache();
+        PermissionCache permissions =
+                new PermissionCache(() -> views.view().format() < Formats.SAFE_DEFAULTS);
         parser = new RequestParser(config.bounds().limits(), permissions);
         frameReceiver = new FrameReceiver(network, permissions);
         ClusterClock clock = new ClusterClock(ports.clock());
@@ -397,6 +399,7 @@ final class NodeParts {
         heartbeat.reportClientCapacity(network.clientCapacity());
         users = new UserSync(network, ports.disk(), coordinator, this::usersChanged);
         requests.scripts.functions().use(users);
+        gossip.spread(users);
         CopySources copySources = new CopySources(
                 config, memory, views, primaryRoles, roleTable, rows, requests, clock);
         maintenance.keepTombstonesAbove(copySources::oldestSequenceIn);

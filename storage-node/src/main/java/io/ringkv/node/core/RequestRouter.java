@@ -7,7 +7,6 @@ import io.ringkv.node.core.request.codec.InvalidRequestException;
 import io.ringkv.node.core.request.forward.PeerScripts;
 import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.upgrade.NodeOptions;
-import io.ringkv.node.core.service.backup.ScheduleRequests;
 import io.ringkv.node.core.service.clients.ClientServices;
 import io.ringkv.node.core.service.copy.LiveCopies;
 import io.ringkv.node.core.service.scan.Flushes;
@@ -17,6 +16,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.BackupSchedule;
 import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.access.UserReplies;
 import io.ringkv.protocol.actor.NodesOnly;
@@ -132,7 +132,7 @@ final class RequestRouter {
 
     private void backup(long now, long connection, long sequence, Request request) {
         Consumer<Reply> respond = reply -> parts.network.sendReply(connection, sequence, reply);
-        if (ScheduleRequests.serves(request)) {
+        if (BackupSchedule.isControlledBy(request)) {
             parts.backupSchedule.request(now, request, respond);
         } else if (LiveCopies.serves(request)) {
             parts.liveCopies.request(

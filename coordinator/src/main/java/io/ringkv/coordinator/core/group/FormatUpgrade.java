@@ -14,6 +14,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.access.upgrade.ImpliedRules;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
@@ -100,9 +101,10 @@ public final class FormatUpgrade implements ConnectionOwner {
         List<MetadataRecord> records = new ArrayList<>();
         records.add(new MetadataRecord.FormatRaised(Formats.NEWEST));
         Users users = metadata.users();
-        Users withSetting = users.with(users.settings().orElse(Setting.CROSS_SLOT, crossSlot()));
-        if (withSetting.version() != users.version()) {
-            records.add(new MetadataRecord.UsersChanged(withSetting));
+        Users raised = ImpliedRules.raised(
+                users.with(users.settings().orElse(Setting.CROSS_SLOT, crossSlot())));
+        if (raised.version() != users.version()) {
+            records.add(new MetadataRecord.UsersChanged(raised));
         }
         // A new cluster forms in the first format, and may take a write or change its leader before
         // it gets here.

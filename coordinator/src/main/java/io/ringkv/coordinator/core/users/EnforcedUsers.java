@@ -9,6 +9,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.access.upgrade.ImpliedRules;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Coordinator;
 
@@ -56,7 +57,7 @@ public final class EnforcedUsers implements ConnectionOwner {
     private void enforce(Users next) {
         if (next.version() > users.version()) {
             users = next;
-            network.enforceUsers(next);
+            network.enforceUsers(ImpliedRules.addTo(next));
         }
     }
 

@@ -19,6 +19,7 @@ import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.access.upgrade.ImpliedRules;
 import io.ringkv.protocol.index.IndexChange;
 import io.ringkv.protocol.view.Member;
 
@@ -64,7 +65,7 @@ public final class UserChanges {
                 () -> metadata.view().format() < FORMAT ? upgradePending("users") : decide(request),
                 reply -> {
                     if (reply.isOk()) {
-                        propagation.await(now, reply.longField("users", 0), reply, onReply);
+                        propagation.awaitUsers(now, reply.longField("users", 0), reply, onReply);
                     } else {
                         onReply.accept(reply);
                     }
@@ -212,7 +213,13 @@ public final class UserChanges {
 
     private Decision set(String name, List<String> rules) {
         try {
-            return changed(metadata.users().with(name, rules), Reply.ok());
+            Users users = metadata.users();
+            return changed(
+                    metadata.view().format() < Formats.SAFE_DEFAULTS
+                            ? users.with(name, rules)
+                            : ImpliedRules.markedExplicit(
+                                    ImpliedRules.addTo(users).with(name, rules)),
+                    Reply.ok());
         } catch (BadRuleException e) {
             return Decision.refused(e.getMessage() + "; the user was not changed");
         }

@@ -10,24 +10,25 @@ import io.ringkv.protocol.view.MemberState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Delays the reply to a change of the users until every node enforces it. Nodes fetch the users when a push or a
- * heartbeat reply has a new version, and their next heartbeat confirms it. After a timeout, the reply names the nodes that have not
- * confirmed.
+ * heartbeat reply has a new version, and their next heartbeat confirms it. After a timeout, the reply is an error that names the nodes that have not confirmed.
  */
 public final class UserPropagation {
-    private static final long TIMEOUT_NANOS = 1_500_000_000L;
 
     /** Shorter than the timeouts of the servers that forward the change. */
-    private static final long ALL_UP_TIMEOUT_NANOS = 2_700_000_000L;
+    private static final long TIMEOUT_NANOS = 2_700_000_000L;
 
+    /** @param needed which of the members must confirm */
     private record Waiting(
             long version,
             Reply reply,
             Consumer<Reply> onReply,
             long deadline,
-            boolean needsAllUp) {}
+            Predicate<Member> needed) {}
 
     private final Metadata metadata;
     private final NodeStates nodeStates;
@@ -38,13 +39,36 @@ public final class UserPropagation {
         this.nodeStates = nodeStates;
     }
 
-    void await(long now, long version, Reply reply, Consumer<Reply> onReply) {
-        pending.add(new Waiting(version, reply, onReply, now + TIMEOUT_NANOS, false));
+    /**
+     * A node that fails meanwhile may only be paused, and still admit a deleted user, so the change does not succeed without
+     * it. The reply's field {@code missing} names the nodes that were down already.
+     */
+    void awaitUsers(long now, long version, Reply reply, Consumer<Reply> onReply) {
+        List<String> up = metadata.view().members().stream()
+                .filter(member -> member.state().isUp())
+                .map(Member::id)
+                .toList();
+        Consumer<Reply> withDown = result -> {
+            String down = missing(version, member -> true);
+            onReply.accept(
+                    result.isOk() && !down.isEmpty() ? result.with("missing", down) : result);
+        };
+        pending.add(new Waiting(
+                version,
+                reply,
+                withDown,
+                now + TIMEOUT_NANOS,
+                member -> member.state().isUp() || up.contains(member.id())));
     }
 
     /** Succeeds only once every node that is up has the change, because clients then rely on it through any node. */
     void awaitAllUp(long now, long version, Reply reply, Consumer<Reply> onReply) {
-        pending.add(new Waiting(version, reply, onReply, now + ALL_UP_TIMEOUT_NANOS, true));
+        pending.add(new Waiting(
+                version,
+                reply,
+                onReply,
+                now + TIMEOUT_NANOS,
+                member -> member.state().isUp()));
     }
 
     public void endTurn(long now) {
@@ -53,18 +77,15 @@ public final class UserPropagation {
         }
         List<Waiting> stillPending = new ArrayList<>();
         for (Waiting change : pending) {
-            List<String> missing = missing(change);
+            String missing = missing(change.version, change.needed);
             if (missing.isEmpty()) {
                 change.onReply.accept(change.reply);
             } else if (change.deadline <= now) {
-                String names = String.join(",", missing);
-                change.onReply.accept(
-                        change.needsAllUp
-                                ? Reply.error(
-                                        ErrorCode.TIMEOUT,
-                                        "the change was made, but these nodes have not confirmed it yet: "
-                                                + names)
-                                : change.reply.with("missing", names));
+                change.onReply.accept(Reply.error(
+                                ErrorCode.TIMEOUT,
+                                "the change was made, but these nodes have not confirmed it yet: "
+                                        + missing)
+                        .with("missing", missing));
             } else {
                 stillPending.add(change);
             }
@@ -73,13 +94,13 @@ public final class UserPropagation {
     }
 
     /** Returns the nodes that may still enforce an older version of the users. */
-    private List<String> missing(Waiting change) {
+    private String missing(long version, Predicate<Member> needed) {
         return metadata.view().members().stream()
                 .filter(member -> member.state() != MemberState.REMOVED)
-                .filter(member -> nodeStates.of(member.id()).usersVersion < change.version)
-                .filter(member -> !change.needsAllUp || member.state().isUp())
+                .filter(member -> nodeStates.of(member.id()).usersVersion < version)
+                .filter(needed)
                 .map(Member::node)
                 .distinct()
-                .toList();
+                .collect(Collectors.joining(","));
     }
 }

@@ -239,8 +239,11 @@ public final class AclCommands {
         if (!command.accepts(words.size())) {
             throw RespException.wrongArity(command.name());
         }
-        Denial denial = CommandPermissions.denial(
-                user, new Args(command, words), call.client().database());
+        Args args = new Args(command, words);
+        Denial denial = CommandPermissions.denial(user, args, call.client().database());
+        if (denial == null && command.group() == CommandGroup.SEARCH) {
+            denial = SearchCommands.keyDenial(user, call.login().users().indexes(), args);
+        }
         if (denial == null) {
             call.ok();
             return;

@@ -1,6 +1,11 @@
 package io.ringkv.redis.server;
 
 import io.ringkv.protocol.access.AclCommand;
+import io.ringkv.protocol.access.Databases;
+import io.ringkv.protocol.access.Denial;
+import io.ringkv.protocol.access.PermissionSet;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,6 +32,16 @@ public final class AdminPermissions {
             .toList();
 
     private AdminPermissions() {}
+
+    /** Returns why these permissions may not decide where backups go, and so read everything; null if they may. */
+    public static @Nullable Denial backupDenial(PermissionSet permissions) {
+        if (!permissions.may(named("backup"))) {
+            return Denial.ofCommand("backup");
+        }
+        return permissions.mayUsePrefix(new byte[0], true, false)
+                ? permissions.denialOf(Databases.ALL)
+                : Denial.ofKey(new byte[0]);
+    }
 
     public static AclCommand named(String name) {
         return ALL.stream()

@@ -38,7 +38,6 @@ public final class ClusterCommands {
                                     2,
                                     fromView((cluster, out) ->
                                             out.verbatim(ClusterReplies.nodes(cluster))))
-                            .flags(UNRESTRICTED)
                             .summary("Lists the primaries as text."),
                     session(
                                     "INFO",
@@ -58,7 +57,6 @@ public final class ClusterCommands {
                             .summary("Returns the slot of a key."),
                     session("COUNTKEYSINSLOT slot", 3, ScanCommands::countInSlot)
                             .usesDatabase()
-                            .flags(UNRESTRICTED)
                             .summary("Counts the keys of a slot."),
                     session("GETKEYSINSLOT slot count", 4, ScanCommands::keysInSlot)
                             .usesDatabase()

@@ -13,9 +13,9 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.AclCommand;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.PasswordRule;
+import io.ringkv.protocol.access.PermissionSet;
 import io.ringkv.protocol.access.RedisParameter;
 import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.access.Settings;
@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -144,16 +145,16 @@ public final class ConfigCommands {
         }
     }
 
-    private static boolean mayAlso(Call call, AclCommand other) {
+    private static boolean mayAlso(Call call, Predicate<PermissionSet> other) {
         return call.login()
                 .user()
                 .allows(permissions ->
-                        permissions.may(call.args().command().acl()) && permissions.may(other));
+                        permissions.may(call.args().command().acl()) && other.test(permissions));
     }
 
     private static void setPassword(Call call, String password) throws RespException {
         Login login = call.login();
-        if (!mayAlso(call, Users.CHANGE_USERS)) {
+        if (!mayAlso(call, permissions -> permissions.may(Users.CHANGE_USERS))) {
             throw new RespException("NOPERM requirepass needs the permission +acl|setuser");
         }
         // As in Redis, the connection that sets the password does not have to send it.
@@ -165,8 +166,10 @@ public final class ConfigCommands {
 
     private static void change(Call call, Map<Setting, String> changes) throws RespException {
         if (changes.keySet().stream().anyMatch(Setting::concernsBackups)
-                && !mayAlso(call, AdminPermissions.named("backup"))) {
-            throw new RespException("NOPERM the settings of backups need the permission +backup");
+                && !mayAlso(
+                        call, permissions -> AdminPermissions.backupDenial(permissions) == null)) {
+            throw new RespException(
+                    "NOPERM the settings of backups need the permission +backup, and read access to all keys");
         }
         Request.Builder request = Request.builder(Verb.SET_CONFIG);
         changes.forEach((setting, value) -> {

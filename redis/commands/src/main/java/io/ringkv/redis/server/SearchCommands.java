@@ -12,7 +12,10 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Databases;
 import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.access.Login;
+import io.ringkv.protocol.access.PermissionSet;
+import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.index.IndexDefinition;
+import io.ringkv.protocol.index.Indexes;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
@@ -22,6 +25,8 @@ import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.session.SessionHandler;
 import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -38,42 +43,39 @@ public final class SearchCommands {
             command(
                             "FT.ALTER index SCHEMA ADD field [AS name] type [option...]...",
                             -6,
-                            call -> change(call, 1))
+                            SearchCommands::change)
                     .flags(Flag.WRITE, DENYOOM)
                     .summary("Adds fields to an index."),
-            command("FT.DROPINDEX index [DD]", -2, call -> change(call, 1))
+            command("FT.DROPINDEX index [DD]", -2, SearchCommands::change)
                     .flags(Flag.WRITE, DANGEROUS)
                     .summary("Deletes an index, and with DD its keys."),
-            command("FT.ALIASADD alias index", 3, call -> change(call, 2))
+            command("FT.ALIASADD alias index", 3, SearchCommands::change)
                     .flags(Flag.WRITE)
                     .summary("Gives an index another name."),
-            command("FT.ALIASUPDATE alias index", 3, call -> change(call, 1, 2))
+            command("FT.ALIASUPDATE alias index", 3, SearchCommands::change)
                     .flags(Flag.WRITE)
                     .summary("Adds an alias, or moves it to another index."),
-            command("FT.ALIASDEL alias", 2, call -> change(call, 1))
+            command("FT.ALIASDEL alias", 2, SearchCommands::change)
                     .flags(Flag.WRITE)
                     .summary("Deletes an alias."),
-            command("FT._LIST", 1, call -> call.send(call.toNode().toBuilder(), ReplyHandlers.RAW))
+            command("FT._LIST", 1, SearchCommands::list)
                     .flags(READONLY)
-                    .summary("Lists the search indexes."),
-            read("FT.INFO index", 2, 1)
-                    .summary("Returns the definition and the state of an index."),
+                    .summary("Lists the search indexes whose keys the user may read."),
+            read("FT.INFO index", 2).summary("Returns the definition and the state of an index."),
             read(
                             "FT.SEARCH index query [NOCONTENT] [RETURN count name...] [SORTBY name [ASC|DESC]] [LIMIT offset count] [PARAMS count name value...] [DIALECT number] [option...]",
-                            -3,
-                            1)
+                            -3)
                     .summary("Finds the keys that match a query."),
             read(
                             "FT.AGGREGATE index query [LOAD count name...] [GROUPBY count name... [REDUCE function count argument... [AS name]]...] [APPLY expression AS name] [FILTER expression] [SORTBY count name...] [LIMIT offset count] [WITHCURSOR] [option...]",
-                            -3,
-                            1)
+                            -3)
                     .summary("Groups and transforms the values of the keys that match a query."),
-            read("FT.TAGVALS index field", 3, 1).summary("Returns the distinct tags of a field."),
+            read("FT.TAGVALS index field", 3).summary("Returns the distinct tags of a field."),
             container(
                             "FT.CURSOR",
-                            read("READ index cursor [COUNT count]", -4, 2)
+                            read("READ index cursor [COUNT count]", -4)
                                     .summary("Returns the next rows of an aggregation."),
-                            read("DEL index cursor", 4, 2)
+                            read("DEL index cursor", 4)
                                     .summary("Deletes the cursor of an aggregation."))
                     .summary("Continues an FT.AGGREGATE with WITHCURSOR."));
 
@@ -88,11 +90,10 @@ public final class SearchCommands {
                 .flags(NOSCRIPT);
     }
 
-    /** @param index the position of the index's name */
-    private static Declaration read(String syntax, int arity, int index) {
+    private static Declaration read(String syntax, int arity) {
         return command(syntax, arity, call -> {
                     requireNoLaterWrite(call);
-                    call.send(authorized(call, index), ReplyHandlers.RAW);
+                    call.send(authorized(call), ReplyHandlers.RAW);
                 })
                 .flags(READONLY);
     }
@@ -106,8 +107,7 @@ public final class SearchCommands {
     }
 
     private static void create(Call call) throws RespException {
-        List<byte[]> prefixes = prefixesOf(call.args());
-        requireKeys(call, prefixes.isEmpty() ? ALL_KEYS : prefixes, false);
+        requireKeys(call);
         call.sendAndPause(List.of(call.toNode()), ReplyHandlers.RAW);
     }
 
@@ -130,32 +130,77 @@ public final class SearchCommands {
     }
 
     /** The next command of a pipeline may depend on which indexes there are. */
-    private static void change(Call call, int... indexes) throws RespException {
+    private static void change(Call call) throws RespException {
         if (deletesKeys(call.args())) {
             requireNoLaterWrite(call);
         }
-        call.sendAndPause(List.of(authorized(call, indexes).build()), ReplyHandlers.RAW);
+        call.sendAndPause(List.of(authorized(call).build()), ReplyHandlers.RAW);
     }
 
-    /**
-     * A user needs all keys of the named indexes. The request has the id of the last one, because its name may stand for another
-     * index by the time the node executes it.
-     */
-    private static Request.Builder authorized(Call call, int... positions) throws RespException {
-        Request.Builder request = call.toNode().toBuilder();
+    private static void list(Call call) {
         Login login = call.login();
-        boolean deletes = deletesKeys(call.args());
-        if (mayUse(call, ALL_KEYS, deletes)) {
+        if (mayRead(login.user(), ALL_KEYS)) {
+            call.send(call.toNode().toBuilder(), ReplyHandlers.RAW);
+            return;
+        }
+        // The node's reply only marks the moment, after the earlier commands of the connection.
+        call.send(call.toNode().toBuilder(), ReplyHandlers.single((reply, out) -> {
+            List<IndexDefinition> visible = login.users().indexes().all().stream()
+                    .filter(index -> mayRead(login.user(), index.prefixes()))
+                    .toList();
+            out.set(visible.size());
+            visible.forEach(index -> out.bulk(index.name()));
+        }));
+    }
+
+    private static boolean mayRead(User user, List<byte[]> prefixes) {
+        return user.allows(permissions -> covers(permissions, prefixes, false));
+    }
+
+    /** Returns the positions of the arguments that name an existing index. */
+    private static List<Integer> indexPositions(Args args) {
+        return switch (args.name()) {
+            case "ft.create", "ft._list", "ft.cursor|help" -> List.of();
+            case "ft.aliasupdate" -> List.of(1, 2);
+            case "ft.aliasadd", "ft.cursor|read", "ft.cursor|del" -> List.of(2);
+            default -> List.of(1);
+        };
+    }
+
+    /** The request has the id of the last index, because its name may stand for another one by the time the node executes it. */
+    private static Request.Builder authorized(Call call) throws RespException {
+        Request.Builder request = call.toNode().toBuilder();
+        Args args = call.args();
+        if (mayUse(call.login().user(), args, ALL_KEYS)) {
             return request;
         }
-        for (int position : positions) {
-            IndexDefinition index = login.users().indexes().find(call.text(position));
-            if (index != null) {
-                requireKeys(call, index.prefixes(), deletes);
-            }
+        requireKeys(call);
+        for (int position : indexPositions(args)) {
+            IndexDefinition index = call.login().users().indexes().find(args.text(position));
             request.option(Option.INDEX, index == null ? 0 : index.id());
         }
         return request;
+    }
+
+    /** Returns why a user may not run a search command that its rules allow: it needs all keys of the indexes. Otherwise null. */
+    static @Nullable Denial keyDenial(User user, Indexes indexes, Args args) throws RespException {
+        List<List<byte[]>> needed = new ArrayList<>();
+        if (args.name().equals("ft.create")) {
+            List<byte[]> prefixes = prefixesOf(args);
+            needed.add(prefixes.isEmpty() ? ALL_KEYS : prefixes);
+        }
+        for (int position : indexPositions(args)) {
+            IndexDefinition index = indexes.find(args.text(position));
+            if (index != null) {
+                needed.add(index.prefixes());
+            }
+        }
+        for (List<byte[]> prefixes : needed) {
+            if (!mayUse(user, args, prefixes)) {
+                return Denial.ofKey(prefixes.get(0));
+            }
+        }
+        return null;
     }
 
     /** Whether the command is {@code FT.DROPINDEX} with {@code DD}. Instead of that, redis-py before 6 sends an empty word. */
@@ -169,22 +214,27 @@ public final class SearchCommands {
         return args.is(2, "dd", 0);
     }
 
-    private static void requireKeys(Call call, List<byte[]> prefixes, boolean writes)
-            throws RespException {
-        if (!mayUse(call, prefixes, writes)) {
-            call.client().logDenial(Denial.ofKey(prefixes.get(0)), call.login(), false);
+    private static void requireKeys(Call call) throws RespException {
+        Login login = call.login();
+        Denial denial = keyDenial(login.user(), login.users().indexes(), call.args());
+        if (denial != null) {
+            call.client().logDenial(denial, login, false);
             throw new RespException(
                     "NOPERM User does not have the required permissions to query the index");
         }
     }
 
-    private static boolean mayUse(Call call, List<byte[]> prefixes, boolean writes) {
-        return call.login()
-                .user()
-                .allows(permissions -> permissions.may(call.args().command().acl())
-                        && permissions.denialOf(Databases.of(0)) == null
-                        && prefixes.stream()
-                                .allMatch(
-                                        prefix -> permissions.mayUsePrefix(prefix, true, writes)));
+    private static boolean mayUse(User user, Args args, List<byte[]> prefixes)
+            throws RespException {
+        boolean writes = deletesKeys(args);
+        return user.allows(permissions ->
+                permissions.may(args.command().acl()) && covers(permissions, prefixes, writes));
+    }
+
+    private static boolean covers(
+            PermissionSet permissions, List<byte[]> prefixes, boolean writes) {
+        return permissions.denialOf(Databases.of(0)) == null
+                && prefixes.stream()
+                        .allMatch(prefix -> permissions.mayUsePrefix(prefix, true, writes));
     }
 }

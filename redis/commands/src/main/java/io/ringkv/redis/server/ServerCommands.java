@@ -34,7 +34,7 @@ import java.util.List;
 public final class ServerCommands {
     public static final List<Command> ALL = CommandGroup.SERVER.of(
             session("INFO [section...]", -1, InfoCommand::run)
-                    .flags(LOADING, STALE, DANGEROUS, UNRESTRICTED)
+                    .flags(LOADING, STALE, DANGEROUS)
                     .summary("Returns statistics of this node."),
             PubSubCommands.MONITOR,
             session("BGSAVE [SCHEDULE]", -1, ServerCommands::bgsave)
@@ -50,10 +50,12 @@ public final class ServerCommands {
                             call -> call.reply(
                                     out -> out.integer(call.client().server().lastSaveSeconds())))
                     .flags(LOADING, STALE, FAST, DANGEROUS)
+                    .categories("admin")
                     .summary(
                             "Returns the time of the last good save in seconds since 1970, or else that of the node's start."),
             session("ROLE", 1, call -> call.reply(out -> role(call.client(), out)))
-                    .flags(NOSCRIPT, LOADING, STALE, FAST, UNRESTRICTED)
+                    .flags(NOSCRIPT, LOADING, STALE, FAST, DANGEROUS)
+                    .categories("admin")
                     .summary(
                             "Returns master, because every node accepts writes; on the replica port, slave."),
             local("TIME", 1, ServerCommands::time)

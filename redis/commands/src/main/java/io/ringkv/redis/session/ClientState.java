@@ -360,14 +360,21 @@ public final class ClientState {
         silent &= !(args.command().has(Flag.PUBSUB) && args.command().has(Flag.STATEFUL));
         lastCommand = args.name();
         commands++;
+    }
+
+    /** Shows a command to the monitors, once its user's permissions allow it. */
+    void allowed(Args args) {
         monitor.report(args, database, address);
+    }
+
+    public void allowed(Request request) {
+        monitor.report(request, database, address);
     }
 
     /** Records a request of the text protocol that does not pass through a session. */
     public void received(Request request) {
         lastCommand = request.verb().name();
         commands++;
-        monitor.report(request, database, address);
     }
 
     void endCommand(boolean inTransaction) {

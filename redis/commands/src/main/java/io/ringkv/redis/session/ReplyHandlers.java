@@ -109,7 +109,9 @@ public final class ReplyHandlers {
                         + reply.text();
             case REDIRECT, BUSY -> "TRYAGAIN " + reply.text();
             case UNKNOWN ->
-                "UNKNOWN the command may have been executed; read its keys before you retry it";
+                reply.field("missing") != null
+                        ? "UNKNOWN " + reply.text()
+                        : "UNKNOWN the command may have been executed; read its keys before you retry it";
             case FATAL -> "ERR " + reply.text();
             case AUTH -> "NOPERM " + reply.text();
         };

@@ -200,6 +200,7 @@ public final class Session {
             reject(denied);
             return;
         }
+        client.allowed(args);
         // Like Redis, let the commands that follow a client's own script wait for it.
         String busy = (pending.size() == 0 || wasBusy) && !isPreparingExec()
                 ? CommandGuard.refusalWhileBusy(args, client)

@@ -1,6 +1,5 @@
 package io.ringkv.redis.state;
 
-import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.WallClock;
@@ -53,9 +52,12 @@ public final class CommandMonitor {
         if (request.value() != null) {
             words.add(request.requiredValue());
         }
-        Invocation command = request.invocation();
         int selected = request.has(Option.DB) ? request.database() : database;
-        report(command == null ? words : command.words(), selected, address);
+        if (request.invocation() instanceof Args command) {
+            report(command, selected, address);
+        } else {
+            report(words, selected, address);
+        }
         request.parts().forEach(part -> report(part, selected, address));
     }
 

@@ -76,8 +76,31 @@ class UsersScenarioTest {
     @Test
     void a_node_that_is_down_is_reported_and_catches_up() {
         script.cluster().kill(other);
+        script.waitFor("the failover", () -> !script.memberOf(other).isUp());
         assertThat(disableAnonymousAccess().field("missing")).isEqualTo(other.name());
         script.cluster().startNode(other, StoreHealth.INTACT);
+        script.waitFor("the node to enforce it", () -> requiresLogin(other));
+    }
+
+    @Test
+    void a_change_fails_if_a_node_that_was_up_does_not_confirm_it() {
+        assertThat(set("former", "on").isOk()).isTrue();
+        script.cluster().pause(other);
+
+        assertThat(script.redis(node, "ACL DELUSER former"))
+                .contains("have not confirmed it yet: " + other.name());
+    }
+
+    @Test
+    void a_node_that_has_missed_a_change_gets_it_from_its_peers() {
+        script.cluster().pause(other);
+        script.waitFor("the failover", () -> !script.memberOf(other).isUp());
+        script.cluster().coordinators().all().forEach(each -> script.cut(each, other));
+        assertThat(disableAnonymousAccess().isOk()).isTrue();
+        script.cluster().coordinators().all().forEach(script.cluster().coordinators()::kill);
+
+        script.cluster().resume(other);
+
         script.waitFor("the node to enforce it", () -> requiresLogin(other));
     }
 

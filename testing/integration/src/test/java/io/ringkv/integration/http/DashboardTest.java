@@ -214,7 +214,7 @@ class DashboardTest {
     @Order(3)
     void the_console_has_only_the_permissions_of_its_user() throws IOException {
         assertThat(commands("""
-                        ACL SETUSER reader on >a-long-password ~user:* +@read
+                        ACL SETUSER reader on >a-long-password ~user:* +@read +info
                         ACL SETUSER admin on >another-password ~* &* +@all
                         ACL SETUSER default off
                         """)).doesNotContain("ERR");

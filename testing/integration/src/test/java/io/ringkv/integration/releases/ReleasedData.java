@@ -57,6 +57,7 @@ final class ReleasedData {
         assertThat(wire.call("GET", "key-2")).isEqualTo(bulk("value-0-2"));
         assertThat(wire.call("GET", "counter")).startsWith("-NOPERM");
         assertThat(wire.call("DEL", "key-2")).startsWith("-NOPERM");
+        assertThat(wire.call("INFO", "server")).as("needed no rule").contains("redis_version");
     }
 
     /** Checks what releases since 0.3.0 have. */

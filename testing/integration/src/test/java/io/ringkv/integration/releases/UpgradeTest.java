@@ -100,6 +100,7 @@ class UpgradeTest {
         try (RealCluster cluster = RealCluster.start(3, 3, RealCluster.Options.NONE, machines);
                 Bank bank = new Bank(cluster.nodes())) {
             RealServer first = cluster.nodes().get(0);
+            assertThat(ask(first, "SET_USER earlier on +@read").isOk()).isTrue();
             List<RealServer> trial = List.of(cluster.coordinator(), first);
             upgradeUnderLoad(cluster, machines, trial);
             for (RealServer server : List.of(first, cluster.coordinator())) {
@@ -111,6 +112,7 @@ class UpgradeTest {
             }
             upgradeUnderLoad(cluster, machines, cluster.all().subList(0, 5));
             assertThat(cluster.status().field("cross-slot")).isEqualTo("relaxed");
+            assertReplies(first, "ACL DRYRUN earlier SELECT 1 => +OK");
 
             try (Wire withoutSecret = first.wire()) {
                 assertThat(withoutSecret.call(AS_SERVER).isOk()).isTrue();
@@ -129,6 +131,11 @@ class UpgradeTest {
                     TIMEOUT,
                     () -> ask(first, "SET_CONFIG timeout 1000").isOk());
             assertThat(cluster.status().field("cross-slot")).isEqualTo("strict");
+            assertThat(ask(first, "SET_USER later on +@read").isOk()).isTrue();
+            assertReplies(
+                    first,
+                    "ACL DRYRUN earlier SELECT 1 => +OK",
+                    "ACL DRYRUN later SELECT 1 => no permissions");
             bank.awaitMore();
             bank.stop();
             bank.audit(cluster.dir(), first, List.of());

@@ -89,7 +89,10 @@ class RuleEnforcementTest {
             -ping +@connection -time; PING; TIME
             -@all -@connection -@slow; CLIENT SETNAME a; GET k
             -@all -client|setname; CLIENT ID; CLIENT SETNAME a
-            -@dangerous -cluster; INFO server; CLUSTER COUNTKEYSINSLOT 1
+            -@dangerous +info -cluster; INFO server; CLUSTER COUNTKEYSINSLOT 1
+            -@dangerous; PING; INFO server
+            -@all +@read; SELECT 0, GET k; SELECT 1
+            resetkeys ~a*; CONFIG SET timeout 0; CONFIG SET backup-retention 604800
             -hello -info; HELLO 2; INFO
             -select; GET k; SELECT 0
             -select +select|1; SELECT 1; SELECT 10
@@ -173,6 +176,38 @@ class RuleEnforcementTest {
                     .contains("EXECABORT", "database 2");
         }
         assertThat(text("GET kept")).doesNotContain("NOT_FOUND");
+    }
+
+    @Test
+    void theListOfIndexesAndADryRunAgreeWithTheSearch() throws IOException {
+        restrict("");
+        assertThat(resp("FT.CREATE own PREFIX 1 app: SCHEMA t TAG")).startsWith("+OK");
+        assertThat(resp("FT.CREATE foreign PREFIX 1 other: SCHEMA t TAG")).startsWith("+OK");
+        restrict("resetkeys %R~app:*");
+
+        assertThat(resp("FT._LIST")).contains("own").doesNotContain("foreign");
+        assertThat(resp("ACL DRYRUN default FT.SEARCH own *")).startsWith("+OK");
+        for (String refused : List.of(
+                "FT.SEARCH foreign *",
+                "FT.CURSOR READ foreign 1",
+                "FT.ALIASUPDATE foreign own",
+                "FT.DROPINDEX own DD",
+                "FT.CREATE all SCHEMA t TAG")) {
+            assertThat(resp(refused)).startsWith("-NOPERM");
+            assertThat(resp("ACL DRYRUN default " + refused)).contains("no permissions");
+        }
+    }
+
+    @Test
+    void theMembersReportTheirProcessesOnlyWithThePermissionForInfo() throws IOException {
+        restrict("+info");
+        assertThat(Http.send(node, "GET", "/v1/members", "").body())
+                .contains("\"process\"", "\"history\"");
+
+        restrict("-info");
+        assertThat(Http.send(node, "GET", "/v1/members", "").body())
+                .contains(node.address())
+                .doesNotContain("\"process\"", "\"history\"");
     }
 
     @ParameterizedTest

@@ -11,6 +11,7 @@ import io.ringkv.protocol.Tags;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Libraries;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.access.upgrade.ImpliedRules;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.RequestEncoder;
 
@@ -20,7 +21,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The users that this node enforces, the function libraries and the settings. It fetches them when the coordinator reports a newer
+ * The users that this node enforces, the function libraries and the settings. It fetches them when the coordinator or a peer reports a newer
  * version, and saves them before enforcing them, so that a restart without a coordinator enforces the same users.
  * Changes that clients send here are forwarded to the coordinator.
  */
@@ -75,7 +76,7 @@ public final class UserSync {
 
     private void enforce(Users next) {
         users = next;
-        network.enforceUsers(next);
+        network.enforceUsers(ImpliedRules.addTo(next));
         onChange.accept(next);
     }
 
@@ -90,12 +91,20 @@ public final class UserSync {
             save(Users.NONE);
             return;
         }
-        coordinator.send(Request.builder(Verb.GET_USERS), (now, reply) -> {
-            byte[] block = reply.block();
-            if (block != null) {
-                save(Users.decode(block));
-            }
-        });
+        coordinator.send(Request.builder(Verb.GET_USERS), (now, reply) -> received(reply));
+    }
+
+    /** Whether to fetch a peer's version. A new disk waits for the coordinator, because the peer may be behind too. */
+    public boolean isBehind(long version) {
+        return users.areKnown() && version > fetchedVersion;
+    }
+
+    /** Handles a reply to {@code GET_USERS}. */
+    public void received(Reply reply) {
+        byte[] block = reply.block();
+        if (block != null) {
+            save(Users.decode(block));
+        }
     }
 
     private void save(Users received) {

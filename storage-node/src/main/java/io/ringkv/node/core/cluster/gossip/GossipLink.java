@@ -1,6 +1,7 @@
 package io.ringkv.node.core.cluster.gossip;
 
 import io.ringkv.hashing.Shards;
+import io.ringkv.node.core.cluster.coordinator.UserSync;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
@@ -16,6 +17,8 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.NodesOnly;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -36,6 +39,7 @@ public final class GossipLink implements Gossip.Transport, DurableView.Listener,
     private final ViewFetch fetch;
     private final ClusterClock clock;
     private final Gossip gossip;
+    private @Nullable UserSync users;
     private long now;
 
     public GossipLink(
@@ -54,6 +58,11 @@ public final class GossipLink implements Gossip.Transport, DurableView.Listener,
         GossipEntry own = new GossipEntry(config.id(), config.incarnation(), 0, address, List.of());
         gossip = new Gossip(own, config.timing().gossip(), random, this);
         views.listen(this);
+    }
+
+    /** Also spreads the users, so that a node that has missed a change needs no coordinator for it. */
+    public void spread(UserSync own) {
+        users = own;
     }
 
     @Override
@@ -83,7 +92,8 @@ public final class GossipLink implements Gossip.Transport, DurableView.Listener,
         try {
             return gossip.onMessage(at, GossipMessage.of(request))
                     .reply()
-                    .with("clock", clock.localMillis());
+                    .with("clock", clock.localMillis())
+                    .with("users", users == null ? 0 : Math.max(0, users.users().version()));
         } catch (IllegalArgumentException e) {
             return Reply.error(
                     ErrorCode.SYNTAX,
@@ -162,6 +172,10 @@ public final class GossipLink implements Gossip.Transport, DurableView.Listener,
                         reply.longField("clock", 0));
             }
             gossip.onReply(now, message(reply));
+            if (users != null && users.isBehind(reply.longField("users", 0))) {
+                peers.of(node)
+                        .sendRequest(Request.of(Verb.GET_USERS), new UsersReplyHandler(users));
+            }
         }
 
         /** Returns the peer's message. An error or an unparsable reply still proves that the peer is alive. */
@@ -179,6 +193,18 @@ public final class GossipLink implements Gossip.Transport, DurableView.Listener,
         @Override
         public void lost() {
             gossip.lost(now, node);
+        }
+    }
+
+    private record UsersReplyHandler(UserSync users) implements Peer.ReplyHandler {
+        @Override
+        public void reply(Reply reply) {
+            users.received(reply);
+        }
+
+        @Override
+        public void lost() {
+            // The next round asks again.
         }
     }
 

@@ -3,10 +3,12 @@ package io.ringkv.node.core.request.codec;
 import io.ringkv.node.core.request.model.Permissions;
 import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.User;
+import io.ringkv.protocol.access.upgrade.ImpliedRules;
 
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /** Parses the ACL rules of a user once, and not for each of its scripts. */
 public final class PermissionCache {
@@ -18,10 +20,26 @@ public final class PermissionCache {
     /** The least recently used is first. */
     private final Map<String, Permissions> byRules = new LinkedHashMap<>(16, 0.75f, true);
 
+    private final BooleanSupplier hasFormat5;
+    private boolean isOfFormat5;
     private long chars;
+
+    public PermissionCache() {
+        this(() -> false);
+    }
+
+    /** @param hasFormat5 whether the rules may come from a node of version 0.5.0 */
+    public PermissionCache(BooleanSupplier hasFormat5) {
+        this.hasFormat5 = hasFormat5;
+    }
 
     /** @throws IllegalArgumentException if a rule is invalid */
     Permissions of(String rules) {
+        if (isOfFormat5 != hasFormat5.getAsBoolean()) {
+            isOfFormat5 = !isOfFormat5;
+            byRules.clear();
+            chars = 0;
+        }
         Permissions known = byRules.get(rules);
         if (known != null) {
             return known;
@@ -37,9 +55,10 @@ public final class PermissionCache {
         return parsed;
     }
 
-    private static Permissions parse(String rules) {
+    private Permissions parse(String rules) {
         try {
-            return new Permissions(rules, User.forScript(rules));
+            User user = User.forScript(rules);
+            return new Permissions(rules, isOfFormat5 ? ImpliedRules.addTo(user) : user);
         } catch (BadRuleException e) {
             throw new IllegalArgumentException(
                     "the permissions of the script cannot be parsed: " + e.getMessage(), e);

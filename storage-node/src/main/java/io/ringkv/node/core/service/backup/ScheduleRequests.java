@@ -7,7 +7,6 @@ import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -68,11 +67,6 @@ public final class ScheduleRequests implements StatsSource {
 
     private BackupSchedule schedule() {
         return shared.users().settings().backups();
-    }
-
-    public static boolean serves(Request backup) {
-        return !backup.has(Option.FORWARDED)
-                && List.of("RUN", "SAVED", "START", "STATUS").contains(subcommand(backup));
     }
 
     private static String subcommand(Request backup) {

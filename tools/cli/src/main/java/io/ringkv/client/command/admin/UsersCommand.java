@@ -107,7 +107,7 @@ public final class UsersCommand extends InspectCommand {
         String missing = changed.field("missing");
         if (missing != null) {
             warn("the change is made, and these nodes have not confirmed it: " + missing
-                    + ". Until they reach a coordinator, they keep the previous users");
+                    + ". Until they reach another server, they keep the previous users");
         }
     }
 

@@ -51,6 +51,9 @@ record MetadataRestorer(CommonOptions options, Cluster cluster, Users saved, Lef
 
     void settings() {
         saved.settings().values().forEach((setting, value) -> {
+            if (!setting.isListed()) {
+                return;
+            }
             String problem =
                     setting == Setting.MAXMEMORY ? problemOfLimit(Long.parseLong(value)) : "";
             if (problem.isEmpty()) {

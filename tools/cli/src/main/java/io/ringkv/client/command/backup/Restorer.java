@@ -13,6 +13,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.access.upgrade.ImpliedRules;
 
 import org.jspecify.annotations.Nullable;
 
@@ -124,7 +125,8 @@ final class Restorer {
                     ExitCode.REJECTED,
                     "the keys are restored, but the backup has no users; leave --users out");
         }
-        List<String> users = new String(file, StandardCharsets.UTF_8)
+        List<String> users = new String(
+                        ImpliedRules.addTo(Users.decode(file)).encode(), StandardCharsets.UTF_8)
                 .lines()
                 .skip(1)
                 .filter(line -> !line.startsWith(" "))
