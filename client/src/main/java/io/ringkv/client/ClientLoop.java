@@ -50,6 +50,11 @@ final class ClientLoop implements AutoCloseable {
         loop.run(blocking);
     }
 
+    @Nullable
+    Request login() {
+        return settings.login();
+    }
+
     /** Starts a subscription, which uses its own connections. */
     Subscription subscribe(
             Request request, byte @Nullable [] cursor, ChangeSubscriber.Listener listener) {

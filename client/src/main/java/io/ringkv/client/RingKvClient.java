@@ -93,8 +93,14 @@ public final class RingKvClient implements AutoCloseable {
             List<HostAndPort> servers,
             @Nullable Credentials credentials,
             @Nullable Tls tls) {
-        ClientSettings settings = ClientSettings.of(name, servers)
-                .withLogin(credentials == null ? null : credentials.auth());
+        return connectWithLogin(
+                name, servers, credentials == null ? null : credentials.auth(), tls);
+    }
+
+    /** Returns a client whose connections begin with this {@code AUTH} request, as a gateway needs it for its callers. */
+    public static RingKvClient connectWithLogin(
+            String name, List<HostAndPort> servers, @Nullable Request login, @Nullable Tls tls) {
+        ClientSettings settings = ClientSettings.of(name, servers).withLogin(login);
         Outgoing protection = tls == null ? Outgoing.PLAIN : tls.protection();
         return new RingKvClient(new ClientLoop(settings, protection), 0, false);
     }
@@ -401,6 +407,22 @@ public final class RingKvClient implements AutoCloseable {
         return BlockingCalls.blocks(request)
                 ? loop.submitBlocking(request.in(database), timeout, reply -> reply)
                 : submit(new ClientRequest(request, Route.of(request), timeout.toNanos(), true));
+    }
+
+    /**
+     * Repeats this client's login at a node, and fails if it is refused. Open connections stay logged in when a password is
+     * removed or a user is disabled, so only this shows that the credentials still hold.
+     */
+    public CompletableFuture<Void> checkLogin(Duration timeout) {
+        Request login = loop.login();
+        if (login == null) {
+            throw new IllegalStateException("this client has no login");
+        }
+        return submit(ClientRequest.of(login, Route.NODE, timeout.toNanos())).thenAccept(reply -> {
+            if (reply.isError()) {
+                throw Replies.failure(reply);
+            }
+        });
     }
 
     /** Sends any request to one specific server. */

@@ -184,7 +184,9 @@ public enum Option {
     /** Between nodes: the cross-slot transaction stands for a {@code DELETE_ALL} without a prefix. */
     FLUSH(OptionKind.FLAG),
     /** Within a node: the id of the search index for which the user's permissions were checked. */
-    INDEX(OptionKind.NUMBER);
+    INDEX(OptionKind.NUMBER),
+    /** A gateway logs in for a client of another machine. */
+    REMOTE(OptionKind.FLAG);
 
     private static final NameTable<Option> NAMES = new NameTable<>();
 

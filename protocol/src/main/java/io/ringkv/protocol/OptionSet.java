@@ -73,6 +73,7 @@ final class OptionSet {
             DATA_ID,
             EPOCH,
             MODE);
+    static final OptionSet AUTH = of(Option.REMOTE);
     static final OptionSet KEY_LOCATION = of(DB);
     static final OptionSet TRACK = of(DB, Option.READ_KEYS, Option.FLUSH);
     static final OptionSet VIEW = of(IF_NEWER);

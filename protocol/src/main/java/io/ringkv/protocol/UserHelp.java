@@ -3,8 +3,8 @@ package io.ringkv.protocol;
 /** Help texts for the verbs that manage users. {@link VerbHelp} maps each verb to its text. */
 final class UserHelp {
     static final VerbHelp AUTH = new VerbHelp(
-            "AUTH [user] password",
-            "Logs in on this connection; without a name, as the user default.",
+            "AUTH [--remote] [user] password",
+            "Logs in on this connection; without a name, as the user default. After --remote, the connection counts as one from another machine.",
             "AUTH alice s3cret",
             "OK user=alice");
 

@@ -26,7 +26,7 @@ import java.util.Locale;
  */
 public enum Verb {
     HELLO(ANY, EVERYONE, OTHER, Shape.words(1, 1), OptionSet.HELLO, NOW),
-    AUTH(ANY, EVERYONE, OTHER, Shape.words(1, 2), OptionSet.NONE, NOW),
+    AUTH(ANY, EVERYONE, OTHER, Shape.words(1, 2), OptionSet.AUTH, NOW),
     PING(ANY, EVERYONE, OTHER, Shape.words(0, 0), OptionSet.NONE, NOW),
     HELP(ANY, EVERYONE, OTHER, Shape.words(0, 1), OptionSet.NONE, NOW),
     INFO(ANY, EVERYONE, OTHER, Shape.words(0, 1), OptionSet.NONE, NOW),

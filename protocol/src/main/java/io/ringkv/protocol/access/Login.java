@@ -30,7 +30,7 @@ public final class Login {
                     + " server with --anonymous anybody";
 
     private final AnonymousAccess anonymous;
-    private final boolean isLocal;
+    private boolean isLocal;
     private Users users;
     private User user;
     private boolean authenticated;
@@ -69,6 +69,14 @@ public final class Login {
         loggedIn = false;
         authenticated = user.on() && user.nopass() && !needsPassword();
         unrestricted &= authenticated;
+    }
+
+    /** From now on the client counts as one of another machine, because a gateway acts for such a one. */
+    public void treatAsRemote() {
+        if (isLocal) {
+            isLocal = false;
+            reset();
+        }
     }
 
     /** Whether this client may not act as a user that has no password, unless it presents the cluster secret. */

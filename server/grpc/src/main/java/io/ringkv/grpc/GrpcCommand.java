@@ -4,12 +4,14 @@ import io.grpc.BindableService;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
+import io.grpc.ServerInterceptors;
 import io.grpc.TlsServerCredentials;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.ringkv.client.RingKvClient;
+import io.ringkv.client.Tls;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ConnectionOptions;
@@ -43,8 +45,8 @@ import java.util.stream.Collectors;
         sortOptions = false,
         mixinStandardHelpOptions = true,
         versionProvider = Version.class,
-        description = "Serves the keys of a cluster over gRPC. Every caller acts as the user"
-                + " that this program logs in as.",
+        description = "Serves the keys of a cluster over gRPC. Each call logs in with its own"
+                + " authorization header; --user serves only the health check.",
         footer = {
             "",
             "Every option can also be a variable (--port: KV_PORT) or a line of --config",
@@ -142,16 +144,20 @@ public final class GrpcCommand implements ServerCommand {
         health.setStatus("", ServingStatus.SERVING);
         ClusterHealth clusterHealth = new ClusterHealth(cluster, health);
         clusterHealth.start();
+        Tls tls = connection.tls(System.getenv());
+        CallerClients callers = new CallerClients(
+                login -> RingKvClient.connectWithLogin("grpc", servers, login, tls));
         Server server = NettyServerBuilder.forAddress(address, serverCredentials())
                 .directExecutor()
                 .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
-                .addService(new KeyValueService(cluster))
+                .addService(ServerInterceptors.intercept(
+                        new KeyValueService(callers), new Caller.Interceptor()))
                 .addService(health.getHealthService())
                 .addService(ProtoReflectionServiceV1.newInstance())
                 .addService(alphaReflection())
                 .build()
                 .start();
-        return new Started(server, cluster, clusterHealth, host, servers);
+        return new Started(server, cluster, callers, clusterHealth, host, servers);
     }
 
     /** Python's gRPC library and evans support only this version of reflection. */
@@ -176,6 +182,7 @@ public final class GrpcCommand implements ServerCommand {
     private record Started(
             Server server,
             RingKvClient cluster,
+            CallerClients callers,
             ClusterHealth health,
             String host,
             List<HostAndPort> servers)
@@ -197,6 +204,7 @@ public final class GrpcCommand implements ServerCommand {
                 Thread.currentThread().interrupt();
             }
             server.shutdownNow();
+            callers.close();
             cluster.close();
         }
     }

@@ -39,17 +39,16 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Implements {@code ringkv.v1.KeyValue}. No method blocks, so all run on the I/O threads. */
 final class KeyValueService implements BindableService {
     private static final ServiceDescriptor SCHEMA =
             Ringkv.getDescriptor().findServiceByName("KeyValue");
 
-    private final RingKvClient cluster;
+    private final CallerClients clients;
 
-    KeyValueService(RingKvClient cluster) {
-        this.cluster = cluster;
+    KeyValueService(CallerClients clients) {
+        this.clients = clients;
     }
 
     @Override
@@ -92,7 +91,7 @@ final class KeyValueService implements BindableService {
     private void get(GetRequest request, StreamObserver<GetResponse> caller) {
         respond(
                 caller,
-                () -> database(request.getDatabase())
+                client -> client.database(request.getDatabase())
                         .get(
                                 request.getKey().toByteArray(),
                                 new ReadOptions(level(request.getLevel()), timeLeft())),
@@ -106,7 +105,7 @@ final class KeyValueService implements BindableService {
     private void put(PutRequest request, StreamObserver<PutResponse> caller) {
         respond(
                 caller,
-                () -> database(request.getDatabase())
+                client -> client.database(request.getDatabase())
                         .put(
                                 request.getKey().toByteArray(),
                                 request.getData().toByteArray(),
@@ -119,7 +118,7 @@ final class KeyValueService implements BindableService {
     private void delete(DeleteRequest request, StreamObserver<DeleteResponse> caller) {
         respond(
                 caller,
-                () -> database(request.getDatabase())
+                client -> client.database(request.getDatabase())
                         .delete(request.getKey().toByteArray(), options(request)),
                 deleted -> DeleteResponse.newBuilder().setDeleted(deleted).build());
     }
@@ -142,17 +141,14 @@ final class KeyValueService implements BindableService {
             options = request.getKeysOnly() ? options : options.withValues();
             options = ofType(options, request.getType());
             RangeStream.begin(
-                    database(request.getDatabase()),
+                    clients.logIn(timeLeft())
+                            .thenApply(client -> client.database(request.getDatabase())),
                     (ServerCallStreamObserver<Entry>) caller,
                     options,
                     request.getLimit());
         } catch (IllegalArgumentException e) {
             caller.onError(GrpcStatuses.status(e));
         }
-    }
-
-    private RingKvClient database(int number) {
-        return cluster.database(number);
     }
 
     private static WriteOptions options(DeleteRequest request) {
@@ -220,24 +216,23 @@ final class KeyValueService implements BindableService {
     }
 
     /** Sends the response for a result, or the error status for its failure. */
-    private static <T, R> void respond(
+    private <T, R> void respond(
             StreamObserver<R> caller,
-            Supplier<CompletableFuture<T>> work,
+            Function<RingKvClient, CompletableFuture<T>> work,
             Function<T, R> response) {
         // Without a handler, responding to a cancelled call would throw.
         ((ServerCallStreamObserver<R>) caller).setOnCancelHandler(() -> {});
-        try {
-            CompletableFuture<T> unused = work.get().whenComplete((result, failure) -> {
-                if (failure == null) {
-                    caller.onNext(response.apply(result));
-                    caller.onCompleted();
-                } else {
-                    caller.onError(GrpcStatuses.status(failure));
-                }
-            });
-        } catch (IllegalArgumentException e) {
-            caller.onError(GrpcStatuses.status(e));
-        }
+        // The work needs the call's context for its deadline.
+        CompletableFuture<T> unused = clients.logIn(timeLeft())
+                .thenComposeAsync(work, Context.current().fixedContextExecutor(Runnable::run))
+                .whenComplete((result, failure) -> {
+                    if (failure == null) {
+                        caller.onNext(response.apply(result));
+                        caller.onCompleted();
+                    } else {
+                        caller.onError(GrpcStatuses.status(failure));
+                    }
+                });
     }
 
     /** Supplies the schema for server reflection. */

@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 final class RangeStream {
     private static final int PAGE = 1_000;
 
-    private final RingKvClient client;
+    private final CompletableFuture<RingKvClient> client;
     private final ServerCallStreamObserver<Entry> caller;
     private final boolean isLimited;
 
@@ -37,7 +37,7 @@ final class RangeStream {
 
     /** @param limit the maximum number of keys; 0 for all */
     private RangeStream(
-            RingKvClient client,
+            CompletableFuture<RingKvClient> client,
             ServerCallStreamObserver<Entry> caller,
             ScanOptions first,
             long limit) {
@@ -50,7 +50,7 @@ final class RangeStream {
 
     /** @param limit the maximum number of keys; 0 for all */
     static void begin(
-            RingKvClient client,
+            CompletableFuture<RingKvClient> client,
             ServerCallStreamObserver<Entry> caller,
             ScanOptions options,
             long limit) {
@@ -81,9 +81,10 @@ final class RangeStream {
 
     private void fetchPage(ScanOptions options) {
         isFetching = true;
-        CompletableFuture<KeyPage> unused = client.scan(
-                        isLimited ? options.withLimit((int) Math.min(remaining, PAGE)) : options)
-                .whenComplete(this::received);
+        ScanOptions limited =
+                isLimited ? options.withLimit((int) Math.min(remaining, PAGE)) : options;
+        CompletableFuture<KeyPage> unused =
+                client.thenCompose(loggedIn -> loggedIn.scan(limited)).whenComplete(this::received);
     }
 
     private synchronized void received(@Nullable KeyPage received, @Nullable Throwable failure) {

@@ -2,6 +2,7 @@ package io.ringkv.runtime.auth;
 
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Inbound;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -85,6 +86,9 @@ public final class PasswordRequests {
 
     public void handle(Login login, Request request, Client client) {
         if (request.verb() == Verb.AUTH) {
+            if (request.has(Option.REMOTE)) {
+                login.treatAsRemote();
+            }
             int last = request.arguments().size() - 1;
             String name = last == 0 ? User.DEFAULT : request.argument(0);
             logIn(login, name, request.arguments().get(last), client);

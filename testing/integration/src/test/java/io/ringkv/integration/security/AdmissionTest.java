@@ -2,10 +2,26 @@ package io.ringkv.integration.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Attributes;
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
+import io.ringkv.grpc.GrpcCommand;
+import io.ringkv.grpc.v1.Entry;
+import io.ringkv.grpc.v1.RangeRequest;
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.Tool;
+import io.ringkv.runtime.process.ServerCommand;
+import io.ringkv.runtime.process.ServerMain;
 
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
@@ -18,8 +34,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -28,6 +46,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -50,8 +69,16 @@ class AdmissionTest {
         static final Client OF_OTHER_KEYS = new Client("other", "of-other");
     }
 
+    private interface Exchange {
+        String response(InetAddress from, Client client) throws IOException;
+    }
+
     /** @param proof what the response contains only if the client was admitted */
-    private record Route(String name, int port, Function<Client, String> request, String proof) {}
+    private record Route(String name, int port, Exchange exchange, String proof) {
+        Route(String name, int port, Function<Client, String> request, String proof) {
+            this(name, port, (from, client) -> send(from, port, request.apply(client)), proof);
+        }
+    }
 
     private final int mainPort = Tool.freePort();
     private final int coordinatorPort = Tool.freePort();
@@ -59,13 +86,16 @@ class AdmissionTest {
     private final int clusterPort = Tool.freePort();
     private final int replicaPort = Tool.freePort();
     private final int httpPort = Tool.freePort();
+    private final int grpcPort = Tool.freePort();
     private final List<RealServer> servers = new ArrayList<>();
+    private final List<ServerCommand.Running> gateways = new ArrayList<>();
 
     @TempDir
     private Path dir;
 
     @AfterEach
     void stop() {
+        gateways.forEach(ServerCommand.Running::stop);
         RealServer.abort(servers);
     }
 
@@ -104,7 +134,68 @@ class AdmissionTest {
                         "the console",
                         httpPort,
                         client -> http(client, "POST /v1/commands", "localhost", "GET k\n"),
+                        VALUE),
+                new Route(
+                        "gRPC",
+                        grpcPort,
+                        (from, client) ->
+                                grpc(from, client, channel -> RuleEnforcementTest.get(channel, 0)),
+                        VALUE),
+                new Route(
+                        "a gRPC stream",
+                        grpcPort,
+                        (from, client) -> grpc(from, client, AdmissionTest::range),
                         VALUE));
+    }
+
+    private static String range(ManagedChannel channel) {
+        MethodDescriptor<RangeRequest, Entry> range = MethodDescriptor.newBuilder(
+                        ProtoUtils.marshaller(RangeRequest.getDefaultInstance()),
+                        ProtoUtils.marshaller(Entry.getDefaultInstance()))
+                .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
+                .setFullMethodName("ringkv.v1.KeyValue/Range")
+                .build();
+        StringBuilder entries = new StringBuilder();
+        ClientCalls.blockingServerStreamingCall(
+                        channel, range, CallOptions.DEFAULT, RangeRequest.getDefaultInstance())
+                .forEachRemaining(entries::append);
+        return entries.toString();
+    }
+
+    private String grpc(InetAddress from, Client client, Function<ManagedChannel, String> call) {
+        Metadata headers = new Metadata();
+        if (!client.password.isEmpty()) {
+            headers.put(
+                    Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),
+                    basic(client));
+        }
+        ManagedChannel channel = NettyChannelBuilder.forAddress(
+                        new InetSocketAddress(HERE, grpcPort))
+                .localSocketPicker(new NettyChannelBuilder.LocalSocketPicker() {
+                    @Override
+                    public SocketAddress createSocketAddress(SocketAddress to, Attributes any) {
+                        return new InetSocketAddress(from, 0);
+                    }
+                })
+                .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
+                .usePlaintext()
+                .build();
+        try {
+            return call.apply(channel);
+        } catch (StatusRuntimeException refused) {
+            assertThat(refused.getStatus().getCode())
+                    .isIn(Status.Code.UNAUTHENTICATED, Status.Code.PERMISSION_DENIED);
+            return refused.toString();
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    private static String basic(Client client) {
+        return "Basic "
+                + Base64.getEncoder()
+                        .encodeToString((client.user + ":" + client.password)
+                                .getBytes(StandardCharsets.UTF_8));
     }
 
     private static String text(Client client, String request) {
@@ -124,9 +215,7 @@ class AdmissionTest {
 
     private static String http(
             Client client, String line, String host, String body, String... headers) {
-        String login = Base64.getEncoder()
-                .encodeToString(
-                        (client.user + ":" + client.password).getBytes(StandardCharsets.UTF_8));
+
         List<String> lines = new ArrayList<>(List.of(
                 line + " HTTP/1.1",
                 "Host: " + host,
@@ -135,7 +224,7 @@ class AdmissionTest {
                 "Content-Length: " + body.length()));
         lines.addAll(List.of(headers));
         if (!client.password.isEmpty()) {
-            lines.add("Authorization: Basic " + login);
+            lines.add("Authorization: " + basic(client));
         }
         return String.join("\r\n", lines) + "\r\n\r\n" + body;
     }
@@ -183,6 +272,16 @@ class AdmissionTest {
                 "other on >of-other ~other:* +@read")) {
             assertThat(asOwner("SET_USER " + user)).contains("users=");
         }
+        GrpcCommand gateway = new GrpcCommand();
+        assertThat(ServerMain.problems(
+                        gateway,
+                        Map.of(),
+                        "--port=" + grpcPort,
+                        "--server=127.0.0.1:" + mainPort,
+                        "--user=app",
+                        "--password-file=" + Files.writeString(dir.resolve("password"), "of-app")))
+                .isEmpty();
+        gateways.add(gateway.start(failure -> {}));
     }
 
     private Client owner() throws IOException {
@@ -207,7 +306,7 @@ class AdmissionTest {
                 owner(),
                 new Client("default", "pw"))) {
             for (Route route : routes) {
-                String response = send(from, route.port, route.request.apply(client));
+                String response = route.exchange.response(from, client);
                 softly.assertThat(response.contains(route.proof))
                         .as("%s from %s through %s: %s", client, from, route.name, response)
                         .isEqualTo(List.of(admitted).contains(client));
@@ -222,10 +321,10 @@ class AdmissionTest {
         start("--redis-port=" + redisPort);
         assertAdmitsOnly(elsewhere(), routes(), Client.APP, owner());
         for (Route route : routes()) {
-            assertThat(send(elsewhere(), route.port, route.request.apply(Client.ANONYMOUS)))
+            assertThat(route.exchange.response(elsewhere(), Client.ANONYMOUS))
                     .as(route.name)
                     .contains("DENIED", "--anonymous anybody");
-            assertThat(send(HERE, route.port, route.request.apply(Client.ANONYMOUS)))
+            assertThat(route.exchange.response(HERE, Client.ANONYMOUS))
                     .as(route.name)
                     .contains(route.proof);
         }
@@ -238,11 +337,21 @@ class AdmissionTest {
     }
 
     @Test
+    void no_route_remembers_a_password_that_has_been_removed() throws IOException {
+        start("--redis-port=" + redisPort);
+        assertAdmitsOnly(elsewhere(), routes(), Client.APP, owner());
+
+        assertThat(asOwner("SET_USER app <of-app >another")).contains("users=");
+
+        assertAdmitsOnly(elsewhere(), routes(), owner());
+    }
+
+    @Test
     void an_operator_can_open_every_route() throws IOException {
         start("--redis-port=" + redisPort, "--anonymous=anybody");
 
         for (Route route : routes()) {
-            assertThat(send(elsewhere(), route.port, route.request.apply(Client.ANONYMOUS)))
+            assertThat(route.exchange.response(elsewhere(), Client.ANONYMOUS))
                     .as(route.name)
                     .contains(route.proof);
         }

@@ -242,7 +242,7 @@ class RuleEnforcementTest {
         }
     }
 
-    private static String get(ManagedChannel channel, int database) {
+    static String get(ManagedChannel channel, int database) {
         MethodDescriptor<GetRequest, GetResponse> get = MethodDescriptor.newBuilder(
                         ProtoUtils.marshaller(GetRequest.getDefaultInstance()),
                         ProtoUtils.marshaller(GetResponse.getDefaultInstance()))
