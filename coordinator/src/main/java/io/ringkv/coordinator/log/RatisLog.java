@@ -95,7 +95,11 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
         RatisStateMachine machine = new RatisStateMachine(loop, config.dataDir(), onFailure);
         UUID known = RaftGroups.known(config.directory());
         if (known != null) {
-            TornEntry.truncateIfTorn(config.directory().resolve(known.toString()));
+            try {
+                TornEntry.truncateIfTorn(config.directory().resolve(known.toString()));
+            } catch (IOException e) {
+                throw LogProblems.unreadable(config.dataDir(), e);
+            }
         }
         OwnerOnlyFiles.createDirectories(config.directory());
         RaftGroup group = RaftGroups.of(config);

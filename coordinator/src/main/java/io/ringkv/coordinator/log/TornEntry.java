@@ -59,16 +59,31 @@ final class TornEntry {
     }
 
     /** Returns the end of the synced entries, or the length of the file if Ratis has to check it. */
-    private int end() {
+    private int end() throws IOException {
         int at = HEADER_BYTES;
         while (at < file.length) {
             int entryEnd = entryEnd(at);
             if (entryEnd < 0) {
+                requireIntactLength(at);
                 return isTorn(at) ? at : file.length;
             }
             at = entryEnd;
         }
         return file.length;
+    }
+
+    /** A wrong length can reach into the zeros, like that of a torn entry. With the right one, the checksum matches. */
+    private void requireIntactLength(int from) throws IOException {
+        for (int at = from; at < Math.min(file.length, from + Integer.BYTES); at++) {
+            for (int bit = 0; bit < Byte.SIZE; bit++) {
+                file[at] ^= (byte) (1 << bit);
+                boolean isComplete = entryEnd(from) > 0;
+                file[at] ^= (byte) (1 << bit);
+                if (isComplete) {
+                    throw new IOException("the entry at offset " + from + " has a flipped bit");
+                }
+            }
+        }
     }
 
     /** Returns the end of the entry that starts here; -1 if there is none or it is damaged. */

@@ -167,6 +167,18 @@ class DamagedLogTest {
         assertRefusedAndUnchanged();
     }
 
+    /** A longer length reaches into the zeros, like that of a torn entry. */
+    @Test
+    void any_flipped_bit_in_the_length_of_the_last_entry_is_refused() throws Exception {
+        int last = entryAt("ccc");
+        zeroRange(last + 1 + bytes[last] + Integer.BYTES, bytes.length);
+        for (int bit = 0; bit < Byte.SIZE; bit++) {
+            bytes[last] ^= (byte) (1 << bit);
+            assertRefusedAndUnchanged();
+            bytes[last] ^= (byte) (1 << bit);
+        }
+    }
+
     @Test
     void a_corrupted_length_is_refused_wherever_it_points() throws Exception {
         bytes[entryAt("first") + 1] ^= 64;

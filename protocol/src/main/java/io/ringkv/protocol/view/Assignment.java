@@ -59,6 +59,11 @@ public record Assignment(
                         && priorReplicaSets.equals(that.priorReplicaSets);
     }
 
+    /** Whether an earlier replica set that still counts is larger than this one. */
+    public boolean hasShrunk() {
+        return priorReplicaSets.stream().anyMatch(prior -> prior.voters().size() > voters.size());
+    }
+
     /** Returns the same term with another pending replica set. */
     public Assignment withNext(List<Disk> replicaSet) {
         return new Assignment(

@@ -290,9 +290,16 @@ final class NodeParts {
                 durableEffects,
                 capacity,
                 ports);
-        chunkRequests = new ChunkRequests(
-                slots, writer, catchUp.reader(), differences, fence, groupReplica, network);
         repair = new Repair(roleTable, rows, catchUp, readRepairQueue, ports, config.timing());
+        chunkRequests = new ChunkRequests(
+                slots,
+                writer,
+                catchUp.reader(),
+                differences,
+                fence,
+                groupReplica,
+                network,
+                repair::onLocalMismatch);
         peerRequests = new PeerRequests(
                 network, handshakes, stream, reports, replyCache, groupReplica, chunkRequests);
         probes = new Probes(network);
@@ -488,7 +495,7 @@ final class NodeParts {
         termRecovery.recheck();
         for (PrimaryRole role : primaryRoles.all()) {
             if (role.active()) {
-                coordinator.active(role.slot().number(), role.term());
+                reportActive(role);
             }
         }
     }
@@ -496,6 +503,16 @@ final class NodeParts {
     private void activated(PrimaryRole role) {
         catchUp.recheckSoon();
         maintenance.expiries().activated(role);
-        coordinator.active(role.slot().number(), role.term());
+        reportActive(role);
+    }
+
+    private void reportActive(PrimaryRole role) {
+        Runnable report = () -> coordinator.active(role.slot().number(), role.term());
+        if (role.assignment().hasShrunk()) {
+            // The report lets the other disks drop their rows, which may be the only synced ones.
+            durableEffects.afterSync(report);
+        } else {
+            report.run();
+        }
     }
 }

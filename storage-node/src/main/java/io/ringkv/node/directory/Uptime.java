@@ -20,6 +20,9 @@ record Uptime(String bootId, String mountId) {
 
     static final Uptime NONE = new Uptime(UNKNOWN, "");
 
+    /** Such a file system has no unwritten data to drop, and is empty after a new mount. */
+    private static final String IN_MEMORY = "tmpfs";
+
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
     private static final Path DISKS = Path.of("/sys/dev/block");
     private static final Path FILE_SYSTEMS = Path.of("/sys/fs");
@@ -30,12 +33,12 @@ record Uptime(String bootId, String mountId) {
     }
 
     /**
-     * Whether the period has lasted until now, so that no unsynced write was dropped. Older directories may lack the
-     * mount.
+     * Whether the period has lasted until now, so that no unsynced write was dropped. Where the system does not report the mount, that is not known. Older directories may lack it.
      */
     boolean lastsUntil(Uptime now) {
         return bootId.equals(now.bootId)
                 && !bootId.equals(UNKNOWN)
+                && !now.mountId.isEmpty()
                 && (mountId.isEmpty() || mountId.equals(now.mountId));
     }
 
@@ -55,6 +58,9 @@ record Uptime(String bootId, String mountId) {
      */
     private static String currentMountId(Path directory) {
         try {
+            if (Files.getFileStore(directory).type().equals(IN_MEMORY)) {
+                return IN_MEMORY;
+            }
             Path disk = DISKS.resolve(diskNumber(directory)).toRealPath().getFileName();
             try (DirectoryStream<Path> types = Files.newDirectoryStream(FILE_SYSTEMS)) {
                 for (Path type : types) {

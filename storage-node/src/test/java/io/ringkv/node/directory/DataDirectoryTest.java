@@ -274,6 +274,12 @@ class DataDirectoryTest {
     }
 
     @Test
+    void a_file_system_that_does_not_report_its_mount_may_have_been_remounted() {
+        Uptime unreported = new Uptime("this boot", "");
+        assertThat(unreported.lastsUntil(unreported)).isFalse();
+    }
+
+    @Test
     void an_unknown_boot_never_matches_an_earlier_one() {
         assertThat(Uptime.NONE.lastsUntil(Uptime.NONE)).isFalse();
         assertThat(Uptime.of(temp).lastsUntil(Uptime.of(temp))).isTrue();

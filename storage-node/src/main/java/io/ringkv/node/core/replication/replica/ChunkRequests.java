@@ -2,6 +2,7 @@ package io.ringkv.node.core.replication.replica;
 
 import io.ringkv.node.core.cluster.peer.InboundPeer;
 import io.ringkv.node.core.storage.slot.Slot;
+import io.ringkv.node.core.storage.slot.SlotScan;
 import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.core.storage.transfer.ChangedKeys;
 import io.ringkv.node.core.storage.transfer.ChunkReader;
@@ -25,6 +26,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -67,9 +69,10 @@ public final class ChunkRequests {
     private final Network network;
     private final Deque<PendingChunk> pending = new ArrayDeque<>();
     private final Map<Fetch, Remainder> remainders = new LinkedHashMap<>();
-    /** For each slot, the term of the last primary that started to fetch all of it. */
-    private final Map<Integer, Long> fullFetchTerms = new LinkedHashMap<>();
+    private final Consumer<SlotScan> onDamage;
+    private boolean isDamaged;
 
+    /** @param onDamage stops the node */
     public ChunkRequests(
             SlotTable slots,
             TransferWriter writer,
@@ -77,7 +80,9 @@ public final class ChunkRequests {
             Differences differences,
             Fence fence,
             GroupReplica group,
-            Network network) {
+            Network network,
+            Consumer<SlotScan> onDamage) {
+        this.onDamage = onDamage;
         this.slots = slots;
         this.writer = writer;
         this.reader = reader;
@@ -97,7 +102,7 @@ public final class ChunkRequests {
         byte[] after = request.value();
         String newerThan = request.option(Option.VERSION);
         if (after == null && newerThan == null) {
-            recountIfRetried(slot, term);
+            verify(slot);
         }
         Fetch fetch =
                 new Fetch(from, slot, term, newerThan == null ? null : Version.parse(newerThan));
@@ -155,19 +160,24 @@ public final class ChunkRequests {
     }
 
     private boolean isValid(InboundPeer from, Slot slot, long term) {
-        return fence.isCurrent(from, slot.number(), term)
+        return !isDamaged
+                && fence.isCurrent(from, slot.number(), term)
                 && (!slot.suspect() || group.isCompleteIn(slot.number()))
                 && !slot.isInstalling();
     }
 
     /**
-     * A primary that restarts its fetch has not reached the slot's digest. Then the digest in memory does not match the
-     * rows on disk, and is recomputed.
+     * A fetch of a whole slot replaces the primary's rows, so it must not come from a disk that has lost one. Only a partly
+     * applied transfer may leave a wrong digest, which is then corrected.
      */
-    private void recountIfRetried(Slot slot, long term) {
-        Long before = fullFetchTerms.put(slot.number(), term);
-        if (before != null && before == term) {
+    private void verify(Slot slot) {
+        if (slot.transferring() || writer.recounts().isRunning(slot)) {
             writer.recounts().start(slot);
+        } else {
+            writer.recounts().verify(slot, scan -> {
+                isDamaged = true;
+                onDamage.accept(scan);
+            });
         }
     }
 

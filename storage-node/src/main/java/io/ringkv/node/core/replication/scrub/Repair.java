@@ -6,6 +6,7 @@ import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.replication.primary.CatchUp;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.node.core.storage.slot.SlotScan;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -37,6 +38,11 @@ public final class Repair implements StatsSource {
     /** Returns the number of replicas whose rows differed from this node's since the process started. */
     public long mismatchCount() {
         return mismatches.mismatchCount();
+    }
+
+    /** Stops this node, whose rows are not those that it has written. */
+    public void onLocalMismatch(SlotScan own) {
+        mismatches.onLocalMismatch(own);
     }
 
     /** Call once, at process startup. */

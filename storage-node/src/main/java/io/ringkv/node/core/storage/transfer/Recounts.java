@@ -10,10 +10,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Recomputes digest and counts of slots from their rows: of a small slot at once, and of a large one in steps. */
 public final class Recounts {
-    private record Recount(SlotScan scan, List<Runnable> waiting) {}
+    private record Recount(SlotScan scan, List<Runnable> waiting, Consumer<SlotScan> onResult) {}
 
     private final Rows rows;
     private final int stepsPerTurn;
@@ -26,13 +27,26 @@ public final class Recounts {
 
     /** Drops everything below the slot's watermarks, and starts to read the rest. */
     public void start(Slot slot) {
+        start(slot, SlotScan::correctSlot);
+    }
+
+    /** Like {@link #start}, but reports rows that differ from the digest, and leaves the digest as it is. */
+    public void verify(Slot slot, Consumer<SlotScan> onMismatch) {
+        start(slot, scan -> {
+            if (!scan.matchesExpected()) {
+                onMismatch.accept(scan);
+            }
+        });
+    }
+
+    private void start(Slot slot, Consumer<SlotScan> onResult) {
         WatermarkCleanup.dropBelow(rows, slot, Version.NONE);
         Recount earlier = running.get(slot);
         if (earlier != null) {
             earlier.scan.close();
         }
         List<Runnable> waiting = earlier == null ? new ArrayList<>() : earlier.waiting;
-        Recount recount = new Recount(new SlotScan(rows, slot), waiting);
+        Recount recount = new Recount(new SlotScan(rows, slot), waiting, onResult);
         running.put(slot, recount);
         step(slot, recount);
     }
@@ -66,7 +80,7 @@ public final class Recounts {
         recount.scan.read(stepsPerTurn);
         if (recount.scan.done()) {
             running.remove(slot);
-            recount.scan.correctSlot();
+            recount.onResult.accept(recount.scan);
             recount.waiting.forEach(Runnable::run);
         }
     }
