@@ -185,6 +185,11 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.capacity.diskBytesLeft(bytes);
     }
 
+    /** Without room, search indexes follow the writes, but do not take in the existing keys. */
+    public void diskHasRoomForBackfills(boolean hasRoom) {
+        parts.searches.indexes().diskHasRoom(hasRoom);
+    }
+
     /** While the disk is nearly full, this node refuses puts as a primary. */
     public void diskFull(boolean full) {
         parts.capacity.diskFull(full);

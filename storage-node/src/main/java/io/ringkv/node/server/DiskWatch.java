@@ -33,6 +33,7 @@ final class DiskWatch implements AutoCloseable {
     private boolean full;
 
     private boolean exhausted;
+    private boolean hasRoomForBackfills = true;
     /** Only the loop uses this. */
     private boolean noSuspectSlots;
 
@@ -59,6 +60,11 @@ final class DiskWatch implements AutoCloseable {
             return;
         }
         directoryGuard.requireSame();
+        boolean hasRoom = store.directory().disk().usage().hasRoomForBackfills();
+        if (hasRoomForBackfills != hasRoom) {
+            hasRoomForBackfills = hasRoom;
+            loop.execute(actor -> ((NodeCore) actor).diskHasRoomForBackfills(hasRoom));
+        }
         if (store.isInMemory()) {
             loop.execute(actor -> checkMemory((NodeCore) actor));
         } else {

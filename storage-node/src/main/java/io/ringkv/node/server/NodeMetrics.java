@@ -151,6 +151,11 @@ final class NodeMetrics implements MetricSource {
                     "search_indexes_building",
                     "Search indexes for which this node's searches wait, because they are being built or checked."),
             new StatMetric(
+                    "search-awaiting-disk",
+                    false,
+                    "search_indexes_awaiting_disk",
+                    "Search indexes that this node does not build or merge until its disk has room."),
+            new StatMetric(
                     "search-backlog",
                     false,
                     "search_backlog_keys",

@@ -106,7 +106,11 @@ final class Shard {
                 .orElse(View.none());
         disk = new FileNodeDisk(store, loop, saved, onView, opened.onFailure);
         background = new BackgroundThreads(loop);
-        search = new SearchThreads(loop, store.directory().indexesPath(), host.count.configured());
+        search = new SearchThreads(
+                loop,
+                store.directory().indexesPath(),
+                store.directory().disk(),
+                host.count.configured());
         // Each attempt needs a new configuration. An unreadable store is replaced by an empty one,
         // which has another data id.
         core = store.createCore(opening -> NodeCore.create(

@@ -58,6 +58,7 @@ final class ShardReplies {
             "backup-failed",
             "gossip-suspects",
             "search-building",
+            "search-awaiting-disk",
             "slot-lock-oldest-ms");
 
     /** A node is in the first of these states that any of its shards is in. */

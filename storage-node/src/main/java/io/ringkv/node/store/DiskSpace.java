@@ -60,11 +60,25 @@ public final class DiskSpace {
          * @param wasFull the previous result
          */
         public boolean isFull(boolean wasFull) {
-            long headroom = Math.min(HEADROOM_BYTES, (used + usable) / 2);
-            long free = usable + ballast;
             return wasFull
-                    ? fraction() > NOT_FULL_BELOW || free < headroom + headroom / 8
-                    : fraction() > FULL_ABOVE || free < headroom;
+                    ? spareBytes() < 0
+                    : fraction() > FULL_ABOVE || usable + ballast < headroom();
+        }
+
+        /** Returns how much can be written without making the node refuse puts. It may be negative. */
+        public long spareBytes() {
+            return Math.min(
+                    (long) (NOT_FULL_BELOW * (double) (used + usable)) - used,
+                    usable + ballast - headroom() - headroom() / 8);
+        }
+
+        /** Whether indexes may grow by existing keys. They stop early, since they buffer documents and need room to merge. */
+        public boolean hasRoomForBackfills() {
+            return spareBytes() > headroom() / 4;
+        }
+
+        private long headroom() {
+            return Math.min(HEADROOM_BYTES, (used + usable) / 2);
         }
     }
 

@@ -28,7 +28,8 @@ public record IndexInfo(
         Census census,
         boolean isBuilding,
         double progress,
-        long diskBytes) {
+        long diskBytes,
+        boolean awaitsDiskSpace) {
     private static final double BYTES_PER_MEGABYTE = 1 << 20;
     private static final String NO_ERROR = "N/A";
 
@@ -68,6 +69,9 @@ public record IndexInfo(
         }
         entries.put("Index Errors", () -> writeErrors(out));
         entries.put("aliases", () -> writeWords(aliases, out));
+        if (awaitsDiskSpace) {
+            entries.put("waits_for_disk_space", () -> out.integer(1));
+        }
         write(entries, out);
     }
 

@@ -39,6 +39,11 @@ public interface IndexStore {
 
     long diskBytes();
 
+    /** Whether the store has postponed its upkeep until the disk has room. */
+    default boolean awaitsDiskSpace() {
+        return false;
+    }
+
     /** Discards the changes since the last commit. Snapshots stay readable. */
     void close();
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.function.LongSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -43,7 +44,12 @@ public final class LuceneIndex implements IndexStore {
     /** Null if the next snapshot needs a new reader. */
     private @Nullable View view;
 
-    private LuceneIndex(IndexFiles files, Schema schema, String definition, HeapShares heap)
+    private LuceneIndex(
+            IndexFiles files,
+            Schema schema,
+            String definition,
+            HeapShares heap,
+            LongSupplier spareDiskBytes)
             throws IOException {
         Commits.Label stored = files.lastLabel();
         boolean isNew = stored == null || !stored.isOf(definition);
@@ -53,7 +59,7 @@ public final class LuceneIndex implements IndexStore {
         this.files = files;
         this.heap = heap;
         this.encoder = new DocumentEncoder(schema);
-        this.merges = new Merges(schema, heap);
+        this.merges = new Merges(schema, heap, spareDiskBytes);
         this.writer = new IndexWriter(files.directory(), merges.configure(config(isNew, heap)));
         this.commits = new Commits(
                 writer, definition, isNew || stored == null ? NO_CHECKPOINT : stored.checkpoint());
@@ -64,13 +70,18 @@ public final class LuceneIndex implements IndexStore {
      * Opens or creates an index. Throws an unchecked exception if any of its files is damaged.
      *
      * @param definition identifies the schema. An index that was stored with another one starts empty.
+     * @param spareDiskBytes returns the space that merges may take, on any thread
      */
     public static LuceneIndex open(
-            Path directory, Schema schema, String definition, HeapShares heap) {
+            Path directory,
+            Schema schema,
+            String definition,
+            HeapShares heap,
+            LongSupplier spareDiskBytes) {
         IndexFiles files = Io.get(() -> new IndexFiles(directory));
         LuceneIndex index = null;
         try {
-            index = Io.get(() -> new LuceneIndex(files, schema, definition, heap));
+            index = Io.get(() -> new LuceneIndex(files, schema, definition, heap, spareDiskBytes));
             return index;
         } finally {
             if (index == null) {
@@ -196,6 +207,11 @@ public final class LuceneIndex implements IndexStore {
     @Override
     public long diskBytes() {
         return Io.get(files::bytes);
+    }
+
+    @Override
+    public boolean awaitsDiskSpace() {
+        return merges.awaitDiskSpace();
     }
 
     boolean isMerging() {

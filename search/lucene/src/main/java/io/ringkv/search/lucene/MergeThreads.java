@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 
 /**
  * Runs merges on threads that exit when there are no more. Unlike Lucene's scheduler, it never
@@ -20,6 +21,11 @@ final class MergeThreads extends MergeScheduler {
 
     private final Semaphore vacancies = new Semaphore(THREADS_MAX);
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
+    private final LongSupplier spareDiskBytes;
+
+    MergeThreads(LongSupplier spareDiskBytes) {
+        this.spareDiskBytes = spareDiskBytes;
+    }
 
     @Override
     public void merge(MergeSource source, MergeTrigger trigger) {
@@ -82,6 +88,6 @@ final class MergeThreads extends MergeScheduler {
 
     @Override
     public Directory wrapForMerge(MergePolicy.OneMerge merge, Directory directory) {
-        return new AbortableDirectory(directory, merge);
+        return new AbortableDirectory(directory, merge, spareDiskBytes);
     }
 }

@@ -8,6 +8,7 @@ import org.apache.lucene.index.TieredMergePolicy;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.util.function.LongSupplier;
 
 /** Sets up the merges of an index, and watches over them. */
 final class Merges {
@@ -18,24 +19,27 @@ final class Merges {
     private static final int COMPOUND_MEGABYTES_MAX = 32;
 
     private final Schema schema;
-    private final MergeThreads threads = new MergeThreads();
+    private final MergeThreads threads;
     private final TieredMergePolicy tiers =
             new TieredMergePolicy().setSegmentsPerTier(SEGMENTS_PER_TIER);
     private final @Nullable GraphMergePolicy graphs;
+    private final FittingMergePolicy policy;
     private volatile boolean isAborted;
     private long changesReviewed;
 
-    Merges(Schema schema, HeapShares heap) {
+    Merges(Schema schema, HeapShares heap, LongSupplier spareDiskBytes) {
         this.schema = schema;
+        this.threads = new MergeThreads(spareDiskBytes);
         tiers.setNoCFSRatio(1);
         tiers.setMaxCFSSegmentSizeMB(COMPOUND_MEGABYTES_MAX);
         this.graphs = GraphMergePolicy.of(schema, tiers, heap);
+        this.policy = new FittingMergePolicy(graphs == null ? tiers : graphs, spareDiskBytes);
     }
 
     IndexWriterConfig configure(IndexWriterConfig config) {
         return config.setCodec(VectorFormat.codec(schema, () -> isAborted))
                 .setMergeScheduler(threads)
-                .setMergePolicy(graphs == null ? tiers : graphs)
+                .setMergePolicy(policy)
                 .setMaxBufferedDocs(
                         graphs == null
                                 ? IndexWriterConfig.DISABLE_AUTO_FLUSH
@@ -58,6 +62,10 @@ final class Merges {
 
     boolean isRunning() {
         return threads.isRunning();
+    }
+
+    boolean awaitDiskSpace() {
+        return policy.hasPostponed();
     }
 
     long heapBytes() {

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** A schema, and the documents and queries that tests make for it. */
@@ -38,6 +39,7 @@ final class Fixture {
 
     final Schema schema;
     final Semaphore graphTurn = new Semaphore(1, true);
+    volatile LongSupplier spareDiskBytes = () -> Long.MAX_VALUE;
     private final String definition;
     private final Analyzer analyzer;
     private long sequence;
@@ -81,7 +83,11 @@ final class Fixture {
 
     LuceneIndex open(Path directory, long heapBytes) {
         return LuceneIndex.open(
-                directory, schema, definition, new HeapShares(heapBytes, graphTurn));
+                directory,
+                schema,
+                definition,
+                new HeapShares(heapBytes, graphTurn),
+                () -> spareDiskBytes.getAsLong());
     }
 
     Document analyze(Source source) {

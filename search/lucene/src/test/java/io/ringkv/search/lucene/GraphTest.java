@@ -97,6 +97,36 @@ class GraphTest {
         }
     }
 
+    @Test
+    void a_merge_waits_until_the_disk_has_room_for_it() {
+        fixture.spareDiskBytes = () -> 1_000;
+        put(IntStream.range(0, COUNT));
+        settle();
+        settle();
+        assertThat(index.awaitsDiskSpace()).isTrue();
+        assertThat(graphSizes(0)).isEmpty();
+
+        fixture.spareDiskBytes = () -> Long.MAX_VALUE;
+        settle();
+
+        assertThat(index.awaitsDiskSpace()).isFalse();
+        assertThat(graphSizes(0)).containsExactly(COUNT);
+    }
+
+    @Test
+    void a_merge_whose_space_is_taken_meanwhile_stops_and_is_repeated() {
+        fixture.spareDiskBytes =
+                () -> Thread.currentThread().getName().equals("search-merge") ? 0 : Long.MAX_VALUE;
+        put(IntStream.range(0, COUNT));
+        settle();
+        assertThat(graphSizes(0)).isEmpty();
+
+        fixture.spareDiskBytes = () -> Long.MAX_VALUE;
+        settle();
+
+        assertThat(graphSizes(0)).containsExactly(COUNT);
+    }
+
     private double recall(String filter) {
         int found = 0;
         for (int i = 0; i < 20; i++) {

@@ -1,6 +1,7 @@
 package io.ringkv.node.server.search;
 
 import io.ringkv.node.port.SearchPort;
+import io.ringkv.node.store.DiskSpace;
 import io.ringkv.protocol.index.IndexDefinition;
 import io.ringkv.protocol.index.Indexes;
 import io.ringkv.protocol.memory.Purpose;
@@ -45,6 +46,7 @@ public final class SearchThreads implements SearchPort, AutoCloseable {
     private final ServerLoop loop;
     private final Path directory;
     private final int shards;
+    private final DiskSpace space;
     private final Phaser running = new Phaser(1);
     private final Semaphore graphTurn = new Semaphore(1, true);
     private volatile boolean isClosing;
@@ -57,9 +59,10 @@ public final class SearchThreads implements SearchPort, AutoCloseable {
                 return thread;
             });
 
-    public SearchThreads(ServerLoop loop, Path directory, int shards) {
+    public SearchThreads(ServerLoop loop, Path directory, DiskSpace space, int shards) {
         this.loop = loop;
         this.directory = directory;
+        this.space = space;
         this.shards = shards;
         threads.allowCoreThreadTimeOut(true);
     }
@@ -101,15 +104,22 @@ public final class SearchThreads implements SearchPort, AutoCloseable {
                 directoryOf(definition),
                 schema,
                 definition.schemaText(),
-                new HeapShares(heapBytes, graphTurn));
+                new HeapShares(heapBytes, graphTurn),
+                space);
     }
 
     /** Keeps the classes of Lucene from being loaded together with this one. */
     private static final class LuceneStores {
         static final Stemmers STEMMERS = new SnowballStemmers();
 
-        static IndexStore open(Path directory, Schema schema, String definition, HeapShares heap) {
-            return LuceneIndex.open(directory, schema, definition, heap);
+        static IndexStore open(
+                Path directory,
+                Schema schema,
+                String definition,
+                HeapShares heap,
+                DiskSpace space) {
+            return LuceneIndex.open(
+                    directory, schema, definition, heap, () -> space.usage().spareBytes());
         }
     }
 

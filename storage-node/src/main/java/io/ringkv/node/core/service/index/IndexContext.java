@@ -12,6 +12,9 @@ import io.ringkv.protocol.view.SlotSet;
 final class IndexContext {
     private static final int BYTES_IN_FLIGHT_MAX = 16 << 20;
 
+    /** Lets an index that is nearly complete, as after a crash, serve searches on a full disk. */
+    private static final int BACKFILL_BYTES_WITHOUT_ROOM = 1 << 20;
+
     final SearchPort port;
     final StoredDocuments documents;
     final MemoryAccount memory;
@@ -19,6 +22,7 @@ final class IndexContext {
     final Journal journal;
     private SlotSet ownSlots = SlotSet.NONE;
     private long bytesInFlight;
+    private long backfillBytesLeft = Long.MAX_VALUE;
     private long indexed;
     private long rebuilds;
 
@@ -47,6 +51,18 @@ final class IndexContext {
     boolean mayReadSources() {
         return bytesInFlight
                 < Math.min(BYTES_IN_FLIGHT_MAX, memory.budget().limitAlone(Purpose.INDEXES) / 8);
+    }
+
+    void diskHasRoom(boolean hasRoom) {
+        backfillBytesLeft = hasRoom ? Long.MAX_VALUE : BACKFILL_BYTES_WITHOUT_ROOM;
+    }
+
+    void countBackfilled(long bytes) {
+        backfillBytesLeft -= bytes;
+    }
+
+    boolean mayBackfill() {
+        return backfillBytesLeft > 0;
     }
 
     void countIndexed(int keys) {

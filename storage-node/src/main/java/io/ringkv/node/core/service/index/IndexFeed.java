@@ -147,6 +147,10 @@ final class IndexFeed {
                 && reconciliation == null;
     }
 
+    boolean awaitsDiskSpace() {
+        return !context.mayBackfill() && (reconciliation != null || !unreconciled.isEmpty());
+    }
+
     void tick() {
         unreadableToRetry = unreadable.size();
         hurry();
@@ -160,8 +164,10 @@ final class IndexFeed {
     }
 
     boolean hasWork() {
-        boolean reconciles =
-                reconciliation == null ? !unreconciled.isEmpty() : !reconciliation.awaitsPage();
+        boolean reconciles = context.mayBackfill()
+                && (reconciliation == null
+                        ? !unreconciled.isEmpty()
+                        : !reconciliation.awaitsPage());
         return keysInFlight < KEYS_IN_FLIGHT_MAX
                 && inFlight.bytes() < BYTES_IN_FLIGHT_MAX
                 && (isUrgent || reconciles || backlog() >= BATCH_KEYS_MIN);
@@ -174,7 +180,9 @@ final class IndexFeed {
         readKeys(replicated, replicated.size(), nowMs);
         unreadableToRetry -= readKeys(unreadable, unreadableToRetry, nowMs);
         isUrgent &= backlog() + unreadableToRetry > 0;
-        continueReconciliation(nowMs);
+        if (context.mayBackfill()) {
+            continueReconciliation(nowMs);
+        }
         submit(now);
         if (reconciliation != null && reconciliation.needsPage()) {
             reconciliation.requestPage(worker, onWork, onFailure);
@@ -211,7 +219,9 @@ final class IndexFeed {
         Reconciliation running = reconciliation;
         if (running != null) {
             TurnBudget budget = new TurnBudget(bytes -> {});
+            long bytesBefore = batchBytes;
             running.step(budget, (key, slot) -> read(slot, key, nowMs, budget));
+            context.countBackfilled(batchBytes - bytesBefore);
             reconciliation = running.isDone() ? null : running;
         }
     }

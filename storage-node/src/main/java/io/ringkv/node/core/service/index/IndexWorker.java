@@ -32,6 +32,7 @@ final class IndexWorker {
     private final Schema schema;
     private final ObjLongConsumer<Throwable> onFailure;
     private volatile long diskBytes;
+    private volatile boolean awaitsDiskSpace;
     private boolean isClosed;
 
     // Only for the lane
@@ -62,6 +63,10 @@ final class IndexWorker {
 
     long diskBytes() {
         return diskBytes;
+    }
+
+    boolean awaitsDiskSpace() {
+        return awaitsDiskSpace;
     }
 
     /** @param onOpened gets the checkpoint of the last commit */
@@ -149,6 +154,7 @@ final class IndexWorker {
                 commit = guarded(() -> {
                     Runnable prepared = store().prepareCommit(checkpoint, false);
                     diskBytes = store().diskBytes();
+                    awaitsDiskSpace = store().awaitsDiskSpace();
                     limitMemory();
                     return prepared;
                 });

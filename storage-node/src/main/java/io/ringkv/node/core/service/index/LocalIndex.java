@@ -205,6 +205,11 @@ public final class LocalIndex {
         return worker.diskBytes();
     }
 
+    /** Whether the backfill or a merge waits until the disk has room. */
+    public boolean awaitsDiskSpace() {
+        return feed != null && (feed.awaitsDiskSpace() || worker.awaitsDiskSpace());
+    }
+
     int backlog() {
         return feed == null ? 0 : feed.backlog();
     }

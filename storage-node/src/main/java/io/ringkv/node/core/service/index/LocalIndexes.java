@@ -117,6 +117,11 @@ public final class LocalIndexes implements StatsSource {
         }
     }
 
+    public void diskHasRoom(boolean hasRoom) {
+        context.diskHasRoom(hasRoom);
+        withWork.addAll(all);
+    }
+
     private boolean mustWait(Operation write) {
         return write.slot() < Slots.COUNT
                 && write.action().keys().stream()
@@ -180,6 +185,9 @@ public final class LocalIndexes implements StatsSource {
                 .withItem(StatsSource.count(
                         "search-building",
                         all.stream().filter(LocalIndex::isBuilding).count()))
+                .withItem(StatsSource.count(
+                        "search-awaiting-disk",
+                        all.stream().filter(LocalIndex::awaitsDiskSpace).count()))
                 .withItem(StatsSource.count(
                         "search-backlog",
                         all.stream().mapToLong(LocalIndex::backlog).sum()))

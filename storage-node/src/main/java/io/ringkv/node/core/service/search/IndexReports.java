@@ -32,7 +32,8 @@ final class IndexReports {
                     sum.census(),
                     sum.isBuilding(),
                     sum.progress(),
-                    sum.diskBytes());
+                    sum.diskBytes(),
+                    sum.awaitsDiskSpace());
             command.reply(at, info::write);
         });
     }

@@ -178,7 +178,9 @@ abstract class SearchPart {
             end(SearchContext.error(ClientCommand.TIMEOUT
                     + (index.isBuilding()
                             ? ": " + context.config().node()
-                                    + " is still building the index; FT.INFO shows the progress"
+                                    + (index.awaitsDiskSpace()
+                                            ? " needs more free disk space to build the index"
+                                            : " is still building the index; FT.INFO shows the progress")
                             : "")));
         }
     }

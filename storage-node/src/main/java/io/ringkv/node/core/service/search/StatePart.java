@@ -14,13 +14,21 @@ final class StatePart extends SearchPart {
     private static final long WAIT_NANOS = 1_000_000_000L;
 
     /** @param progress from 0 to 1 */
-    record State(Census census, boolean isBuilding, double progress, long diskBytes) {
+    record State(
+            Census census,
+            boolean isBuilding,
+            double progress,
+            long diskBytes,
+            boolean awaitsDiskSpace) {
         byte[] encode() {
             return Wire.encode(out -> {
                 out.writeLong(census.documents()).writeLong(census.failures());
                 Wire.writeText(census.lastError(), out);
                 Wire.writeBytes(census.lastErrorKey(), out);
                 out.writeBoolean(isBuilding).writeDouble(progress).writeLong(diskBytes);
+                if (awaitsDiskSpace) {
+                    out.writeBoolean(true);
+                }
             });
         }
 
@@ -28,7 +36,12 @@ final class StatePart extends SearchPart {
             ByteBuf in = Unpooled.wrappedBuffer(bytes);
             Census census =
                     new Census(in.readLong(), in.readLong(), Wire.readText(in), Wire.readBytes(in));
-            return new State(census, in.readBoolean(), in.readDouble(), in.readLong());
+            return new State(
+                    census,
+                    in.readBoolean(),
+                    in.readDouble(),
+                    in.readLong(),
+                    in.isReadable() && in.readBoolean());
         }
 
         State plus(State other) {
@@ -36,7 +49,8 @@ final class StatePart extends SearchPart {
                     census.plus(other.census),
                     isBuilding || other.isBuilding,
                     Math.min(progress, other.progress),
-                    diskBytes + other.diskBytes);
+                    diskBytes + other.diskBytes,
+                    awaitsDiskSpace || other.awaitsDiskSpace);
         }
     }
 
@@ -57,7 +71,9 @@ final class StatePart extends SearchPart {
         boolean isBuilding = index.isBuilding();
         double progress = index.progress();
         ObjLongConsumer<Census> onCounted = (census, at) -> complete(
-                new State(census, isBuilding, progress, index.diskBytes()).encode(), List.of());
+                new State(census, isBuilding, progress, index.diskBytes(), index.awaitsDiskSpace())
+                        .encode(),
+                List.of());
         if (index.isOpen()) {
             work.read(
                     index,

@@ -203,6 +203,13 @@ final class DoctorChecks {
         Stream.of(FsyncCheck.of(subject, counters), BacklogCheck.of(subject, counters))
                 .filter(Objects::nonNull)
                 .forEach(findings::add);
+        if (counters.getOrDefault("search-awaiting-disk", 0L) > 0) {
+            findings.add(
+                    Finding.wrong(
+                            subject,
+                            "a search index waits for disk space, so searches are slow or time out",
+                            "enlarge the disk, delete keys, or drop the index; FT.INFO of that index has waits_for_disk_space"));
+        }
     }
 
     /** Records a node's value size limit from its HELLO reply. A node of another version may omit it. */
