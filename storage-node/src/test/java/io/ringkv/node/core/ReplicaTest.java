@@ -66,11 +66,10 @@ class ReplicaTest {
         assertThat(reported(Verb.DIGEST, "n2", 5).position()).isEqualTo(2);
     }
 
-    /** Otherwise a new primary that fetches the whole slot could never reach that digest. */
+    /** Otherwise a new primary that fetches the whole slot would lose the row too. */
     @Test
-    void a_repeated_fetch_returns_the_digest_of_the_rows_that_are_on_disk() {
+    void a_replica_that_has_lost_a_row_stops_instead_of_serving_a_fetch() {
         bringInSync();
-        long emptyDigest = reported(Verb.DIGEST, "n2", 5).digest();
         node.requestFrom("n2", replicate(1, record(5, 1, "a")));
         StoreBatch lost = node.store.newBatch();
         lost.delete(RowSpace.DATA, SLOT, ScriptedNode.KEY.getBytes(StandardCharsets.UTF_8));
@@ -79,13 +78,8 @@ class ReplicaTest {
                 .option(Option.SLOT, SLOT)
                 .option(Option.TERM, 5)
                 .build();
-        TransferChunk first =
-                TransferChunk.decode(node.requestFrom("n2", everything).block());
-        assertThat(first.digest()).isNotEqualTo(emptyDigest);
-        TransferChunk second =
-                TransferChunk.decode(node.requestFrom("n2", everything).block());
-        assertThat(second.keys()).isEmpty();
-        assertThat(second.digest()).isEqualTo(emptyDigest);
+        assertThat(node.requestFrom("n2", everything).isError()).isTrue();
+        assertThat(node.corruptionReason()).contains("are not those that were written");
     }
 
     @Test

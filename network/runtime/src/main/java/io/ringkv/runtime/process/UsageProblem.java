@@ -219,7 +219,11 @@ public final class UsageProblem {
                 : "write: " + synopsis(command);
         Class<?> type = argument.type();
         if (type == boolean.class || type == Boolean.class) {
-            return what + " has a value, but takes none; " + advice;
+            return what
+                    + (argument.arity().max() == 0
+                            ? " has a value, but takes none; "
+                            : " is neither true nor false; ")
+                    + advice;
         }
         if (type.isEnum()) {
             List<String> names = Arrays.stream(type.getEnumConstants())

@@ -96,27 +96,29 @@ final class SpecLines {
         String subject = name + " " + optionName;
         String write = "write " + optionName + "=" + option.paramLabel();
         List<String> words = validArguments.apply(optionName);
-        OptionSpec other = command.options().stream()
-                .filter(some -> some != option && some.arity().max() > 0)
-                .findFirst()
-                .orElseThrow();
-        lines.add(BadLine.derived(
-                subject,
-                BadLine.Kind.MISSING,
-                with(words, optionName),
-                optionName + " needs a value",
-                "nothing follows",
-                write));
-        lines.add(BadLine.derived(
-                subject,
-                BadLine.Kind.MISSING,
-                with(
-                        validArguments.apply(other.longestName()),
-                        optionName,
-                        other.longestName() + "=1"),
-                optionName + " needs a value",
-                "'" + other.longestName() + "=1' after it is another option",
-                write));
+        if (option.arity().min() > 0) {
+            OptionSpec other = command.options().stream()
+                    .filter(some -> some != option && some.arity().max() > 0)
+                    .findFirst()
+                    .orElseThrow();
+            lines.add(BadLine.derived(
+                    subject,
+                    BadLine.Kind.MISSING,
+                    with(words, optionName),
+                    optionName + " needs a value",
+                    "nothing follows",
+                    write));
+            lines.add(BadLine.derived(
+                    subject,
+                    BadLine.Kind.MISSING,
+                    with(
+                            validArguments.apply(other.longestName()),
+                            optionName,
+                            other.longestName() + "=1"),
+                    optionName + " needs a value",
+                    "'" + other.longestName() + "=1' after it is another option",
+                    write));
+        }
         String given = optionName + "=" + sample(option.paramLabel());
         lines.add(BadLine.derived(
                 subject,

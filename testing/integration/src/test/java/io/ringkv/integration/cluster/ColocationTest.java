@@ -33,7 +33,8 @@ class ColocationTest {
         try (RealCluster cluster = RealCluster.embedded(3);
                 RespWire wire = new RespWire(cluster.nodes().get(0).port(), Tool.TIMEOUT)) {
             transferUntil(cluster, wire, "database 0 is colocated");
-            assertThat(kv(cluster, "status")).contains("cross-slot transactions dominated");
+            assertThat(kv(cluster, "status"))
+                    .contains("cross-slot transactions or pipelines dominated");
             assertThat(kv(cluster, "rebalance", "status"))
                     .contains("colocate=auto", "colocated=yes");
 
