@@ -191,6 +191,14 @@ final class Workload {
         SimHost host = new SimHost(world, "copy", 1, 0);
         SimLiveCopy copy =
                 new SimLiveCopy(world, network.of(host), cluster.nodes(), keys, operations);
+        copy.alsoPassTo((called, returned, strings) -> {
+            if (counterPair != null) {
+                counterPair.check(strings);
+            }
+            if (transactions != null) {
+                transactions.backedUp(called, returned, strings);
+            }
+        });
         host.boot(copy);
         return copy;
     }

@@ -16,11 +16,25 @@ public enum CopyStep {
     /** Keeps the copy open while its snapshot is being loaded. */
     KEEP,
     UNFOLLOW,
-    /** Makes a primary start its next round. Only nodes send it. */
-    ROUND;
+
+    // Only nodes send the remaining steps, to primaries.
+    /** Starts the next round, whose commands are a transaction. */
+    ROUND,
+    /** The first step of a round that all primaries start together, and whose number is {@code --pos}. */
+    PREPARE,
+    /** Pauses writes. */
+    PAUSE,
+    /** Freezes the rows, whose commands CHANGES then returns, and resumes writes. */
+    CAPTURE,
+    /** Resumes writes, because another primary has failed. */
+    RESUME;
 
     /** The snapshot and the commands so far have every write that was acknowledged up to this many microseconds after FOLLOW. */
     public static final String AS_OF = "as-of-us";
+
+    public boolean isOnlyForNodes() {
+        return compareTo(ROUND) >= 0;
+    }
 
     public Request.Builder request(String argument) {
         return Request.builder(Verb.BACKUP).argument(name()).argument(argument);

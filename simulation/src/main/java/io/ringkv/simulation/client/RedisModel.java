@@ -235,6 +235,17 @@ final class RedisModel {
         return value == null || value.expiryMs != 0 ? null : value.string.toString();
     }
 
+    /** Returns the strings of database 0, and an empty one for each other key. */
+    Map<String, String> strings() {
+        Map<String, String> strings = new TreeMap<>();
+        values.forEach((key, value) -> {
+            if (key.startsWith("0 ")) {
+                strings.put(key.substring(2), value.string.toString());
+            }
+        });
+        return strings;
+    }
+
     /** Returns a key in which this differs from a snapshot, which lacks the keys that had expired by then; empty if there is none. */
     String difference(RedisModel snapshot, long atMs) {
         for (String key : Stream.concat(values.keySet().stream(), snapshot.values.keySet().stream())

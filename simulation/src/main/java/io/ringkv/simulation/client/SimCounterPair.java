@@ -81,11 +81,11 @@ public final class SimCounterPair implements RequestSender.Outcome {
     }
 
     /** Throws if these values cannot be a snapshot of one moment. */
-    void check(Map<String, String> values) {
+    public void check(Map<String, String> values) {
         long firstValue = Long.parseLong(values.getOrDefault(first, "0"));
         long secondValue = Long.parseLong(values.getOrDefault(second, "0"));
         if (secondValue > firstValue) {
-            throw new SafetyViolation("a backup is torn: it has " + second + "=" + secondValue
+            throw new SafetyViolation("a snapshot is torn: it has " + second + "=" + secondValue
                     + ", but lacks the earlier write of " + first + " and has only " + firstValue);
         }
     }

@@ -49,6 +49,7 @@ public final class SimLiveCopy implements ClientActor {
     private long connection = NONE;
     private Consumer<Reply> onReply = reply -> {};
     private Runnable onCommands = () -> {};
+    private SimBackup.Listener listener = (from, to, strings) -> {};
     private String id = "";
     private long deadline;
     private long followedAt;
@@ -94,6 +95,11 @@ public final class SimLiveCopy implements ClientActor {
     /** Runs the check whenever the copy has executed some commands. */
     public void afterEachReply(Runnable check) {
         onCommands = check;
+    }
+
+    /** The copy must be a snapshot of one moment, like a backup. */
+    public void alsoPassTo(SimBackup.Listener another) {
+        listener = another;
     }
 
     /** While it is paused, it takes no commands, but keeps the copy open. */
@@ -204,6 +210,7 @@ public final class SimLiveCopy implements ClientActor {
     }
 
     private void recordReads(long asOf) {
+        listener.backedUp(asOf, world.now(), copy.strings());
         for (String key : keys) {
             String value = copy.lastingString(key);
             if (value != null) {

@@ -7,6 +7,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.request.CopyStep;
 import io.ringkv.simulation.client.SimLiveCopy;
 import io.ringkv.simulation.scenario.Scenario;
@@ -15,6 +16,7 @@ import io.ringkv.simulation.world.SimHost;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -158,6 +160,58 @@ class LiveCopyScenarioTest extends Scenario {
                 IntStream.range(0, 40).filter(i -> copy.get(TAG + i) != null).count()));
         assertConverges(copy);
         assertThat(counts).contains(40L).isSubsetOf(0L, 40L);
+    }
+
+    /** Returns the pairs of values that the copy shows for these keys, whenever they differ. */
+    private Set<String> watchForDifferences(SimLiveCopy copy, String one, String other) {
+        Set<String> differences = new TreeSet<>();
+        copy.afterEachReply(() -> {
+            if (!Objects.equals(copy.get(one), copy.get(other))) {
+                differences.add(copy.get(one) + " and " + copy.get(other));
+            }
+        });
+        return differences;
+    }
+
+    @Test
+    void the_copy_never_shows_half_of_a_transaction_on_two_primaries() {
+        script.set(CrossSlot.STRICT);
+        String one = script.keyOf(primary);
+        String other = script.keyOf(replicas.get(1));
+        SimLiveCopy copy = follow();
+        Set<String> differences = watchForDifferences(copy, one, other);
+
+        for (int i = 0; i < 300; i++) {
+            assertThat(script.redis(relay, "MSET " + one + " " + i + " " + other + " " + i))
+                    .isEqualTo("OK");
+        }
+
+        assertThat(copy.get(one)).as("the copy advances during the writes").isNotNull();
+        assertConverges(copy);
+        assertThat(differences).isEmpty();
+    }
+
+    @Test
+    void the_copy_discards_a_round_whose_primary_fails_halfway() {
+        script.set(CrossSlot.STRICT);
+        String one = script.keyOf(relay);
+        String other = script.keyOf(primary);
+        SimLiveCopy copy = follow();
+        Set<String> differences = watchForDifferences(copy, one, other);
+        copy.pause(true);
+        script.seconds(2);
+        script.redis(relay, "MSET" + words(TAG + "# " + "v".repeat(20_000), 0, 40));
+        script.redis(relay, "MSET" + words(TAG + "# " + "v".repeat(20_000), 40, 80));
+        script.redis(relay, "MSET " + one + " new " + other + " new");
+        long before = copy.bytes();
+
+        copy.pause(false);
+        script.waitFor("a part of the round", () -> copy.bytes() > before + 100_000);
+        assertThat(copy.get(one)).isNull();
+        script.cluster().kill(primary);
+
+        assertConverges(copy);
+        assertThat(differences).isEmpty();
     }
 
     /** The term in between may have begun without writes that the copy has, and no node knows where it began. */

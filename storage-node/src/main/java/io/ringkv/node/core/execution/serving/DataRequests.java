@@ -294,11 +294,11 @@ public final class DataRequests implements LongOperations.Listener {
      * Holds back client writes that arrive from now on (rule B3). Reads continue, unless they would overtake a held
      * write.
      */
-    public void holdWrites() {
+    void holdWrites() {
         executor.holdWrites(true);
     }
 
-    public void resumeWrites(long now) {
+    void resumeWrites(long now) {
         executor.holdWrites(false);
         retryWaiting(now);
     }

@@ -38,6 +38,7 @@ public final class RequestPath implements StatsSource {
     public final OwnRequestIds ownIds;
     public final LoadMeter load;
     public final PendingIntents intents;
+    public final WritePauses pauses;
     public final LastCommits lastCommits = new LastCommits();
 
     private final HeldSlots held = new HeldSlots();
@@ -150,6 +151,7 @@ public final class RequestPath implements StatsSource {
                 redirects,
                 new WaitTimeouts(views, storage.roles(), writes, intents, reads, replies),
                 load);
+        pauses = new WritePauses(config.rules(), data);
         ordered.routeOutsideGroupWith((operation, now) -> data.dispatch(now, operation));
         writes.commands.onLeftGroup(ordered::takeBack);
         writes.consistencyGroup.onRead(localReads::countRead);
@@ -230,6 +232,7 @@ public final class RequestPath implements StatsSource {
         gate.tick();
         load.tick(now);
         cache.tick(now);
+        pauses.tick(now);
         data.retryWaiting(now);
     }
 

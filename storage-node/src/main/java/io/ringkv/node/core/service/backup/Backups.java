@@ -115,7 +115,6 @@ public final class Backups {
     }
 
     public void tick(long now) {
-        participant.tick(now);
         snapshots.tick(now);
         pending.forEach(backup -> backup.snapshot.tick(now));
     }

@@ -5,6 +5,7 @@ import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.serving.RequestPath;
+import io.ringkv.node.core.execution.serving.WritePauses;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
 import io.ringkv.node.core.service.scan.MultiSlotReadBarrier;
 import io.ringkv.node.core.storage.rows.Rows;
@@ -21,11 +22,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * This node's part in a {@link BackupSnapshotProtocol}, for the slots of which it is the primary. Writes are paused for a second at most,
- * whatever happens to the other nodes.
+ * This node's part in a {@link BackupSnapshotProtocol}, for the slots of which it is the primary.
  */
 final class SnapshotParticipant {
-    private static final long PAUSE_TIMEOUT_NANOS = 1_000_000_000L;
     private static final long CONFIRM_TIMEOUT_NANOS = 2_000_000_000L;
     private static final String NONE = "";
 
@@ -37,7 +36,7 @@ final class SnapshotParticipant {
     private final MultiSlotReadBarrier readBarrier;
     private final NodeSnapshots snapshots;
     private final SnapshotListener listener;
-    /** The id of the backup for which writes are paused. */
+    /** The id of the backup for which writes were last paused. */
     private String pausedForBackup = NONE;
 
     private long pausedAt;
@@ -66,9 +65,7 @@ final class SnapshotParticipant {
         String id = request.arguments().size() < 3 ? NONE : request.argument(1);
         String step = request.argument(0);
         if (step.equals(BackupSnapshotProtocol.END)) {
-            if (pausedForBackup.equals(id)) {
-                resumeWrites(now);
-            }
+            requests.pauses.end(now, id);
             snapshots.release(id);
             listener.aborted(id);
             onReply.accept(Reply.ok());
@@ -85,7 +82,10 @@ final class SnapshotParticipant {
             // A long operation that began before the pause has committed since, and is partly
             // applied.
             requests.intents.whenNone(
-                    now, now + PAUSE_TIMEOUT_NANOS, at -> request(at, request, onReply), onReply);
+                    now,
+                    now + WritePauses.TIMEOUT_NANOS,
+                    at -> request(at, request, onReply),
+                    onReply);
         } else if (step.equals(BackupSnapshotProtocol.FREEZE)) {
             freeze(
                     now,
@@ -93,14 +93,17 @@ final class SnapshotParticipant {
                     atMs,
                     request.argumentCount() > 3 ? request.argument(3) : NONE,
                     onReply);
-        } else if (!pausedForBackup.isEmpty()) {
+        } else if (requests.pauses.isOn(pausedForBackup)) {
             onReply.accept(
                     Reply.error(ErrorCode.UNAVAILABLE, "another backup is starting; try again"));
         } else if (step.equals(BackupSnapshotProtocol.HOLD)) {
             pauseWrites(now, id);
             if (config.rules().isEnabled(Rule.X11)) {
                 requests.intents.whenNone(
-                        now, now + PAUSE_TIMEOUT_NANOS, at -> onReply.accept(Reply.ok()), onReply);
+                        now,
+                        now + WritePauses.TIMEOUT_NANOS,
+                        at -> onReply.accept(Reply.ok()),
+                        onReply);
             } else {
                 onReply.accept(Reply.ok());
             }
@@ -128,9 +131,7 @@ final class SnapshotParticipant {
     private void pauseWrites(long now, String id) {
         pausedForBackup = id;
         pausedAt = now;
-        if (config.rules().isEnabled(Rule.B3)) {
-            requests.data.holdWrites();
-        }
+        requests.pauses.begin(now, id);
     }
 
     /**
@@ -138,7 +139,7 @@ final class SnapshotParticipant {
      * terms (rule B4).
      */
     private void freeze(long now, String id, long atMs, String target, Consumer<Reply> onReply) {
-        if (!pausedForBackup.equals(id)) {
+        if (!requests.pauses.isOn(id)) {
             onReply.accept(Reply.error(
                     ErrorCode.UNAVAILABLE,
                     "the write pause timed out before all nodes were ready"));
@@ -158,7 +159,7 @@ final class SnapshotParticipant {
         Reply frozen = (target.isEmpty() ? Reply.ok() : listener.frozen(now, id, atMs, target))
                 .with("held-us", (now - pausedAt) / 1_000);
         readBarrier.add(now, now + CONFIRM_TIMEOUT_NANOS, frozen, onReply);
-        resumeWrites(now);
+        requests.pauses.end(now, id);
     }
 
     /** Returns the indexes of this node's shards that take a snapshot, separated by commas. */
@@ -169,16 +170,5 @@ final class SnapshotParticipant {
                 .distinct()
                 .map(shard -> Integer.toString(Shards.indexOf(shard)))
                 .collect(Collectors.joining(","));
-    }
-
-    void tick(long now) {
-        if (!pausedForBackup.isEmpty() && now - pausedAt >= PAUSE_TIMEOUT_NANOS) {
-            resumeWrites(now);
-        }
-    }
-
-    private void resumeWrites(long now) {
-        pausedForBackup = NONE;
-        requests.data.resumeWrites(now);
     }
 }

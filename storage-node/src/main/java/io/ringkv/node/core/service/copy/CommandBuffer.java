@@ -10,16 +10,21 @@ import io.ringkv.redis.collection.CommandSink;
 import java.util.List;
 
 /**
- * The Redis commands of one round, which are one transaction, so that the copy never has a part of the cluster's transactions.
- * Each reply selects its database.
+ * The Redis commands of one round. Each reply selects its database.
  */
 final class CommandBuffer implements CommandSink {
     private static final int NONE = -1;
 
+    private final boolean isTransaction;
     private ByteBuf bytes = Unpooled.buffer();
     private int selected = NONE;
     private int slot;
     private boolean isInTransaction;
+
+    /** @param isTransaction false if they become a part of a larger one */
+    CommandBuffer(boolean isTransaction) {
+        this.isTransaction = isTransaction;
+    }
 
     /** Sets the slot of the keys that follow. */
     void select(int slotOfKeys) {
@@ -28,7 +33,7 @@ final class CommandBuffer implements CommandSink {
 
     @Override
     public void accept(List<byte[]> command) {
-        if (!isInTransaction) {
+        if (isTransaction && !isInTransaction) {
             isInTransaction = true;
             RespArray.write(CommandSink.words("MULTI"), bytes);
         }

@@ -4,9 +4,11 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.execution.serving.WritePauses;
 import io.ringkv.node.core.service.follow.Positions;
 import io.ringkv.node.core.service.scan.Primaries;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -21,14 +23,18 @@ import io.ringkv.redis.rdb.RdbTarget;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * One live copy on the node to which its replica is connected. It has each primary run one round after the other, and merges
- * their commands as fast as its client takes them. It keeps the copy's positions, from which a new primary continues.
+ * One live copy on the node to which its replica is connected. It has the primaries run one round after the other, and merges
+ * their commands as fast as its client takes them. Several primaries run joint rounds, each of which is one transaction in the
+ * copy. It keeps the copy's positions, from which a new primary continues.
  */
 final class CopyRelay {
     /** The replies that are in flight or buffered. */
@@ -38,6 +44,9 @@ final class CopyRelay {
 
     /** Each round takes a snapshot, which costs a few milliseconds under load. */
     private static final long ROUND_INTERVAL_NANOS = 100_000_000L;
+
+    /** A joint round that has paused writes for long is followed by a longer interval. */
+    private static final int PAUSES_PER_INTERVAL = 10;
 
     private static final long KEEP_INTERVAL_NANOS = 5_000_000_000L;
     private static final long LONG_POLL_NANOS = 1_000_000_000L;
@@ -93,6 +102,14 @@ final class CopyRelay {
 
     /** The primary whose transaction is open in the copy. No other commands may come in between. */
     private @Nullable Upstream inTransaction;
+
+    private boolean areRoundsJoint;
+    private long jointRound;
+    private @Nullable CommonSnapshot snapshot;
+    private boolean isJointTransactionOpen;
+
+    /** The positions that the copy has once the joint round is complete. */
+    private final List<byte[]> jointPositions = new ArrayList<>();
 
     private @Nullable Reply failure;
     private @Nullable Consumer<Reply> pendingPoll;
@@ -168,8 +185,11 @@ final class CopyRelay {
         if (!hasPolled || failure != null) {
             return;
         }
-        if (epoch != primaries.epoch() && upstreams.stream().noneMatch(each -> each.isInRound)) {
+        if (epoch != primaries.epoch() && isBetweenRounds()) {
             groupByPrimary(now);
+        }
+        if (areRoundsJoint) {
+            startJointRound(now);
         }
         for (Upstream upstream : List.copyOf(upstreams)) {
             if (isDue(now, upstream) && hasRoomFor(upstream)) {
@@ -180,10 +200,42 @@ final class CopyRelay {
         }
     }
 
+    private boolean isBetweenRounds() {
+        return snapshot == null && upstreams.stream().noneMatch(each -> each.isInRound);
+    }
+
+    private void startJointRound(long now) {
+        if (isBetweenRounds() && upstreams.stream().allMatch(each -> mayStartRound(now, each))) {
+            jointRound++;
+            Map<String, Request> preparations = new LinkedHashMap<>();
+            upstreams.forEach(each -> preparations.put(each.node, request(CopyStep.PREPARE, each)));
+            snapshot = new CommonSnapshot(
+                    now, primaries, preparations, step -> request(step).build());
+        }
+        CommonSnapshot taken = snapshot;
+        if (taken == null || !taken.advance(now)) {
+            return;
+        }
+        snapshot = null;
+        for (Upstream upstream : upstreams) {
+            upstream.knowsPositions = !taken.hasFailed();
+            upstream.isInRound = !taken.hasFailed();
+            upstream.roundAt = taken.startedAt();
+            upstream.nextRoundAt = taken.startedAt()
+                    + Math.max(
+                            ROUND_INTERVAL_NANOS,
+                            PAUSES_PER_INTERVAL
+                                    * Math.min(taken.pausedNanos(), WritePauses.TIMEOUT_NANOS));
+        }
+    }
+
     private boolean isDue(long now, Upstream upstream) {
         return !upstream.isBusy()
-                && (upstream.isInRound
-                        || epoch == primaries.epoch() && now >= upstream.nextRoundAt);
+                && (upstream.isInRound || !areRoundsJoint && mayStartRound(now, upstream));
+    }
+
+    private boolean mayStartRound(long now, Upstream upstream) {
+        return epoch == primaries.epoch() && now >= upstream.nextRoundAt;
     }
 
     private boolean hasRoomFor(Upstream upstream) {
@@ -197,23 +249,32 @@ final class CopyRelay {
             upstreams.clear();
             Primaries.slotsByPrimary(views.view(), SlotSet.ALL)
                     .forEach((node, slots) -> upstreams.add(new Upstream(node, slots, asOf, now)));
+            areRoundsJoint = upstreams.size() > 1 && views.view().format() >= Formats.SAFE_DEFAULTS;
         }
     }
 
-    private void send(long now, Upstream upstream) {
-        Request.Builder builder = (upstream.isInRound ? CopyStep.CHANGES : CopyStep.ROUND)
-                .request(id)
-                .option(Option.FORWARDED)
-                .option(Option.EPOCH, epoch);
+    private Request.Builder request(CopyStep step) {
+        Request.Builder builder =
+                step.request(id).option(Option.FORWARDED).option(Option.EPOCH, epoch);
+        return areRoundsJoint ? builder.option(Option.POS, jointRound) : builder;
+    }
+
+    private Request request(CopyStep step, Upstream upstream) {
+        Request.Builder builder = request(step);
         if (!upstream.knowsPositions) {
             builder.argument(target.toString()).value(positions.encode(upstream.slots));
         }
+        return builder.build();
+    }
+
+    private void send(long now, Upstream upstream) {
+        Request request = request(upstream.isInRound ? CopyStep.CHANGES : CopyStep.ROUND, upstream);
         upstream.roundAt = upstream.isInRound ? upstream.roundAt : now;
         upstream.isInRound = true;
         upstream.isWaiting = true;
         upstream.sentAt = now;
         long number = ++upstream.requests;
-        primaries.send(now, upstream.node, builder.build(), reply -> {
+        primaries.send(now, upstream.node, request, reply -> {
             if (upstream.isWaiting && upstream.requests == number) {
                 received(upstream, reply);
             }
@@ -245,7 +306,17 @@ final class CopyRelay {
         boolean wasInTransaction = inTransaction != null;
         addDefinitions(commands);
         for (Upstream next = nextReady(); next != null; next = nextReady()) {
-            take(now, next, commands);
+            Reply reply = takeReply(next);
+            next.nextRoundAt = Math.max(
+                    Math.max(next.nextRoundAt, next.roundAt + ROUND_INTERVAL_NANOS),
+                    now + 1_000 * reply.longField(CopySource.PAUSE_MICROS, 0));
+            next.knowsPositions = !reply.isError();
+            next.isInRound = !reply.isError() && reply.items().isEmpty();
+            if (areRoundsJoint) {
+                addToJointRound(reply, commands);
+            } else {
+                add(next, reply, commands);
+            }
             // Definitions and the copy's time advance only between transactions.
             if (wasInTransaction) {
                 addDefinitions(commands);
@@ -272,29 +343,68 @@ final class CopyRelay {
         return null;
     }
 
-    private void take(long now, Upstream upstream, ByteBuf commands) {
+    private Reply takeReply(Upstream upstream) {
         Reply reply = Objects.requireNonNull(upstream.reply);
         upstream.reply = null;
         memory.release(reply.blockBytes());
+        return reply;
+    }
+
+    private void add(Upstream upstream, Reply reply, ByteBuf commands) {
         if (reply.isError() && inTransaction == upstream) {
             RespArray.write(CommandSink.words("DISCARD"), commands);
         } else if (reply.block() != null) {
             commands.writeBytes(reply.block());
         }
         inTransaction = reply.field(CopySource.IN_TRANSACTION) == null ? null : upstream;
-        upstream.knowsPositions = !reply.isError();
-        upstream.isInRound = !reply.isError() && reply.items().isEmpty();
-        upstream.nextRoundAt = Math.max(
-                upstream.roundAt + ROUND_INTERVAL_NANOS,
-                now + 1_000 * reply.longField(CopySource.PAUSE_MICROS, 0));
         for (Item reached : reply.items()) {
             advance(Objects.requireNonNull(reached.block()));
             upstream.asOf = upstream.roundAt;
         }
     }
 
+    private void addToJointRound(Reply reply, ByteBuf commands) {
+        if (reply.isError()) {
+            endJointRound("DISCARD", commands);
+            upstreams.forEach(this::abandonRound);
+            return;
+        }
+        byte[] block = reply.block();
+        if (block != null && block.length > 0) {
+            if (!isJointTransactionOpen) {
+                RespArray.write(CommandSink.words("MULTI"), commands);
+            }
+            isJointTransactionOpen = true;
+            commands.writeBytes(block);
+        }
+        reply.items().forEach(item -> jointPositions.add(Objects.requireNonNull(item.block())));
+        if (isBetweenRounds()) {
+            jointPositions.forEach(this::advance);
+            upstreams.forEach(each -> each.asOf = each.roundAt);
+            endJointRound("EXEC", commands);
+        }
+    }
+
+    private void endJointRound(String command, ByteBuf commands) {
+        if (isJointTransactionOpen) {
+            RespArray.write(CommandSink.words(command), commands);
+        }
+        isJointTransactionOpen = false;
+        jointPositions.clear();
+    }
+
+    /** The next round takes the primary back to the copy's positions. */
+    private void abandonRound(Upstream upstream) {
+        if (upstream.reply != null) {
+            Reply unused = takeReply(upstream);
+        }
+        upstream.isWaiting = false;
+        upstream.isInRound = false;
+        upstream.knowsPositions = false;
+    }
+
     private void addDefinitions(ByteBuf commands) {
-        if (inTransaction != null) {
+        if (inTransaction != null || isJointTransactionOpen) {
             return;
         }
         String refusal = definitions.addChanges(command -> RespArray.write(command, commands));
@@ -306,8 +416,10 @@ final class CopyRelay {
     /** Whether a round can continue immediately. */
     boolean hasPendingWork() {
         return failure == null
-                && upstreams.stream()
-                        .anyMatch(each -> each.isInRound && !each.isBusy() && hasRoomFor(each));
+                && (snapshot != null && snapshot.canAdvance()
+                        || upstreams.stream()
+                                .anyMatch(each ->
+                                        each.isInRound && !each.isBusy() && hasRoomFor(each)));
     }
 
     /** @param error the reply to a pending poll */

@@ -40,6 +40,9 @@ final class CopySource {
     private static final long STEPS_PER_WRITE = 100;
     private static final long PAUSE_MICROS_MAX = 2_000_000;
 
+    /** In place of the number of a joint round. */
+    static final long ALONE = 0;
+
     static final Reply INTERRUPTED =
             Reply.error(ErrorCode.UNAVAILABLE, "the round has been interrupted; start another");
 
@@ -55,6 +58,11 @@ final class CopySource {
     private @Nullable Round round;
     private Map<Integer, SlotWrites> writesOfRound = Collections.emptySortedMap();
     private boolean hasSentCommands;
+
+    /** The number of the round, if all primaries start it together. */
+    private long jointRound = ALONE;
+
+    private boolean isCaptured;
 
     /** Values of {@link WriteTracker#count}. */
     private long countAtRound;
@@ -143,16 +151,25 @@ final class CopySource {
             }
         });
         expiredByMs = Math.max(expiredByMs, nowMs);
-        round = new Round(rows, slots, base, changed, target, id, expiredByMs);
+        round = new Round(
+                rows,
+                slots,
+                base,
+                changed,
+                target,
+                id,
+                expiredByMs,
+                new CommandBuffer(jointRound == ALONE));
         baseAt = now;
         justifiedSteps = STEPS_MIN + STEPS_PER_WRITE * (tracker.count() - countAtRound);
         countAtRound = tracker.count();
     }
 
-    /** Returns the next commands of the round. Its rows must be committed. */
+    /** Returns the next commands of the round. */
     Reply read() {
         Round current = round;
         if (current == null) {
+            clearRound();
             return lastReply(Reply.ok(), List.of());
         }
         if (current.isInvalidated()) {
@@ -190,9 +207,24 @@ final class CopySource {
         return reply.withItem(Item.of(POSITIONS).withBlock(positions.encode(SlotSet.of(slots))));
     }
 
-    /** Whether a round has sent commands, and has more. */
+    long jointRound() {
+        return jointRound;
+    }
+
+    /** Aborts the current round, and expects this one. */
+    void prepare(long nextJointRound) {
+        abortRound();
+        jointRound = nextJointRound;
+    }
+
+    /** Call this once the rows of the round are committed. */
+    void captured() {
+        isCaptured = true;
+    }
+
+    /** Whether {@link #read} may be called. */
     boolean isInRound() {
-        return hasSentCommands;
+        return isCaptured;
     }
 
     /** Returns a number that changes whenever a round is aborted, or one that was about to begin. */
@@ -203,6 +235,7 @@ final class CopySource {
     /** The next round repeats the keys of this one. It sends them whole if the copy may have got some of them. */
     void abortRound() {
         aborts++;
+        isCaptured = false;
         if (round != null) {
             round.end().close();
             tracker.giveBack(writesOfRound);
@@ -217,6 +250,7 @@ final class CopySource {
         round = null;
         writesOfRound = Collections.emptySortedMap();
         hasSentCommands = false;
+        isCaptured = false;
     }
 
     private void replaceBase(@Nullable FrozenRows newBase) {

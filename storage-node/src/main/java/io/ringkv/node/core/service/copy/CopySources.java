@@ -4,6 +4,7 @@ import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.execution.serving.RequestPath;
+import io.ringkv.node.core.execution.serving.WritePauses;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
@@ -119,25 +120,32 @@ public final class CopySources implements SnapshotListener {
         if (source != null) {
             source.use(now);
         }
-        switch (Objects.requireNonNull(CopyStep.of(request))) {
-            case ROUND -> beginRound(now, request, onReply);
-            case CHANGES ->
-                onReply.accept(
-                        source != null && source.isInRound()
-                                ? source.read()
-                                : CopySource.INTERRUPTED);
+        CopyStep step = Objects.requireNonNull(CopyStep.of(request));
+        switch (step) {
+            case ROUND, PREPARE -> prepare(now, step, request, onReply);
             case UNFOLLOW -> {
+                requests.pauses.end(now, id);
                 aborted(id);
                 onReply.accept(Reply.ok());
             }
             case KEEP, FOLLOW -> onReply.accept(Reply.ok());
+            case CHANGES, PAUSE, CAPTURE, RESUME -> {
+                if (source != null && source.jointRound() == jointRound(request)) {
+                    proceed(now, step, source, request, onReply);
+                } else {
+                    onReply.accept(CopySource.INTERRUPTED);
+                }
+            }
         }
     }
 
+    private static long jointRound(Request request) {
+        return request.longOption(Option.POS, CopySource.ALONE);
+    }
+
     /** The first request in a view has the copy's positions as its block, and the name of its target. */
-    private void beginRound(long now, Request request, Consumer<Reply> onReply) {
-        long epoch = request.longOption(Option.EPOCH, -1);
-        Reply refusal = refusal(epoch);
+    private void prepare(long now, CopyStep step, Request request, Consumer<Reply> onReply) {
+        Reply refusal = refusal(request.longOption(Option.EPOCH, -1));
         byte[] positions = request.value();
         CopySource source = open.get(request.argument(1));
         if (refusal == null && source == null && positions != null && request.argumentCount() > 2) {
@@ -147,17 +155,43 @@ public final class CopySources implements SnapshotListener {
             onReply.accept(refusal == null ? CopySource.INTERRUPTED : refusal);
             return;
         }
-        source.abortRound();
+        source.prepare(jointRound(request));
         if (positions != null) {
             source.resume(roles.all(), positions);
         }
-        CopySource waiting = source;
+        if (step == CopyStep.ROUND) {
+            capture(now, source, request, onReply);
+        } else {
+            onReply.accept(Reply.ok());
+        }
+    }
+
+    private void proceed(
+            long now, CopyStep step, CopySource source, Request request, Consumer<Reply> onReply) {
+        if (step == CopyStep.PAUSE) {
+            requests.pauses.begin(now, request.argument(1));
+            requests.intents.whenNone(
+                    now,
+                    now + WritePauses.TIMEOUT_NANOS,
+                    at -> onReply.accept(Reply.ok()),
+                    onReply);
+        } else if (step == CopyStep.CAPTURE) {
+            capture(now, source, request, onReply);
+        } else if (step == CopyStep.RESUME) {
+            requests.pauses.end(now, request.argument(1));
+            onReply.accept(Reply.ok());
+        } else {
+            onReply.accept(source.isInRound() ? source.read() : CopySource.INTERRUPTED);
+        }
+    }
+
+    private void capture(long now, CopySource source, Request request, Consumer<Reply> onReply) {
         long aborts = source.aborts();
         // An acknowledged transaction may still be in its intents.
         requests.intents.whenNone(
                 now,
                 now + WAIT_NANOS_MAX,
-                at -> freeze(at, epoch, waiting, aborts, onReply),
+                at -> freeze(at, request, source, aborts, onReply),
                 onReply);
     }
 
@@ -168,8 +202,12 @@ public final class CopySources implements SnapshotListener {
 
     /** The commands wait until the frozen rows are committed (rule F1), and majorities have confirmed the terms. */
     private void freeze(
-            long now, long epoch, CopySource source, long aborts, Consumer<Reply> onReply) {
-        Reply refusal = source.aborts() == aborts ? refusal(epoch) : CopySource.INTERRUPTED;
+            long now, Request request, CopySource source, long aborts, Consumer<Reply> onReply) {
+        String id = request.argument(1);
+        boolean isAlone = source.jointRound() == CopySource.ALONE;
+        Reply refusal = source.aborts() == aborts && (isAlone || requests.pauses.isOn(id))
+                ? refusal(request.longOption(Option.EPOCH, -1))
+                : CopySource.INTERRUPTED;
         if (refusal != null) {
             onReply.accept(refusal);
             return;
@@ -182,9 +220,11 @@ public final class CopySources implements SnapshotListener {
                 source.abortRound();
                 onReply.accept(confirmed);
             } else {
-                onReply.accept(source.read());
+                source.captured();
+                onReply.accept(isAlone ? source.read() : confirmed);
             }
         });
+        requests.pauses.end(now, id);
     }
 
     /** Returns the sequence above which a new primary would need the role's tombstones to continue the copies. */

@@ -20,6 +20,7 @@ import io.ringkv.redis.rdb.RdbTarget;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -72,11 +73,11 @@ public final class LiveCopies {
             boolean isFromNode,
             Request request,
             Consumer<Reply> onReply) {
-        CopyStep step = CopyStep.of(request);
+        CopyStep step = Objects.requireNonNull(CopyStep.of(request));
         Open open = byId.get(request.argument(1));
         if (request.has(Option.FORWARDED) && isFromNode) {
             sources.request(now, request, onReply);
-        } else if (request.has(Option.FORWARDED) || step == CopyStep.ROUND) {
+        } else if (request.has(Option.FORWARDED) || step.isOnlyForNodes()) {
             onReply.accept(NodesOnly.refusal(request.verb()));
         } else if (step == CopyStep.FOLLOW) {
             follow(now, connection, request.argument(1), onReply);

@@ -84,7 +84,7 @@ final class Round {
     private final long expiredByMs;
     private final List<ChangedSlot> slots;
     private final Iterator<ChangedSlot> remaining;
-    private final CommandBuffer out = new CommandBuffer();
+    private final CommandBuffer out;
     private final ReplicaCommands commands;
     private Steps ofSlot = Steps.NONE;
 
@@ -109,9 +109,11 @@ final class Round {
             List<ChangedSlot> slots,
             RdbTarget target,
             String id,
-            long expiredByMs) {
+            long expiredByMs,
+            CommandBuffer out) {
         BitSet toScan = new BitSet();
         slots.forEach(slot -> toScan.set(slot.number, slot.writes.needsScan()));
+        this.out = out;
         this.target = target;
         this.base = base;
         this.next = new FrozenRows(rows, ownSlots);

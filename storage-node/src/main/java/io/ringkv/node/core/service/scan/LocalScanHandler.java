@@ -93,8 +93,7 @@ final class LocalScanHandler {
             return;
         }
         Reply refusal = request.verb() == Verb.DELETE_ALL && requests.data.writesHeld()
-                ? Reply.error(
-                        ErrorCode.UNAVAILABLE, "writes are paused while a backup starts; try again")
+                ? Reply.error(ErrorCode.UNAVAILABLE, "writes are paused for a snapshot; try again")
                 : readBarrier.refusal();
         if (refusal != null) {
             onReply.accept(refusal);
