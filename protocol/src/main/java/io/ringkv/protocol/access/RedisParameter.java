@@ -101,7 +101,10 @@ public record RedisParameter(boolean isAlwaysHarmless, Pattern harmless, String 
                 "deny the command with an ACL rule instead, as in: user default on >PASSWORD ~* &* +@all -flushall");
         restrict("port", NONE, "start the server with --redis-port");
         restrict("bind", NONE, "start the server with --redis-host");
-        restrict("protected-mode", NONE, "start the server with or without --redis-protected-mode");
+        restrict(
+                "protected-mode",
+                NONE,
+                "start the server with --redis-protected-mode=true or false");
         restrict(
                 "unixsocket unixsocketperm",
                 NONE,

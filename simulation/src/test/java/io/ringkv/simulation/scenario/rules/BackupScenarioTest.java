@@ -2,6 +2,7 @@ package io.ringkv.simulation.scenario.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -20,6 +21,18 @@ class BackupScenarioTest extends Scenario {
     private static final int KEYS = 2_000;
     private static final String LONG_SCRIPT = "for i = 1, 200000 do end for i = 1, " + KEYS
             + " do redis.call('SET', KEYS[1] .. i, ARGV[1]) end";
+
+    @Test
+    void a_backup_with_a_timeout_outlasts_a_failover() {
+        script.cluster().kill(replicas.get(0));
+        Request.Builder begin = Request.builder(Verb.BACKUP).argument("BEGIN");
+        assertThat(script.call(replicas.get(1), begin.build()).isError()).isTrue();
+
+        Reply reply =
+                script.call(replicas.get(1), begin.option(Option.TIMEOUT, "15s").build());
+
+        assertThat(reply.isOk()).as(reply.toString()).isTrue();
+    }
 
     /** The script begins before writes are paused. In some rounds, its commit falls between the pause and the snapshot. */
     @Test

@@ -137,7 +137,7 @@ final class ReplicaLink {
         synchronized (this) {
             followedAt = System.nanoTime();
         }
-        Reply snapshot = node.call(CopyStep.FOLLOW.request(target.toString()));
+        Reply snapshot = node.takeSnapshot(CopyStep.FOLLOW.request(target.toString()));
         id = String.valueOf(snapshot.field("backup"));
         return snapshot;
     }

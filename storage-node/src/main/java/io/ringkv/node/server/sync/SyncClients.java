@@ -1,6 +1,7 @@
 package io.ringkv.node.server.sync;
 
 import io.ringkv.protocol.LiveCopy;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -51,6 +52,11 @@ public final class SyncClients implements SnapshotSender {
             ServerLoop loop,
             Supplier<View> view) {
         private static final int BUSY_PAUSE_MILLIS = 100;
+
+        /** Like {@link #call}, for a request that takes a snapshot. It outlasts a failover or a move. */
+        Reply takeSnapshot(Request.Builder request) throws IOException, InterruptedException {
+            return call(request.option(Option.TIMEOUT, "15s"));
+        }
 
         /** Sends a request to the first shard, and repeats it while that is busy. Throws an IOException with the text of an error. */
         Reply call(Request.Builder request) throws IOException, InterruptedException {
@@ -133,7 +139,7 @@ public final class SyncClients implements SnapshotSender {
     }
 
     private Reply begin() throws IOException, InterruptedException {
-        return node.call(Request.builder(Verb.BACKUP).argument("BEGIN"));
+        return node.takeSnapshot(Request.builder(Verb.BACKUP).argument("BEGIN"));
     }
 
     private RdbTarget targetOfFiles() {

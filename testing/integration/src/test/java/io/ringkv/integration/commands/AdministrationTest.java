@@ -120,7 +120,7 @@ class AdministrationTest {
                         "requirepass",
                         ""))
                 .isEqualTo(OK);
-        assertThat(call("CONFIG SET slowlog-max-len 100000 protected-mode no")).isEqualTo(OK);
+        assertThat(call("CONFIG SET slowlog-max-len 100000 protected-mode yes")).isEqualTo(OK);
 
         assertThat(
                         call("CONFIG GET appendonly cluster-enabled slowlog-max-len tcp-keepalive requirepass")
@@ -134,7 +134,7 @@ class AdministrationTest {
     @CsvSource({
         "dir /tmp, protected config",
         "logfile /tmp/log, protected config",
-        "protected-mode yes, --redis-protected-mode",
+        "protected-mode no, --redis-protected-mode",
         "bind 0.0.0.0, --redis-host",
         "appendfsync often, malformed",
         "appendonly maybe, malformed",

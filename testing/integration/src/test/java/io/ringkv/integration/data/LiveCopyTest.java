@@ -15,6 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Real servers follow a cluster of three nodes. */
 class LiveCopyTest extends MigrationTestBase {
@@ -124,6 +126,30 @@ class LiveCopyTest extends MigrationTestBase {
 
         assertEqualAfterWait(redis, 0);
         awaitLog(redis, "Unrecognized RDB AUX field: 'ringkv'");
+    }
+
+    @Test
+    void theCopyOfSeveralPrimariesShowsOnlyWholeTransactions() throws IOException {
+        RealRedis redis = redis(REDIS_7, "");
+        follow(redis, node);
+        Set<String> seen = new HashSet<>();
+
+        try (RespWire writer = new RespWire(node.port(), Tool.TIMEOUT);
+                RespWire reader = new RespWire(redis.port(), Tool.TIMEOUT)) {
+            for (int i = 0; seen.size() < 10 && i < 100_000; i++) {
+                String value = Integer.toString(i);
+                assertThat(writer.call("MSET", "a", value, "b", value, "c", value, "d", value))
+                        .isEqualTo("+OK\r\n");
+                if (i % 20 == 19) {
+                    assertThat(writer.call("FLUSHDB")).isEqualTo("+OK\r\n");
+                }
+                String values = reader.call("MGET", "a", "b", "c", "d");
+                assertThat(values).matches("\\*4\r\n(\\$-1\r\n|\\$\\d+\r\n\\d+\r\n)\\1{3}");
+                seen.add(values);
+            }
+        }
+
+        assertThat(seen).hasSize(10);
     }
 
     @Test

@@ -33,7 +33,7 @@ final class BackupSnapshotProtocol {
     /** Aborts the backup on a node, at any step. */
     static final String END = "END";
 
-    private static final long TIMEOUT_NANOS = 2_000_000_000L;
+    static final long TIMEOUT_NANOS = 2_000_000_000L;
 
     private static final List<String> STEPS = List.of(TRY, HOLD, FREEZE);
 

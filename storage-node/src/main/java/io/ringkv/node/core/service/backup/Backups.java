@@ -17,7 +17,9 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Network;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -35,8 +37,14 @@ public final class Backups {
 
     private static final int PENDING_MAX = 16;
 
-    private record PendingBackup(
-            BackupSnapshotProtocol snapshot, BiConsumer<Reply, List<byte[]>> onResult) {}
+    private static final long RETRY_PAUSE_NANOS = 200_000_000L;
+    private static final long TIMEOUT_NANOS_MAX = 60_000_000_000L;
+
+    private record Wanted(String target, long deadline, BiConsumer<Reply, List<byte[]>> onResult) {}
+
+    private record PendingBackup(BackupSnapshotProtocol snapshot, Wanted wanted) {}
+
+    private record Retry(long dueAt, Wanted wanted) {}
 
     private final Network network;
     private final DurableView views;
@@ -49,6 +57,7 @@ public final class Backups {
     private final SnapshotParticipant participant;
     private final Primaries primaries;
     private final List<PendingBackup> pending = new ArrayList<>();
+    private final Deque<Retry> retries = new ArrayDeque<>();
 
     /** @param users returns the current users, which are part of a backup */
     public Backups(
@@ -85,20 +94,25 @@ public final class Backups {
             participant.request(
                     now, request, reply -> network.sendReply(connection, sequence, reply));
         } else if (request.argument(0).toUpperCase(Locale.ROOT).equals("BEGIN")) {
-            begin(now, "", (reply, blocks) -> network.sendReply(connection, sequence, reply));
+            begin(
+                    now,
+                    request,
+                    "",
+                    (reply, blocks) -> network.sendReply(connection, sequence, reply));
         } else {
             network.sendReply(connection, sequence, snapshots.handleRead(now, connection, request));
         }
     }
 
     /**
-     * Takes a snapshot on all primaries.
+     * Takes a snapshot on all primaries. An attempt fails while slots move, and is repeated within the request's timeout.
      *
      * @param target the kind of Redis that is to get the later writes too; empty for a plain backup
      * @param onResult takes the reply for the client, and the blocks of the primaries' {@link SnapshotListener}s
      */
-    public void begin(long now, String target, BiConsumer<Reply, List<byte[]>> onResult) {
-        if (pending.size() >= PENDING_MAX) {
+    public void begin(
+            long now, Request request, String target, BiConsumer<Reply, List<byte[]>> onResult) {
+        if (pending.size() + retries.size() >= PENDING_MAX) {
             onResult.accept(
                     Reply.error(
                                     ErrorCode.OVERLOADED,
@@ -107,15 +121,23 @@ public final class Backups {
                     List.of());
             return;
         }
+        long timeout = Math.min(TIMEOUT_NANOS_MAX, request.nanosOption(Option.TIMEOUT, 0));
+        attempt(now, new Wanted(target, now + timeout, onResult));
+    }
+
+    private void attempt(long now, Wanted wanted) {
         String id = Long.toHexString(random.nextLong());
         pending.add(new PendingBackup(
                 new BackupSnapshotProtocol(
-                        primaries, views.view(), id, clock.millis(now), target, now),
-                onResult));
+                        primaries, views.view(), id, clock.millis(now), wanted.target, now),
+                wanted));
     }
 
     public void tick(long now) {
         snapshots.tick(now);
+        while (!retries.isEmpty() && retries.element().dueAt <= now) {
+            attempt(now, retries.remove().wanted);
+        }
         pending.forEach(backup -> backup.snapshot.tick(now));
     }
 
@@ -137,9 +159,16 @@ public final class Backups {
         for (Iterator<PendingBackup> all = pending.iterator(); all.hasNext(); ) {
             PendingBackup backup = all.next();
             Reply result = backup.snapshot.result();
-            if (result != null) {
-                all.remove();
-                backup.onResult.accept(withUsers(result), backup.snapshot.blocks());
+            if (result == null) {
+                continue;
+            }
+            all.remove();
+            long retryAt = now + RETRY_PAUSE_NANOS;
+            if (result.isError()
+                    && retryAt + BackupSnapshotProtocol.TIMEOUT_NANOS < backup.wanted.deadline) {
+                retries.add(new Retry(retryAt, backup.wanted));
+            } else {
+                backup.wanted.onResult.accept(withUsers(result), backup.snapshot.blocks());
             }
         }
     }

@@ -80,7 +80,7 @@ public final class LiveCopies {
         } else if (request.has(Option.FORWARDED) || step.isOnlyForNodes()) {
             onReply.accept(NodesOnly.refusal(request.verb()));
         } else if (step == CopyStep.FOLLOW) {
-            follow(now, connection, request.argument(1), onReply);
+            follow(now, connection, request, onReply);
         } else if (open == null) {
             onReply.accept(ENDED);
         } else if (step == CopyStep.CHANGES) {
@@ -94,7 +94,8 @@ public final class LiveCopies {
         }
     }
 
-    private void follow(long now, long connection, String targetName, Consumer<Reply> onReply) {
+    private void follow(long now, long connection, Request request, Consumer<Reply> onReply) {
+        String targetName = request.argument(1);
         if (views.view().format() < Formats.LIVE_COPIES) {
             onReply.accept(Reply.error(
                     ErrorCode.UNSUPPORTED,
@@ -108,7 +109,7 @@ public final class LiveCopies {
                     "FOLLOW takes a target such as redis-7.4 or valkey-9.0"));
             return;
         }
-        backups.begin(now, targetName, (reply, positions) -> {
+        backups.begin(now, request, targetName, (reply, positions) -> {
             String id = reply.field("backup");
             if (id != null) {
                 CopyRelay relay = new CopyRelay(

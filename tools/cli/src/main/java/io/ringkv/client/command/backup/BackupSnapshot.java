@@ -111,8 +111,13 @@ final class BackupSnapshot implements AutoCloseable {
 
     private static Reply begin(Nodes nodes) {
         try {
-            return await(
-                    nodes.send(Request.builder(Verb.BACKUP).argument("BEGIN").build(), null));
+            // The timeout outlasts a failover or a move. A user's command replaces it with its own.
+            return await(nodes.send(
+                    Request.builder(Verb.BACKUP)
+                            .option(Option.TIMEOUT, "15s")
+                            .argument("BEGIN")
+                            .build(),
+                    null));
         } catch (RuntimeException e) {
             nodes.close();
             throw e;
