@@ -12,6 +12,7 @@ import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.access.AnonymousAccess;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.access.User;
 import io.ringkv.protocol.access.Users;
@@ -66,7 +67,8 @@ final class TypedRequests {
                     .with("retry-after", "1s"));
             return;
         }
-        Login login = new Login(users);
+        // Only this user was admitted. RESET or AUTH must not lead to one without a password.
+        Login login = new Login(users, AnonymousAccess.NOBODY, false);
         login.logInAs(user);
         Lines lines = new Lines(
                 connection, login, runAs.argument(1), Objects.requireNonNull(runAs.value()), done);

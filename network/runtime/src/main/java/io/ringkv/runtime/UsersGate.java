@@ -9,16 +9,24 @@ import io.ringkv.protocol.access.Users;
 public final class UsersGate {
     private volatile long versionMin;
 
-    private UsersGate(long versionMin) {
+    private final boolean setsPassword;
+
+    private UsersGate(long versionMin, boolean setsPassword) {
+        this.setsPassword = setsPassword;
         this.versionMin = versionMin;
     }
 
     public static UsersGate open() {
-        return new UsersGate(0);
+        return new UsersGate(0, false);
     }
 
-    public static UsersGate closed() {
-        return new UsersGate(Long.MAX_VALUE);
+    /** @param setsPassword whether the declared users end anonymous access */
+    public static UsersGate closed(boolean setsPassword) {
+        return new UsersGate(Long.MAX_VALUE, setsPassword);
+    }
+
+    public boolean setsPassword() {
+        return setsPassword;
     }
 
     /** Lets this version of the users pass, and all later ones. */

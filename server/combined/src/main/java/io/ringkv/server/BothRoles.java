@@ -39,7 +39,8 @@ final class BothRoles implements ServerCommand.Running {
             throws IOException, InterruptedException {
         MemoryBudget memory = settings.node().newMemoryBudget();
         RedisConfig redis = settings.redis();
-        UsersGate gate = redis == null ? UsersGate.open() : UsersGate.closed();
+        UsersGate gate =
+                redis == null ? UsersGate.open() : UsersGate.closed(!redis.admitsAnonymous());
         UpgradingCoordinator coordinator =
                 new UpgradingCoordinator(settings.coordinator(), memory, gate, onFailure);
         RedisStart redisStart = redis == null

@@ -77,9 +77,8 @@ public final class NodeProcess implements ServerCommand.Running {
         AccessPolicy access = AccessPolicy.of(listen, usersGate);
         if (directory.isOlderThan(Formats.SAFE_DEFAULTS)) {
             access.olderServers().useFormat(Formats.SAFE_DEFAULTS - 1);
-            // Behind a closed gate the users are about to change, and the server's coordinator
-            // checks them then.
-            if (!usersGate.isClosed()) {
+            // Once this node registers, the format may be raised, and there is no way back.
+            if (!usersGate.setsPassword()) {
                 OpenServers.refuseIfOpen(
                         listen,
                         settings.redisPorts().anonymous() == null

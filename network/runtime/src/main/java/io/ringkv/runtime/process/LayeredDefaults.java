@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -55,6 +56,14 @@ public final class LayeredDefaults implements IDefaultValueProvider {
             String value = variable(environment, variable);
             if (value != null) {
                 defaults.values.put(name, new Default(value, variable));
+            }
+        }
+        for (String name : List.of("REQUIREPASS", "ACLFILE")) {
+            // Ignoring it would leave the server without the password that it was meant to have.
+            if (variable(environment, "KV_" + name) != null) {
+                problems.add("KV_" + name
+                        + " is set, but the options of Redis cannot be variables; give --"
+                        + name.toLowerCase(Locale.ROOT) + " to kv server, and unset it");
             }
         }
         defaults.values.keySet().removeIf(name -> isGiven(name, args));

@@ -210,6 +210,15 @@ class ServerBadInputTest {
     }
 
     @Test
+    void aPasswordInAVariableIsNotIgnored() {
+        assertThat(ServerMain.problems(server(SERVER), Map.of("KV_REQUIREPASS", "s3cret")))
+                .singleElement()
+                .asString()
+                .contains("KV_REQUIREPASS", "--requirepass")
+                .doesNotContain("s3cret");
+    }
+
+    @Test
     void everyOptionHasRowsInTheTable() {
         List<BadLine> table = table();
         for (String server : ALL) {

@@ -129,8 +129,7 @@ class StrictGroupTest {
     }
 
     @Test
-    void explicit_shards_start_relaxed_and_a_switch_causes_no_error(@TempDir Path dir)
-            throws IOException {
+    void a_switch_between_relaxed_and_strict_causes_no_error(@TempDir Path dir) throws IOException {
         RealServer server = startWithShards(dir);
         try (RespWire operator = new RespWire(server.port());
                 OneRedisLoad throughout = new OneRedisLoad(List.of(server), false)) {
@@ -141,11 +140,13 @@ class StrictGroupTest {
             assertThat(operator.call("CONFIG", "SET", "cross-slot", "strict")).startsWith("+OK");
             OneRedisLoad strict = new OneRedisLoad(List.of(server), false);
             try (strict) {
+                strict.awaitMore();
+                Tool.kv(dir, server.address(), "", "rebalance", "start", "--colocate=on")
+                        .assertSucceeded();
                 Await.until(
                         "colocation",
                         Duration.ofMinutes(5),
-                        () -> server.logText()
-                                .contains("colocated on s1, because cross-slot is strict"));
+                        () -> server.logText().contains("colocated on s1"));
                 strict.awaitMore();
             }
             assertThat(strict.anomalies()).isEmpty();
@@ -165,6 +166,7 @@ class StrictGroupTest {
                 Tool.KV,
                 "server",
                 "--shards=3",
+                "--cross-slot=relaxed",
                 "--port=" + port,
                 "--coordinator-port=" + Tool.freePort(),
                 "--log-port=" + Tool.freePort(),

@@ -152,7 +152,7 @@ class DashboardTest {
         browse(node, """
                 open URL/livez
                 run window.target = 'URL/v1/commands'.replace('127.0.0.1', 'localhost')
-                run fetch(target, { method: 'POST', body: 'PUT forged 1', mode: 'no-cors', headers: { 'Content-Type': 'application/x-ringkv' } })
+                until fetch(target, { method: 'POST', body: 'PUT forged 1', mode: 'no-cors', headers: { 'Content-Type': 'application/x-ringkv' } }).then(() => false, () => true)
                 until fetch(target, { method: 'POST', body: 'PUT forged 2', headers: { 'Content-Type': 'application/x-ringkv' } }).then(() => false, () => true)
                 """);
         assertThat(commands("GET forged")).startsWith("NOT_FOUND");

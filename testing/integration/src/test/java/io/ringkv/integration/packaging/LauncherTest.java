@@ -206,6 +206,8 @@ class LauncherTest {
         assertThat(first.stop(TIMEOUT)).isZero();
         Tool.runOrFail(dir, "chmod", "755", dir.toString());
         Path data = dir.resolve("c");
+        Path state = Files.createDirectory(dir.resolve("state"));
+        Tool.runOrFail(dir, "chown", "nobody", state.toString());
         for (String given : List.of("", data.toString(), data + "/lock")) {
             // The user owns the directory, but not all of its contents.
             Tool.runOrFail(dir, "chown", "nobody", given.isEmpty() ? data + "/log" : given);
@@ -215,6 +217,8 @@ class LauncherTest {
                     "setpriv",
                     "--reuid=nobody",
                     "--clear-groups",
+                    "env",
+                    "XDG_STATE_HOME=" + state,
                     Tool.KV,
                     "coordinator",
                     "--port=" + Tool.freePort(),

@@ -337,6 +337,25 @@ class AdmissionTest {
     }
 
     @Test
+    void a_user_of_another_machine_cannot_switch_to_the_default_user() throws IOException {
+        start("--redis-port=" + redisPort);
+        Client client = Client.OF_OTHER_KEYS;
+
+        for (String change : List.of("RESET", "AUTH default x", "CALL HELLO 2 AUTH default x")) {
+            String lines = change + "\nGET k\n";
+            assertThat(List.of(
+                            send(elsewhere(), mainPort, text(client, lines)),
+                            send(
+                                    elsewhere(),
+                                    httpPort,
+                                    http(client, "POST /v1/commands", "localhost", lines))))
+                    .as(change)
+                    .allSatisfy(
+                            response -> assertThat(response).contains("ERR").doesNotContain(VALUE));
+        }
+    }
+
+    @Test
     void no_route_remembers_a_password_that_has_been_removed() throws IOException {
         start("--redis-port=" + redisPort);
         assertAdmitsOnly(elsewhere(), routes(), Client.APP, owner());
