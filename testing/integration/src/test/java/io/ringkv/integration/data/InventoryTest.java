@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /** Takes every {@link DataKind} from one cluster to another, on each route. No Redis with the search module is available. */
@@ -173,7 +175,6 @@ class InventoryTest {
 
     @Test
     void a_restore_sets_no_limit_that_would_evict_its_keys() throws IOException {
-
         call(source, List.of("CONFIG SET maxmemory-policy noeviction maxmemory 1"));
 
         Tool.Result restore = kv(target, "backup", "restore", backup());
@@ -243,6 +244,53 @@ class InventoryTest {
         assertThat(export("some.jsonl", "--partial").assertSucceeded().err())
                 .contains("the function library lib", "the search index other");
         assertThat(Files.readString(dir.resolve("some.jsonl"))).contains("doc:1");
+    }
+
+    @Test
+    void the_definitions_go_with_database_0() throws IOException {
+        export("0.resp", "--format=resp --database=0").assertSucceeded();
+        load("0.resp").assertSucceeded();
+
+        assertArrived(EnumSet.of(DataKind.LIBRARIES, DataKind.INDEXES));
+    }
+
+    @Test
+    void an_export_fails_if_its_user_cannot_see_all_databases() throws IOException {
+        call(source, List.of("ACL SETUSER reader +@read"));
+        String login = "--user=reader --password-file="
+                + Files.writeString(dir.resolve("password"), "secret");
+
+        Tool.Result export = export("some", login + " --partial");
+
+        assertThat(export.exitCode()).isEqualTo(4);
+        assertThat(export.err()).contains("+select", "--database");
+    }
+
+    @Test
+    void an_export_has_a_key_that_keeps_being_renamed() throws IOException {
+        call(
+                source,
+                List.of("SET a:job v", "EVAL for~i=1,8000~do~redis.call('SET','key'..i,i)~end 0"));
+        AtomicBoolean isDone = new AtomicBoolean();
+        FutureTask<Boolean> renames = new FutureTask<>(() -> {
+            while (!isDone.get()) {
+                call(source, List.of("RENAME a:job z:job", "RENAME z:job a:job"));
+            }
+            return true;
+        });
+        new Thread(renames).start();
+
+        try {
+            for (int i = 0; i < 6; i++) {
+                assertThat(kv(source, "export", "--database=0")
+                                .assertSucceeded()
+                                .out())
+                        .containsOnlyOnce(":job");
+            }
+        } finally {
+            isDone.set(true);
+        }
+        assertThat(renames).succeedsWithin(Tool.TIMEOUT);
     }
 
     @Test

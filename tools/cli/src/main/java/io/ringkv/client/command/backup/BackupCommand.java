@@ -1,6 +1,7 @@
 package io.ringkv.client.command.backup;
 
 import io.ringkv.client.KvException;
+import io.ringkv.client.command.bulk.BackupSnapshot;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.CrossSlotAdvice;
 import io.ringkv.client.command.cluster.InspectCommand;

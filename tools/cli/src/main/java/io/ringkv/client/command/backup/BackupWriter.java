@@ -1,5 +1,6 @@
 package io.ringkv.client.command.backup;
 
+import io.ringkv.client.command.bulk.BackupSnapshot;
 import io.ringkv.client.command.content.ContentDigest;
 import io.ringkv.client.command.storage.Storage;
 import io.ringkv.options.CommandException;

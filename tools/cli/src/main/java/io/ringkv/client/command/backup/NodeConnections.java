@@ -1,5 +1,6 @@
 package io.ringkv.client.command.backup;
 
+import io.ringkv.client.command.bulk.BackupSnapshot;
 import io.ringkv.client.command.cluster.LargeValues;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.ExitCode;

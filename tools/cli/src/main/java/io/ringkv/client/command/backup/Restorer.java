@@ -1,6 +1,7 @@
 package io.ringkv.client.command.backup;
 
 import io.ringkv.client.RingKvClient;
+import io.ringkv.client.command.bulk.BackupSnapshot;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.content.ContentDigest;
 import io.ringkv.client.command.invocation.CommonOptions;

@@ -3,6 +3,7 @@ package io.ringkv.client.command.backup;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.client.KvException;
+import io.ringkv.client.command.bulk.BackupSnapshot;
 import io.ringkv.client.command.output.TerminalEscaper;
 import io.ringkv.client.command.rdb.RdbExport;
 import io.ringkv.client.command.rdb.Spool;

@@ -1,4 +1,4 @@
-package io.ringkv.client.command.backup;
+package io.ringkv.client.command.bulk;
 
 import io.ringkv.client.CannotConnectException;
 import io.ringkv.client.KvException;
@@ -35,15 +35,15 @@ import java.util.function.Supplier;
  * A point-in-time snapshot of all keys of a cluster. The nodes keep it until it is closed, or has been idle for a
  * minute.
  */
-final class BackupSnapshot implements AutoCloseable {
+public final class BackupSnapshot implements AutoCloseable {
     /** Keys of one database. */
-    record Page(int database, List<ListedKey> strings, List<Part> parts) {}
+    public record Page(int database, List<ListedKey> strings, List<Part> parts) {}
 
     /** @param version that of the key; null from an older server */
-    record Part(CollectionPart content, @Nullable String version) {}
+    public record Part(CollectionPart content, @Nullable String version) {}
 
     /** The connections to the cluster. Closing them makes the nodes release the snapshot. */
-    interface Nodes extends AutoCloseable {
+    public interface Nodes extends AutoCloseable {
         /** @param node null for any */
         CompletableFuture<Reply> send(Request request, @Nullable HostAndPort node);
 
@@ -65,7 +65,7 @@ final class BackupSnapshot implements AutoCloseable {
     private final Deque<Supplier<PendingPage>> unsent = new ArrayDeque<>();
 
     /** Takes a snapshot as the user of a command. */
-    static BackupSnapshot of(CommonOptions options) {
+    public static BackupSnapshot of(CommonOptions options) {
         Duration pageTimeout;
         int format;
         try (Cluster cluster = Cluster.of(options)) {
@@ -89,7 +89,7 @@ final class BackupSnapshot implements AutoCloseable {
     }
 
     /** Takes the snapshot, which pauses writes for a few milliseconds. */
-    BackupSnapshot(int format, Nodes nodes) {
+    public BackupSnapshot(int format, Nodes nodes) {
         this(format, nodes, begin(nodes), any -> true);
     }
 
@@ -98,7 +98,7 @@ final class BackupSnapshot implements AutoCloseable {
      *
      * @param isRead chooses the primaries whose keys are read, by their ids
      */
-    BackupSnapshot(int format, Nodes nodes, Reply beginReply, Predicate<String> isRead) {
+    public BackupSnapshot(int format, Nodes nodes, Reply beginReply, Predicate<String> isRead) {
         this.beginReply = beginReply;
         this.nodes = nodes;
         mayHaveCollections = format >= Formats.COLLECTIONS;
@@ -133,7 +133,7 @@ final class BackupSnapshot implements AutoCloseable {
     }
 
     /** Returns the reply to BACKUP BEGIN, which has the snapshot's time and epoch. */
-    Reply beginReply() {
+    public Reply beginReply() {
         return beginReply;
     }
 
@@ -159,8 +159,7 @@ final class BackupSnapshot implements AutoCloseable {
     }
 
     /** Returns null after the last page. The nodes take turns, so that none is idle for long. */
-    @Nullable
-    Page next() {
+    public @Nullable Page next() {
         PendingPage pending = inFlight.peek();
         if (pending == null) {
             return null;

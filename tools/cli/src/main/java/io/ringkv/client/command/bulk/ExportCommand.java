@@ -1,8 +1,10 @@
 package io.ringkv.client.command.bulk;
 
+import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.LargeValues;
+import io.ringkv.client.command.content.KeyWriter;
 import io.ringkv.client.command.content.LeftOut;
 import io.ringkv.client.command.invocation.InterruptHook;
 import io.ringkv.client.command.invocation.TransferProgress;
@@ -11,21 +13,26 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.DataKind;
+import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.OptionKind;
 import io.ringkv.protocol.Request;
 import io.ringkv.redis.rdb.RdbTarget;
+import io.ringkv.runtime.process.FileProblem;
 
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /** {@code kv export}: writes keys with their values to stdout. */
@@ -34,8 +41,9 @@ import java.util.stream.IntStream;
         description = "Writes keys with their values to stdout, for kv load.",
         footer = {
             "",
-            "Each page of a thousand keys is up to date when it is read. Writes that happen",
-            "meanwhile may be in the file or not. Only jsonl, resp and rdb hold collections.",
+            "All keys of a database come from one snapshot, in any order, if the user has",
+            "+backup. A selection is read in pages, in order, and may have later writes.",
+            "Only jsonl, resp and rdb hold collections.",
             "An RDB file has all databases, unless --database names one. The other formats",
             "hold one, and need --database or a PREFIX if databases 1-15 have keys.",
             "Only resp and rdb hold function libraries and search indexes.",
@@ -120,20 +128,26 @@ public final class ExportCommand extends InspectCommand {
                 .mapToObj(Integer::toString)
                 .toList();
         if (!others.isEmpty()) {
-            throw new CommandException(
-                    ExitCode.REJECTED,
-                    "--format=" + fileFormat
-                            + " holds one database, but there are keys outside database 0, in "
-                            + String.join(", ", others)
-                            + "; nothing was exported. Export each with --database, or all with --format=rdb");
+            throw omits(String.join(", ", others) + "; nothing was exported");
         }
+    }
+
+    private CommandException omits(String databases) {
+        return new CommandException(
+                ExitCode.REJECTED,
+                "--format=" + fileFormat
+                        + " holds one database, but there are keys outside database 0, in "
+                        + databases
+                        + ". Export each with --database, or all with --format=rdb");
     }
 
     private boolean hasSelectedKey(Cluster cluster, int database) {
         Request.Builder scan = withAllTypes(cluster, selection.scan()).option(Option.DB, database);
-        // A user who is confined to some databases exports all that it may read.
         if (cluster.send(scan.option(Option.LIMIT, 1).build()).isError(ErrorCode.NOT_AUTHORIZED)) {
-            return false;
+            throw new CommandException(
+                    ExitCode.REJECTED,
+                    "this user may not look for keys in database " + database
+                            + "; nothing was exported. Give it +select, or name a --database");
         }
         KeyPages pages = new KeyPages(cluster, scan, "", "");
         pages.forEach(1, page -> {});
@@ -162,17 +176,58 @@ public final class ExportCommand extends InspectCommand {
             LeftOut leftOut = new LeftOut(options()::printMessage, partial);
             TextDefinitions definitions =
                     new TextDefinitions(fileFormat, exporter, writer, leftOut);
-            export(
-                    cluster,
-                    leftOut,
-                    definitions::libraries,
-                    definitions::indexes,
-                    () -> exportKeys(cluster, scan, exporter, transfer));
+            export(cluster, leftOut, definitions::libraries, definitions::indexes, () -> {
+                IntConsumer requireSameDatabase = database -> {
+                    if (database != options().database()) {
+                        throw omits(database + "; the file is incomplete");
+                    }
+                };
+                OptionalLong keys = exportSnapshot(cluster, writer, requireSameDatabase, transfer);
+                transfer.end(keys.orElseGet(() -> exportPages(cluster, scan, exporter, transfer)));
+            });
         }
         writer.warning().ifPresent(options()::printMessage);
     }
 
-    private void exportKeys(
+    /** Returns the number of keys; nothing if they must be read in pages. */
+    private OptionalLong exportSnapshot(
+            Cluster cluster, KeyWriter writer, IntConsumer select, TransferProgress transfer) {
+        if (!selection.isEverything() || cluster.view().format() < Formats.COLLECTIONS) {
+            return OptionalLong.empty();
+        }
+        BackupSnapshot snapshot;
+        try {
+            snapshot = BackupSnapshot.of(options());
+        } catch (KvException e) {
+            if (e.errorClass() != ErrorClass.AUTH) {
+                throw e;
+            }
+            options()
+                    .printMessage(
+                            "this user may not take a snapshot, so a key that is renamed meanwhile can be missed; give it +backup");
+            return OptionalLong.empty();
+        }
+        SnapshotExporter exporter = new SnapshotExporter(writer);
+        long keys = 0;
+        try (snapshot) {
+            for (BackupSnapshot.Page page = snapshot.next(); page != null; page = snapshot.next()) {
+                boolean isWanted = !options().namesDatabase()
+                        || page.database() == options().database();
+                if (isWanted && page.strings().size() + page.parts().size() > 0) {
+                    select.accept(page.database());
+                    keys += exporter.write(page);
+                    transfer.show(keys);
+                }
+            }
+        } catch (IOException e) {
+            throw new CommandException(
+                    ExitCode.REJECTED,
+                    "a large collection cannot be kept in a temporary file: " + FileProblem.why(e));
+        }
+        return OptionalLong.of(keys);
+    }
+
+    private long exportPages(
             Cluster cluster,
             Request.Builder scan,
             PageExporter exporter,
@@ -186,21 +241,25 @@ public final class ExportCommand extends InspectCommand {
                 transfer.show(pages.count());
             });
         }
-        transfer.end(pages.count());
+        return pages.count();
     }
 
-    /** A selection of keys has no definitions. */
+    /** A selection of keys has no definitions. They go with database 0, if the format can hold them. */
     private void export(
             Cluster cluster, LeftOut leftOut, Runnable libraries, Runnable indexes, Runnable keys) {
-        boolean isWhole = selection.isEverything() && !options().namesDatabase();
+        boolean holdsDefinitions = fileFormat == FileFormat.rdb || fileFormat == FileFormat.resp;
+        boolean isWhole = selection.isEverything()
+                && (!options().namesDatabase() || holdsDefinitions && options().database() == 0);
         int format = cluster.view().format();
         DataKind.forEach(kind -> switch (kind) {
             case LIBRARIES -> isWhole && format >= Formats.COLLECTIONS ? libraries : DataKind.SKIP;
             case INDEXES -> isWhole && format >= Formats.SEARCH ? indexes : DataKind.SKIP;
             case KEYS ->
                 () -> {
-                    leftOut.finish(
-                            "no key was exported. Add --partial to accept that, or name a --database for its keys alone");
+                    leftOut.finish("no key was exported. Add --partial to accept that"
+                            + (holdsDefinitions
+                                    ? ""
+                                    : ", or name a --database for its keys alone"));
                     keys.run();
                 };
             // Only a backup holds them.
@@ -237,19 +296,22 @@ public final class ExportCommand extends InspectCommand {
                             .libraries(leftOut)
                             .forEach(library -> file.library(library.source())),
                     () -> file.indexes(exporter.definitions().indexes(leftOut)),
-                    () -> databases.forEach(database -> {
-                        file.select(database);
-                        new KeyPages(
-                                        cluster,
-                                        scan.option(Option.DB, database),
-                                        selection.cursor(),
-                                        "")
-                                .forEach(Long.MAX_VALUE, page -> {
-                                    exporter.write(database, page);
-                                    keys[0] += page.size();
-                                    transfer.show(keys[0]);
-                                });
-                    }));
+                    () -> exportSnapshot(cluster, file, file::select, transfer)
+                            .ifPresentOrElse(
+                                    count -> keys[0] = count,
+                                    () -> databases.forEach(database -> {
+                                        file.select(database);
+                                        new KeyPages(
+                                                        cluster,
+                                                        scan.option(Option.DB, database),
+                                                        selection.cursor(),
+                                                        "")
+                                                .forEach(Long.MAX_VALUE, page -> {
+                                                    exporter.write(database, page);
+                                                    keys[0] += page.size();
+                                                    transfer.show(keys[0]);
+                                                });
+                                    })));
         }
         file.finish();
         transfer.end(keys[0] - file.keysLeftOut());

@@ -49,7 +49,7 @@ public final class Spool extends OutputStream implements RdbWriter.Buffer {
     }
 
     /** Returns all that was written. Closing this buffer, and not the result, frees it. */
-    InputStream read() throws IOException {
+    public InputStream read() throws IOException {
         InputStream inMemory = new ByteArrayInputStream(newest.toByteArray());
         return file == null
                 ? inMemory

@@ -1,0 +1,60 @@
+package io.ringkv.client.command.bulk;
+
+import io.ringkv.client.command.content.KeyWriter;
+import io.ringkv.client.command.rdb.Spool;
+import io.ringkv.protocol.keys.CollectionPart;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Writes the pages of a snapshot. The shards take turns, so the parts of a large collection are kept until the last has arrived. */
+final class SnapshotExporter {
+    private final KeyWriter writer;
+    private final Map<Map.Entry<Integer, ByteBuffer>, Spool> incomplete = new HashMap<>();
+
+    SnapshotExporter(KeyWriter writer) {
+        this.writer = writer;
+    }
+
+    /** Returns the number of keys that it has written. */
+    int write(BackupSnapshot.Page page) throws IOException {
+        writer.write(page.strings());
+        int keys = page.strings().size();
+        for (BackupSnapshot.Part each : page.parts()) {
+            CollectionPart part = each.content();
+            writer.requireCollections(part.key(), part.type());
+            Map.Entry<Integer, ByteBuffer> key =
+                    Map.entry(page.database(), ByteBuffer.wrap(part.key()));
+            if (part.more()) {
+                byte[] encoded = part.encode();
+                DataOutputStream out =
+                        new DataOutputStream(incomplete.computeIfAbsent(key, first -> new Spool()));
+                out.writeInt(encoded.length);
+                out.write(encoded);
+                continue;
+            }
+            try (Spool earlier = incomplete.remove(key)) {
+                if (earlier != null) {
+                    writeParts(earlier);
+                }
+            }
+            writer.write(part);
+            keys++;
+        }
+        return keys;
+    }
+
+    private void writeParts(Spool parts) throws IOException {
+        long left = parts.size();
+        DataInputStream in = new DataInputStream(parts.read());
+        while (left > 0) {
+            byte[] encoded = in.readNBytes(in.readInt());
+            left -= Integer.BYTES + encoded.length;
+            writer.write(CollectionPart.decode(encoded));
+        }
+    }
+}
