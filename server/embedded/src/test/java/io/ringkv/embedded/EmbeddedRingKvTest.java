@@ -151,6 +151,7 @@ class EmbeddedRingKvTest {
         for (int round = 1; round <= 3; round++) {
             try (EmbeddedRingKv kv = builder.start();
                     Jedis jedis = connect(kv.node(0))) {
+                assertThat(jedis.configGet("appendfsync")).containsValue("always");
                 for (int key = 0; key < KEYS; key++) {
                     assertThat(jedis.rpush("list" + key, "element")).isEqualTo(round);
                 }

@@ -75,7 +75,7 @@ public final class ConfigCommands {
         parameters.putAll(client.server().snapshotSaves().parameters());
         parameters.put("cluster-enabled", client.clusterMode() ? "yes" : "no");
         parameters.put("databases", Integer.toString(Slots.DATABASES));
-        parameters.put("save", "");
+        parameters.putIfAbsent("save", "");
         return parameters;
     }
 

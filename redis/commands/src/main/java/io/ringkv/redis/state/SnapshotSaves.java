@@ -16,7 +16,8 @@ public final class SnapshotSaves {
     private long savedAtMs;
     private String error = "";
 
-    public synchronized void enable(String dir, String fileName) {
+    public synchronized void enable(String dir, String fileName, String savePoints) {
+        parameters.put("save", savePoints);
         parameters.put("dir", dir);
         parameters.put("dbfilename", fileName);
     }

@@ -25,6 +25,7 @@ public record RedisConfig(
         boolean admitsAnonymous,
         Map<Setting, String> settings,
         RedisFiles files,
+        SavePoints savePoints,
         List<String> notes) {
     /** Applies each directive, notes that it has no effect, or adds a problem. */
     static RedisConfig of(
@@ -45,8 +46,9 @@ public record RedisConfig(
         durability(directives, options);
         List<String> unused = new ArrayList<>();
         Map<Setting, String> settings = settings(directives, unused);
+        SavePoints savePoints = SavePoints.take(directives);
         reportOthers(directives, unused, notes);
-        return new RedisConfig(rules, users.admitsAnonymous(), settings, files, notes);
+        return new RedisConfig(rules, users.admitsAnonymous(), settings, files, savePoints, notes);
     }
 
     /**

@@ -73,14 +73,22 @@ public final class RedisStart implements AutoCloseable {
         Path dir = Objects.requireNonNull(snapshot.getParent());
         // A service may have only a password in Redis' words, and run in a directory such as /.
         if (!config.files().dir().toString().isEmpty()
+                || !config.savePoints().text().isEmpty()
                 || Files.isWritable(dir)
                 || Files.exists(snapshot)) {
-            node.snapshotSaves().enable(dir.toString(), String.valueOf(snapshot.getFileName()));
+            node.snapshotSaves()
+                    .enable(
+                            dir.toString(),
+                            String.valueOf(snapshot.getFileName()),
+                            config.savePoints().text());
         }
         Task task = () -> {
             apply(node);
             if (node.snapshotSaves().isEnabled()) {
-                start("save", new SnapshotSaver(id, snapshot, known, node)::run, onFailure);
+                start(
+                        "save",
+                        new SnapshotSaver(id, snapshot, config.savePoints(), known, node)::run,
+                        onFailure);
             }
             applied.shareLines(config, node);
         };

@@ -1,6 +1,8 @@
 package io.ringkv.server.redis;
 
 import io.ringkv.node.server.NodeProcess;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.redis.state.SnapshotSaves;
 import io.ringkv.runtime.process.AtomicFile;
 import io.ringkv.runtime.process.FileProblem;
@@ -18,20 +20,34 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 
-/** Writes {@code dir/dbfilename} for the {@code SAVE} and {@code BGSAVE} of this server's clients. */
+/** Writes {@code dir/dbfilename} for the {@code SAVE} and {@code BGSAVE} of this server's clients, and at its save points. */
 final class SnapshotSaver {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSaver.class);
     private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMinutes(1);
+
+    /** The data may be larger than memory, so save points get only about a tenth of the time. */
+    private static final int PAUSE_PER_DURATION = 10;
+
+    /** The counters of this server's changes, as a primary and as a replica. */
+    private static final List<String> CHANGE_COUNTERS = List.of("writes", "records-applied");
 
     private final Path file;
     private final Path temporary;
+    private final SavePoints points;
     private final KnownFiles known;
     private final NodeProcess node;
+    private long savedAt = System.nanoTime();
+    private long changesSaved;
+    private long nextCheckAt = savedAt;
 
-    SnapshotSaver(String id, Path file, KnownFiles known, NodeProcess node) {
+    SnapshotSaver(String id, Path file, SavePoints points, KnownFiles known, NodeProcess node) {
         this.file = file;
         this.temporary = file.resolveSibling("temp-ringkv-" + id + ".rdb");
+        this.points = points;
         this.known = known;
         this.node = node;
     }
@@ -41,18 +57,46 @@ final class SnapshotSaver {
         SnapshotSaves saves = node.snapshotSaves();
         while (true) {
             Thread.sleep(POLL.toMillis());
+            if (hasReachedSavePoint()) {
+                long unused = saves.request();
+            }
             if (saves.tryBegin()) {
+                long began = System.nanoTime();
+                long changes = changes();
                 try {
                     save();
+                    savedAt = System.nanoTime();
+                    changesSaved = changes;
+                    nextCheckAt = savedAt + PAUSE_PER_DURATION * (savedAt - began);
                     LOG.info("saved {}", file);
                     saves.succeed(System.currentTimeMillis());
                 } catch (IOException e) {
                     String error = file + " cannot be saved: " + FileProblem.why(e);
                     LOG.warn(error);
                     saves.fail(error);
+                    nextCheckAt = System.nanoTime() + PAUSE_AFTER_FAILURE.toNanos();
                 }
             }
         }
+    }
+
+    private boolean hasReachedSavePoint() {
+        long now = System.nanoTime();
+        if (now - nextCheckAt < 0) {
+            return false;
+        }
+        nextCheckAt = now + TimeUnit.SECONDS.toNanos(1);
+        Duration elapsed = Duration.ofNanos(now - savedAt);
+        return (points.areGiven() || Files.exists(file))
+                && points.isDue(elapsed, Long.MAX_VALUE)
+                && points.isDue(elapsed, changes() - changesSaved);
+    }
+
+    private long changes() {
+        return node.submit(Request.of(Verb.STATS)).join().items().stream()
+                .filter(item -> CHANGE_COUNTERS.contains(item.word(0)))
+                .mapToLong(item -> Long.parseLong(item.word(1)))
+                .sum();
     }
 
     private void save() throws IOException, InterruptedException {

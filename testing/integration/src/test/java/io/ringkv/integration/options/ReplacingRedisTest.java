@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealRedis;
 import io.ringkv.integration.harness.RealServer;
+import io.ringkv.integration.harness.Release;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.Tool;
 import io.ringkv.integration.harness.Wire;
@@ -278,6 +279,60 @@ class ReplacingRedisTest {
         writeLog("SET k old");
 
         assertThat(failedStart(server)).contains("appendonly.aof may be outdated");
+    }
+
+    @Test
+    @Tag("full")
+    void theSaveDirectiveKeepsTheSnapshotUpToDate() throws IOException {
+        configure("save 3600 1", "save 1 1");
+        standalone().start();
+
+        assertThat(firstReply(redisPort, "SET k written-later")).isEqualTo(OK);
+
+        assertThat(call(redisPort, "CONFIG GET save")).contains("3600 1 1 1");
+        Await.until(
+                "the file has the key",
+                Tool.TIMEOUT,
+                () -> Files.readString(dir.resolve("dump.rdb"), StandardCharsets.ISO_8859_1)
+                        .contains("written-later"));
+    }
+
+    @Test
+    @Tag("full")
+    void anOpenServerOfTheLastReleaseIsRefusedWhileItCanStillGoBack() throws IOException {
+        configure();
+        int port = Tool.freePort();
+        // With port 0, nothing listens on that host.
+        List<String> options = List.of(
+                "server",
+                dir.resolve("redis.conf").toString(),
+                "--port=" + port,
+                "--cluster-port=0",
+                "--http-host=0.0.0.0",
+                "--http-port=0",
+                "--coordinator-port=" + coordinatorPort,
+                "--log-port=" + Tool.freePort());
+        for (String kv : List.of(Release.V0_5_0.install(dir.resolve("old")).toString(), Tool.KV)) {
+            servers.add(new RealServer(
+                    "s" + servers.size(),
+                    port,
+                    dir,
+                    Stream.concat(Stream.of(kv), options.stream()).toList()));
+        }
+        RealServer released = servers.get(0);
+        RealServer upgraded = servers.get(1);
+        released.start();
+        assertThat(firstReply(redisPort, "SET k v")).isEqualTo(OK);
+        released.kill9();
+
+        upgraded.start();
+        upgraded.awaitExit(Tool.TIMEOUT);
+
+        assertThat(upgraded.logText())
+                .contains("--anonymous anybody")
+                .doesNotContain("format 6 enabled");
+        released.start();
+        assertThat(firstReply(redisPort, "GET k")).isEqualTo("$1\r\nv\r\n");
     }
 
     @Test
@@ -557,7 +612,10 @@ class ReplacingRedisTest {
         RealServer server = standalone();
         server.start();
 
-        assertThat(firstReply(server.port(), "CONFIG GET port")).endsWith("$1\r\n0\r\n");
+        assertThat(firstReply(server.port(), "GET k")).startsWith("-DENIED");
+        String secret = Files.readString(dir.resolve("ringkv-s1/secret")).strip();
+        assertThat(call(server.port(), "AUTH " + secret, "CONFIG GET port"))
+                .endsWith("$1\r\n0\r\n");
         assertThat(call(redisPort, "PING")).contains("TLS is required");
         assertThat(pingOverTls("--cert", "own.pem", "--key", "own.key")).contains("PONG");
         assertThat(pingOverTls("--cert", "stranger.pem", "--key", "stranger.key"))
