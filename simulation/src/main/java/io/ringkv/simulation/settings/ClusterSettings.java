@@ -95,6 +95,23 @@ public record ClusterSettings(
         return with(nodes, replicas, sessionLifeNanos, coordinators, leaseNanos, slots, limit);
     }
 
+    public ClusterSettings withDurability(Durability chosen) {
+        return new ClusterSettings(
+                nodes,
+                replicas,
+                chosen,
+                transferChunkBytes,
+                sessionLifeNanos,
+                syncNanosMax,
+                driftPpm,
+                clockAheadMs,
+                scrubNanos,
+                coordinators,
+                leaseNanos,
+                slots,
+                storeLimit);
+    }
+
     /** Sets the first node's wall clock behind all others. */
     public ClusterSettings withClockBehind(long millis) {
         return new ClusterSettings(

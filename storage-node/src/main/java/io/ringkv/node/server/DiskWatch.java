@@ -60,7 +60,7 @@ final class DiskWatch implements AutoCloseable {
             return;
         }
         directoryGuard.requireSame();
-        boolean hasRoom = store.directory().disk().usage().hasRoomForBackfills();
+        boolean hasRoom = store.directory().disk().usage().hasRoomForBackfills(!store.isInMemory());
         if (hasRoomForBackfills != hasRoom) {
             hasRoomForBackfills = hasRoom;
             loop.execute(actor -> ((NodeCore) actor).diskHasRoomForBackfills(hasRoom));

@@ -109,7 +109,11 @@ final class Shard {
         search = new SearchThreads(
                 loop,
                 store.directory().indexesPath(),
-                store.directory().disk(),
+                () -> opened.store
+                        .directory()
+                        .disk()
+                        .usage()
+                        .spareBytesForIndexes(!opened.store.isInMemory()),
                 host.count.configured());
         // Each attempt needs a new configuration. An unreadable store is replaced by an empty one,
         // which has another data id.

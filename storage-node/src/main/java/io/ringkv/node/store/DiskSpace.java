@@ -66,15 +66,20 @@ public final class DiskSpace {
         }
 
         /** Returns how much can be written without making the node refuse puts. It may be negative. */
-        public long spareBytes() {
+        private long spareBytes() {
             return Math.min(
                     (long) (NOT_FULL_BELOW * (double) (used + usable)) - used,
                     usable + ballast - headroom() - headroom() / 8);
         }
 
+        /** @param holdsKeys false for a memory store, which refuses no put because of the disk */
+        public long spareBytesForIndexes(boolean holdsKeys) {
+            return holdsKeys ? spareBytes() : usable - headroom();
+        }
+
         /** Whether indexes may grow by existing keys. They stop early, since they buffer documents and need room to merge. */
-        public boolean hasRoomForBackfills() {
-            return spareBytes() > headroom() / 4;
+        public boolean hasRoomForBackfills(boolean holdsKeys) {
+            return spareBytesForIndexes(holdsKeys) > headroom() / 4;
         }
 
         private long headroom() {

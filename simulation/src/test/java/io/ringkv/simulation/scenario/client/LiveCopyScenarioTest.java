@@ -2,6 +2,8 @@ package io.ringkv.simulation.scenario.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.node.core.config.Durability;
+import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -11,6 +13,8 @@ import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.request.CopyStep;
 import io.ringkv.simulation.client.SimLiveCopy;
 import io.ringkv.simulation.scenario.Scenario;
+import io.ringkv.simulation.scenario.Script;
+import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.Tag;
@@ -212,6 +216,25 @@ class LiveCopyScenarioTest extends Scenario {
 
         assertConverges(copy);
         assertThat(differences).isEmpty();
+    }
+
+    @Test
+    void with_synced_writes_a_copy_continues_after_moves_that_it_has_missed() {
+        SimSettings quiet = Script.fewSlots(Rules.ALL);
+        Script synced = new Script(quiet.cluster(quiet.cluster().withDurability(Durability.FSYNC)));
+        SimHost node = synced.replicasOf(KEY).get(0);
+        SimLiveCopy copy = synced.liveCopy(node);
+        synced.waitFor("the snapshot", () -> copy.snapshots() == 1);
+        copy.pause(true);
+        synced.seconds(2);
+
+        synced.colocate();
+        synced.keys("key", 20).forEach(key -> synced.put(node, key, "moved"));
+        copy.pause(false);
+
+        copy.compare();
+        synced.waitFor("the copy to equal the cluster", copy::matchesCluster);
+        assertThat(copy.snapshots()).isOne();
     }
 
     /** The term in between may have begun without writes that the copy has, and no node knows where it began. */

@@ -1,7 +1,6 @@
 package io.ringkv.node.server.search;
 
 import io.ringkv.node.port.SearchPort;
-import io.ringkv.node.store.DiskSpace;
 import io.ringkv.protocol.index.IndexDefinition;
 import io.ringkv.protocol.index.Indexes;
 import io.ringkv.protocol.memory.Purpose;
@@ -30,6 +29,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** Runs a shard's search work on threads that exist only while they are needed. Each index has a directory named by its revision. */
@@ -46,7 +46,7 @@ public final class SearchThreads implements SearchPort, AutoCloseable {
     private final ServerLoop loop;
     private final Path directory;
     private final int shards;
-    private final DiskSpace space;
+    private final LongSupplier spareDiskBytes;
     private final Phaser running = new Phaser(1);
     private final Semaphore graphTurn = new Semaphore(1, true);
     private volatile boolean isClosing;
@@ -59,10 +59,10 @@ public final class SearchThreads implements SearchPort, AutoCloseable {
                 return thread;
             });
 
-    public SearchThreads(ServerLoop loop, Path directory, DiskSpace space, int shards) {
+    public SearchThreads(ServerLoop loop, Path directory, LongSupplier spareDiskBytes, int shards) {
         this.loop = loop;
         this.directory = directory;
-        this.space = space;
+        this.spareDiskBytes = spareDiskBytes;
         this.shards = shards;
         threads.allowCoreThreadTimeOut(true);
     }
@@ -105,7 +105,7 @@ public final class SearchThreads implements SearchPort, AutoCloseable {
                 schema,
                 definition.schemaText(),
                 new HeapShares(heapBytes, graphTurn),
-                space);
+                spareDiskBytes);
     }
 
     /** Keeps the classes of Lucene from being loaded together with this one. */
@@ -117,9 +117,8 @@ public final class SearchThreads implements SearchPort, AutoCloseable {
                 Schema schema,
                 String definition,
                 HeapShares heap,
-                DiskSpace space) {
-            return LuceneIndex.open(
-                    directory, schema, definition, heap, () -> space.usage().spareBytes());
+                LongSupplier spareDiskBytes) {
+            return LuceneIndex.open(directory, schema, definition, heap, spareDiskBytes);
         }
     }
 

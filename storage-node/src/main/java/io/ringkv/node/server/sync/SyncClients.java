@@ -42,6 +42,8 @@ public final class SyncClients implements SnapshotSender {
     /** Longer than a replica must wait before its next attempt. */
     private static final Duration FAILURE_SHOWN = Duration.ofMinutes(2);
 
+    private static final Duration REFUSAL_DELAY = Duration.ofSeconds(1);
+
     private static final int REPLICATION_ID_CHARS = 40;
 
     /** What the clients need of their node. */
@@ -165,6 +167,8 @@ public final class SyncClients implements SnapshotSender {
         if (refusal.isEmpty()) {
             link.run(snapshots);
         } else {
+            // Redis connects again at once.
+            Thread.sleep(REFUSAL_DELAY.toMillis());
             RdbSnapshots.refuse(client, refusal);
         }
     }

@@ -150,6 +150,9 @@ class LiveCopyTest extends MigrationTestBase {
         }
 
         assertThat(seen).hasSize(10);
+        assertThat(call(redis.port(), "INFO commandstats"))
+                .contains("cmdstat_exec")
+                .doesNotContain("function|flush");
     }
 
     @Test

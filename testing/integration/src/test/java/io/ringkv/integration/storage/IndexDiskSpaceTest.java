@@ -65,6 +65,9 @@ class IndexDiskSpaceTest {
                 });
                 assertThat(Tool.kv(dir, "127.0.0.1:" + port, "", "doctor").out())
                         .contains("for disk space");
+                assertThat(call(port, "FT.CREATE empty PREFIX 1 none: SCHEMA t TEXT"))
+                        .startsWith("+OK");
+                assertThat(call(port, "FT.SEARCH empty *")).contains(":0");
                 assertThat(call(port, "DEL doc:0")).startsWith(":1");
                 assertThat(call(port, "SET k v")).startsWith("+OK");
 

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.service.copy;
 
+import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.service.follow.Positions;
@@ -49,6 +50,7 @@ final class CopySource {
     private final String id;
     private final RdbTarget target;
     private final Rows rows;
+    private final Durability durability;
     private final Positions positions = new Positions();
     private final WriteTracker tracker;
     private @Nullable FrozenRows base;
@@ -78,11 +80,13 @@ final class CopySource {
             String id,
             RdbTarget target,
             Rows rows,
+            Durability durability,
             List<PrimaryRole> roles,
             MemoryAccount memory) {
         this.id = id;
         this.target = target;
         this.rows = rows;
+        this.durability = durability;
         this.tracker = new WriteTracker(roles, memory);
         this.usedAt = now;
         roles.forEach(role -> positions.set(role.slotNumber(), role.newest()));
@@ -147,7 +151,7 @@ final class CopySource {
             if (role == null) {
                 tracker.forget(slot);
             } else {
-                changed.add(Round.ChangedSlot.of(role, writes, positions.of(slot)));
+                changed.add(Round.ChangedSlot.of(role, writes, positions.of(slot), durability));
             }
         });
         expiredByMs = Math.max(expiredByMs, nowMs);

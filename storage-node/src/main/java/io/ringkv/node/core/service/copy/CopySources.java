@@ -2,6 +2,7 @@ package io.ringkv.node.core.service.copy;
 
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.execution.serving.WritePauses;
@@ -48,6 +49,7 @@ public final class CopySources implements SnapshotListener {
     private final PrimaryRoles roles;
     private final RoleTable table;
     private final Rows rows;
+    private final Durability durability;
     private final RequestPath requests;
     private final ClusterClock clock;
     private final MultiSlotReadBarrier readBarrier;
@@ -69,6 +71,7 @@ public final class CopySources implements SnapshotListener {
         this.roles = roles;
         this.table = table;
         this.rows = rows;
+        this.durability = config.durability();
         this.requests = requests;
         this.clock = clock;
         readBarrier = new MultiSlotReadBarrier(config.id(), views, roles, table, requests.reads);
@@ -98,7 +101,7 @@ public final class CopySources implements SnapshotListener {
         if (target == null || open.size() >= OPEN_MAX) {
             return null;
         }
-        CopySource source = new CopySource(now, id, target, rows, known, memory);
+        CopySource source = new CopySource(now, id, target, rows, durability, known, memory);
         requests.writes.log.addListener(source.tracker());
         open.put(id, source);
         return source;

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.service.copy;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.service.follow.Positions;
 import io.ringkv.node.core.storage.rows.Rows;
@@ -46,8 +47,12 @@ final class Round {
             Version flushMark,
             boolean hasGap) {
 
-        /** @param position that of the copy */
-        static ChangedSlot of(PrimaryRole role, SlotWrites writes, Version position) {
+        /**
+         * @param position that of the copy
+         * @param durability with which writes are committed
+         */
+        static ChangedSlot of(
+                PrimaryRole role, SlotWrites writes, Version position, Durability durability) {
             return new ChangedSlot(
                     role.slotNumber(),
                     writes,
@@ -55,10 +60,12 @@ final class Round {
                     role.newest(),
                     role.slot().watermarks().flushed(),
                     writes.needsScan()
-                            && (Positions.isGap(role, position) || skipsTerm(role, position)));
+                            && (Positions.isGap(role, position)
+                                    || durability != Durability.FSYNC
+                                            && skipsTerm(role, position)));
         }
 
-        /** No node knows where an earlier term began, so it may have begun without writes that the copy has. */
+        /** No node knows where an earlier term began, so it may have begun without unsynced writes that the copy has. */
         private static boolean skipsTerm(PrimaryRole role, Version position) {
             SlotReport recovered = role.recovered();
             return recovered != null && position.term() < recovered.syncedTerm();

@@ -52,6 +52,7 @@ final class IndexFeed {
     private int keysInFlight;
     private int unreadableToRetry;
     private boolean isUrgent;
+    private boolean hasGrownWithoutRoom;
     private long appliedAt;
 
     /** @param onWork is told when {@link #hasWork} may have become true */
@@ -147,8 +148,13 @@ final class IndexFeed {
                 && reconciliation == null;
     }
 
+    /** An index that needs no space goes on, even if others have used up what there was. */
+    private boolean mayReconcile() {
+        return !hasGrownWithoutRoom || context.mayBackfill();
+    }
+
     boolean awaitsDiskSpace() {
-        return !context.mayBackfill() && (reconciliation != null || !unreconciled.isEmpty());
+        return !mayReconcile() && (reconciliation != null || !unreconciled.isEmpty());
     }
 
     void tick() {
@@ -164,7 +170,7 @@ final class IndexFeed {
     }
 
     boolean hasWork() {
-        boolean reconciles = context.mayBackfill()
+        boolean reconciles = mayReconcile()
                 && (reconciliation == null
                         ? !unreconciled.isEmpty()
                         : !reconciliation.awaitsPage());
@@ -180,7 +186,7 @@ final class IndexFeed {
         readKeys(replicated, replicated.size(), nowMs);
         unreadableToRetry -= readKeys(unreadable, unreadableToRetry, nowMs);
         isUrgent &= backlog() + unreadableToRetry > 0;
-        if (context.mayBackfill()) {
+        if (mayReconcile()) {
             continueReconciliation(nowMs);
         }
         submit(now);
@@ -222,6 +228,7 @@ final class IndexFeed {
             long bytesBefore = batchBytes;
             running.step(budget, (key, slot) -> read(slot, key, nowMs, budget));
             context.countBackfilled(batchBytes - bytesBefore);
+            hasGrownWithoutRoom = batchBytes > bytesBefore && !context.mayBackfill();
             reconciliation = running.isDone() ? null : running;
         }
     }
