@@ -142,10 +142,14 @@ public final class Wire implements AutoCloseable {
         socket.close();
     }
 
+    /** Returns the file that servers without {@code --secret-file} use. */
+    public static Path sharedSecret() {
+        return Path.of(System.getenv("XDG_STATE_HOME"), "ringkv", "secret");
+    }
+
     /** Introduces this connection as that of a server, with the secret that the servers of the tests have generated. */
     public Reply helloAs(String role) throws IOException {
-        String secret =
-                Files.readString(Path.of(System.getenv("XDG_STATE_HOME"), "ringkv", "secret"));
+        String secret = Files.readString(sharedSecret());
         return call("HELLO --role=" + role + " --token=" + secret.strip() + " 1");
     }
 }

@@ -420,6 +420,12 @@ class UpgradeTest {
     private static void assertOldNodesAreRefused(RealCluster cluster) {
         RealServer old = cluster.join();
         Await.until(
+                "the node is refused without the secret",
+                TIMEOUT,
+                () -> old.logText().contains("--secret-file"));
+        old.kill9();
+        old.start("--secret-file=" + Wire.sharedSecret());
+        Await.until(
                 "the status reports the refused node of the old version",
                 TIMEOUT,
                 () -> cluster.status().toString().contains("it runs an older version"));

@@ -66,7 +66,7 @@ class TlsSecretTest {
             assertExitsWith(stranger, SECRET_MISMATCH);
             RealServer withoutSecret = cluster.node("n8", Tool.freePort());
             withoutSecret.start();
-            assertExitsWith(withoutSecret, "this cluster requires TLS between servers");
+            assertExitsWith(withoutSecret, SECRET_MISMATCH);
             RealServer member = cluster.nodes().get(0);
             member.stop(TIMEOUT);
             member.embedded(false).start();

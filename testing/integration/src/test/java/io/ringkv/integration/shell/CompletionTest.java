@@ -74,7 +74,7 @@ class CompletionTest {
         for (String name : List.of(
                 "coordinator", "node", "grpc", "sim", "migrate-store", "train", "check-history")) {
             String help = Tool.run(dir, "", Tool.KV, name, "--help").out();
-            List<String> options = Pattern.compile("^ +(?:-., )?(--[a-z-]+)", Pattern.MULTILINE)
+            List<String> options = Pattern.compile("^ {2,6}(?:-., )?(--[a-z-]+)", Pattern.MULTILINE)
                     .matcher(help)
                     .results()
                     .map(found -> found.group(1))
