@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,7 +83,8 @@ class SoleReplicaTest {
             assertThat(node.stop(TIMEOUT)).isZero();
             Path log = files.largest(StoreFiles.LOG);
             byte[] bytes = Files.readAllBytes(log);
-            Files.write(log, Arrays.copyOf(bytes, bytes.length - 300));
+            int lastKey = new String(bytes, StandardCharsets.ISO_8859_1).indexOf("only:49");
+            Files.write(log, Arrays.copyOf(bytes, lastKey));
             node.start();
             node.awaitExit(TIMEOUT);
             assertThat(node.logText())
