@@ -283,12 +283,8 @@ public final class ExportCommand extends InspectCommand {
                         ? options()::printMessage
                         : message -> RdbExport.fail(message
                                 + "; the file is incomplete. kv export --partial leaves that out"));
-        long[] keys = {0};
         try (PageExporter exporter = new PageExporter(options(), timeout, file)) {
             LeftOut leftOut = new LeftOut(options()::printMessage, partial);
-            IntStream databases = options().namesDatabase()
-                    ? IntStream.of(options().database())
-                    : IntStream.range(0, Slots.DATABASES);
             export(
                     cluster,
                     leftOut,
@@ -296,27 +292,38 @@ public final class ExportCommand extends InspectCommand {
                             .libraries(leftOut)
                             .forEach(library -> file.library(library.source())),
                     () -> file.indexes(exporter.definitions().indexes(leftOut)),
-                    () -> exportSnapshot(cluster, file, file::select, transfer)
-                            .ifPresentOrElse(
-                                    count -> keys[0] = count,
-                                    () -> databases.forEach(database -> {
-                                        file.select(database);
-                                        new KeyPages(
-                                                        cluster,
-                                                        scan.option(Option.DB, database),
-                                                        selection.cursor(),
-                                                        "")
-                                                .forEach(Long.MAX_VALUE, page -> {
-                                                    exporter.write(database, page);
-                                                    keys[0] += page.size();
-                                                    transfer.show(keys[0]);
-                                                });
-                                    })));
+                    () -> {
+                        long keys = exportSnapshot(cluster, file, file::select, transfer)
+                                .orElseGet(() ->
+                                        exportDatabases(cluster, scan, exporter, file, transfer));
+                        file.finish();
+                        transfer.end(keys - file.keysLeftOut());
+                    });
         }
-        file.finish();
-        transfer.end(keys[0] - file.keysLeftOut());
         if (file.keysLeftOut() > 0) {
             options().printMessage(file.keysLeftOut() + " keys are left out, as listed above");
         }
+    }
+
+    private long exportDatabases(
+            Cluster cluster,
+            Request.Builder scan,
+            PageExporter exporter,
+            RdbExport file,
+            TransferProgress transfer) {
+        long[] keys = {0};
+        IntStream databases = options().namesDatabase()
+                ? IntStream.of(options().database())
+                : IntStream.range(0, Slots.DATABASES);
+        databases.forEach(database -> {
+            file.select(database);
+            new KeyPages(cluster, scan.option(Option.DB, database), selection.cursor(), "")
+                    .forEach(Long.MAX_VALUE, page -> {
+                        exporter.write(database, page);
+                        keys[0] += page.size();
+                        transfer.show(keys[0]);
+                    });
+        });
+        return keys[0];
     }
 }
