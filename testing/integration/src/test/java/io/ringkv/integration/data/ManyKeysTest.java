@@ -116,9 +116,8 @@ class ManyKeysTest extends SharedClusterTestBase {
                 .toString();
         Tool.Result refused = kv("load", file);
         assertThat(refused.exitCode()).isEqualTo(4);
-        assertThat(refused.err())
-                .contains("entry 2", "entries up to number 1 are written, and maybe later ones")
-                .contains("resume with --skip 1");
+        assertThat(refused.err()).contains("entry 2", "k2", "all others are");
+        assertThat(kv("get", "k3").out()).isEqualTo("three");
         assertThat(kv("get", "k1").out()).isEqualTo("one");
     }
 

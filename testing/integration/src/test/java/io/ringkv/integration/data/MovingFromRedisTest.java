@@ -127,7 +127,8 @@ class MovingFromRedisTest extends SharedClusterTestBase {
 
         Tool.Result last = load("--partial", "--final", "--output=json");
         assertThat(last.exitCode()).as("%s", last).isZero();
-        assertThat(last.out())
+        assertThat(last.out().lines().findFirst().orElseThrow())
+                .as("database 0")
                 .contains("\"result\":\"equal\"", "\"left-out\":1", "\"differences\":[]")
                 .doesNotContain("\"deleted\":0");
         compare();

@@ -82,7 +82,10 @@ abstract class ReleasedClientsTestBase extends SharedClusterTestBase {
 
         // A setting that no release knows.
         Tool.kv(home, coordinator(), "", "config", "set", "maxmemory", "0").assertSucceeded();
+        // It also makes the cluster record that its users have explicit rules.
+        Tool.kv(home, coordinator(), "", "users", "set", "reader", "+@read").assertSucceeded();
         String backup = released("backup create backups").strip();
+        Tool.kv(home, coordinator(), "", "users", "delete", "reader").assertSucceeded();
         Tool.Result verified = Tool.kv(
                 home,
                 coordinator(),

@@ -15,6 +15,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.access.upgrade.OlderBackups;
 import io.ringkv.protocol.actor.Network;
 
 import java.util.ArrayDeque;
@@ -40,7 +41,8 @@ public final class Backups {
     private static final long RETRY_PAUSE_NANOS = 200_000_000L;
     private static final long TIMEOUT_NANOS_MAX = 60_000_000_000L;
 
-    private record Wanted(String target, long deadline, BiConsumer<Reply, List<byte[]>> onResult) {}
+    private record Wanted(
+            String target, long format, long deadline, BiConsumer<Reply, List<byte[]>> onResult) {}
 
     private record PendingBackup(BackupSnapshotProtocol snapshot, Wanted wanted) {}
 
@@ -122,7 +124,9 @@ public final class Backups {
             return;
         }
         long timeout = Math.min(TIMEOUT_NANOS_MAX, request.nanosOption(Option.TIMEOUT, 0));
-        attempt(now, new Wanted(target, now + timeout, onResult));
+        attempt(
+                now,
+                new Wanted(target, request.longOption(Option.FORMAT, 0), now + timeout, onResult));
     }
 
     private void attempt(long now, Wanted wanted) {
@@ -168,16 +172,17 @@ public final class Backups {
                     && retryAt + BackupSnapshotProtocol.TIMEOUT_NANOS < backup.wanted.deadline) {
                 retries.add(new Retry(retryAt, backup.wanted));
             } else {
-                backup.wanted.onResult.accept(withUsers(result), backup.snapshot.blocks());
+                backup.wanted.onResult.accept(
+                        withUsers(result, backup.wanted.format), backup.snapshot.blocks());
             }
         }
     }
 
-    private Reply withUsers(Reply result) {
+    private Reply withUsers(Reply result, long format) {
         if (result.isError()) {
             return result;
         }
-        Users current = users.get().forBackup();
+        Users current = OlderBackups.readableIn(format, users.get().forBackup());
         Reply described =
                 result.with("cross-slot", users.get().settings().crossSlot().toString());
         return current.version() == 0 ? described : described.withBlock(current.encode());

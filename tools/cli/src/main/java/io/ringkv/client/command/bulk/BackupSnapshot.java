@@ -59,7 +59,7 @@ public final class BackupSnapshot implements AutoCloseable {
     private static final int PAGES_IN_FLIGHT_MAX = 3;
 
     private final Nodes nodes;
-    private final boolean mayHaveCollections;
+    private final int format;
     private final Reply beginReply;
     private final Deque<PendingPage> inFlight = new ArrayDeque<>();
     private final Deque<Supplier<PendingPage>> unsent = new ArrayDeque<>();
@@ -90,7 +90,7 @@ public final class BackupSnapshot implements AutoCloseable {
 
     /** Takes the snapshot, which pauses writes for a few milliseconds. */
     public BackupSnapshot(int format, Nodes nodes) {
-        this(format, nodes, begin(nodes), any -> true);
+        this(format, nodes, begin(format, nodes), any -> true);
     }
 
     /**
@@ -101,7 +101,7 @@ public final class BackupSnapshot implements AutoCloseable {
     public BackupSnapshot(int format, Nodes nodes, Reply beginReply, Predicate<String> isRead) {
         this.beginReply = beginReply;
         this.nodes = nodes;
-        mayHaveCollections = format >= Formats.COLLECTIONS;
+        this.format = format;
         for (Item item : beginReply.items()) {
             if (isRead.test(item.word(1))) {
                 requestPage(item.word(1), HostAndPort.parse(item.word(2)), 0);
@@ -109,19 +109,24 @@ public final class BackupSnapshot implements AutoCloseable {
         }
     }
 
-    private static Reply begin(Nodes nodes) {
+    private static Reply begin(int format, Nodes nodes) {
+        // The timeout outlasts a failover or a move. A user's command replaces it with its own.
+        Request.Builder begin =
+                Request.builder(Verb.BACKUP).option(Option.TIMEOUT, "15s").argument("BEGIN");
         try {
-            // The timeout outlasts a failover or a move. A user's command replaces it with its own.
-            return await(nodes.send(
-                    Request.builder(Verb.BACKUP)
-                            .option(Option.TIMEOUT, "15s")
-                            .argument("BEGIN")
-                            .build(),
-                    null));
+            return await(nodes.send(withFormat(format, begin), null));
         } catch (RuntimeException e) {
             nodes.close();
             throw e;
         }
+    }
+
+    /** Older servers would refuse the option. */
+    private static Request withFormat(int format, Request.Builder request) {
+        return (format >= Formats.COLLECTIONS
+                        ? request.option(Option.FORMAT, Formats.NEWEST)
+                        : request)
+                .build();
     }
 
     private static Reply await(CompletableFuture<Reply> reply) {
@@ -143,11 +148,7 @@ public final class BackupSnapshot implements AutoCloseable {
                 .option(Option.POS, page)
                 .argument("READ")
                 .argument(String.valueOf(beginReply.field("backup")));
-        // Older servers would refuse the option.
-        Request read = (mayHaveCollections
-                        ? builder.option(Option.FORMAT, Formats.NEWEST)
-                        : builder)
-                .build();
+        Request read = withFormat(format, builder);
         unsent.add(() -> new PendingPage(node, address, nodes.send(read, address), page));
         sendUnsent();
     }
