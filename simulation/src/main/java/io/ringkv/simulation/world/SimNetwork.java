@@ -65,6 +65,7 @@ public final class SimNetwork {
     private final Map<String, CommandMonitor> monitors = new LinkedHashMap<>();
     private final Map<SimHost, Predicate<Request>> lastRequests = new LinkedHashMap<>();
     private final Set<SimHost> silenced = new LinkedHashSet<>();
+    private final Set<SimHost> withoutViews = new LinkedHashSet<>();
     private long nextEndpointId = 1;
     private boolean isHealed;
     private int formatMax = Formats.NEWEST;
@@ -140,6 +141,15 @@ public final class SimNetwork {
     /** Drops a process' requests and replies after the first request that matches, as a crash within a turn would. */
     public void silenceAfter(SimHost host, Predicate<Request> isLast) {
         lastRequests.put(host, isLast);
+    }
+
+    /** While this is on, the process gets no view from its peers, as if each fetch came too early. */
+    public void withholdViews(SimHost host, boolean on) {
+        if (on) {
+            withoutViews.add(host);
+        } else {
+            withoutViews.remove(host);
+        }
     }
 
     public boolean isSilenced(SimHost host) {
@@ -334,7 +344,12 @@ public final class SimNetwork {
             ConnectionEnd end = endpoints.get(connection);
             if (end != null && end.other != end) {
                 ByteBuf bytes = Unpooled.buffer();
-                RequestEncoder.encode(withLimitedFormat(request), bytes);
+                Request sent = request.verb() == Verb.GET_VIEW && withoutViews.contains(host)
+                        ? request.toBuilder()
+                                .option(Option.IF_NEWER, Integer.MAX_VALUE)
+                                .build()
+                        : request;
+                RequestEncoder.encode(withLimitedFormat(sent), bytes);
                 end.send(bytes);
             }
         }

@@ -380,6 +380,11 @@ public final class Script {
         network.silenceAfter(node, isLast);
     }
 
+    /** See {@link SimNetwork#withholdViews}. */
+    public void withholdViews(SimHost node, boolean on) {
+        network.withholdViews(node, on);
+    }
+
     public boolean isSilenced(SimHost node) {
         return network.isSilenced(node);
     }

@@ -60,7 +60,9 @@ public final class RuleFixture {
         put(script.primaryOf(KEY), "second");
     }
 
+    /** Gossip with the third replica could otherwise tell the primary of the failover too soon. */
     void cutOffFromAllButTheThird() {
+        script.withholdViews(primary, true);
         script.cut(primary, successor);
         script.cut(primary, cluster().coordinators().first());
     }

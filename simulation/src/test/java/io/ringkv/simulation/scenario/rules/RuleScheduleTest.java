@@ -222,6 +222,8 @@ class RuleScheduleTest {
         fixture.put(fixture.primary, "first");
         fixture.writeAtNewPrimaryUnseenByOld();
         Supplier<Reply> pending = script.beginGet(fixture.primary, KEY);
+        script.seconds(0.01);
+        script.withholdViews(fixture.primary, false);
         script.seconds(0.05);
         script.heal();
         pending.get();

@@ -169,7 +169,8 @@ class ColocationScenarioTest {
         assertThat(status()).contains("colocated on", "dominated");
         script.seconds(60);
         assertThat(status())
-                .contains("is spread over the ring, because cross-slot transactions stopped");
+                .contains(
+                        "is spread over the ring, because cross-slot transactions and pipelines stopped");
         assertThat(isColocated()).isFalse();
     }
 
@@ -186,7 +187,7 @@ class ColocationScenarioTest {
             script.seconds(0.2);
         }
 
-        assertThat(hasLogged("transactions stopped")).isFalse();
+        assertThat(hasLogged("and pipelines stopped")).isFalse();
     }
 
     @Test
