@@ -1,5 +1,6 @@
 package io.ringkv.simulation.client;
 
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -154,7 +155,9 @@ public final class SimLiveCopy implements ClientActor {
         reader.connected(opened);
         if (opened == connection) {
             followedAt = world.now();
-            send(CopyStep.FOLLOW.request("redis-8.8"), stopOnError(this::load));
+            send(
+                    CopyStep.FOLLOW.request("redis-8.8").option(Option.TIMEOUT, "15s"),
+                    stopOnError(this::load));
         }
     }
 

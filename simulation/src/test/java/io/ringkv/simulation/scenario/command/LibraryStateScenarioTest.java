@@ -7,6 +7,7 @@ import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,6 +94,7 @@ class LibraryStateScenarioTest extends Scenario {
     }
 
     @Test
+    @Tag("slow")
     void loading_the_library_again_resets_them_on_every_node() {
         threeCalls("");
         script.redis(replicas.get(1), "FUNCTION LOAD REPLACE", LIBRARY);

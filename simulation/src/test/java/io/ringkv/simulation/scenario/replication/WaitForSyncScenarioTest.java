@@ -87,6 +87,7 @@ class WaitForSyncScenarioTest extends Scenario {
     }
 
     @Test
+    @Tag("slow")
     void wait_returns_fewer_replicas_only_at_its_timeout() {
         RedisClient client =
                 script.redis(replicas.get(1)).send("SET " + KEY + " v").send("WAIT 3 2000");

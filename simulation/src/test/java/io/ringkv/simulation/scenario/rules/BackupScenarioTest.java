@@ -23,6 +23,7 @@ class BackupScenarioTest extends Scenario {
             + " do redis.call('SET', KEYS[1] .. i, ARGV[1]) end";
 
     @Test
+    @Tag("slow")
     void a_backup_with_a_timeout_outlasts_a_failover() {
         script.cluster().kill(replicas.get(0));
         Request.Builder begin = Request.builder(Verb.BACKUP).argument("BEGIN");
