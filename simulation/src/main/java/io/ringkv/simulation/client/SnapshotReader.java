@@ -1,6 +1,7 @@
 package io.ringkv.simulation.client;
 
 import io.ringkv.node.core.service.backup.Backups;
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
@@ -19,15 +20,17 @@ import java.util.function.Consumer;
 final class SnapshotReader {
     private static final long TIMEOUT_NANOS = 8_000_000_000L;
     private static final long NONE = -1;
+    private static final int SHARDS_MAX = 8;
 
-    private record NodeAddress(String host, int port, int shard) {}
+    /** @param isFirst whether it is yet to be learned which shards of the node have a part */
+    private record NodeAddress(String host, int port, int shard, boolean isFirst) {}
 
     private final World world;
     private final Network network;
     private final Deque<NodeAddress> remainingNodes = new ArrayDeque<>();
     private Consumer<Reply> onPage = page -> {};
     private Consumer<Boolean> onEnd = isComplete -> {};
-    private NodeAddress current = new NodeAddress("", 0, 0);
+    private NodeAddress current = new NodeAddress("", 0, 0, true);
     private long connection = NONE;
     private String id = "";
     private long page;
@@ -56,7 +59,8 @@ final class SnapshotReader {
             remainingNodes.add(new NodeAddress(
                     address.substring(0, colon),
                     Integer.parseInt(address.substring(colon + 1)),
-                    0));
+                    0,
+                    true));
         }
         nextNode();
     }
@@ -109,6 +113,16 @@ final class SnapshotReader {
         if (from != connection) {
             return;
         }
+        if (reply.isError(ErrorCode.BAD_ARGUMENT)
+                && current.isFirst
+                && page == 0
+                && current.shard < SHARDS_MAX) {
+            // This shard may be the primary of no slot.
+            remainingNodes.addFirst(
+                    new NodeAddress(current.host, current.port, current.shard + 1, true));
+            nextNode();
+            return;
+        }
         if (reply.isError()) {
             RequestSender.requireValidRequest(reply);
             abort();
@@ -127,12 +141,12 @@ final class SnapshotReader {
     /** A real node reads its shards for the client, outside the core. Here the client does that. */
     private void addOtherShards(Reply reply) {
         String shards = reply.field(Backups.SHARDS);
-        if (shards != null && current.shard == 0) {
+        if (shards != null && current.isFirst) {
             Arrays.stream(shards.split(",", -1))
                     .map(Integer::parseInt)
-                    .filter(shard -> shard > 0)
-                    .forEach(shard ->
-                            remainingNodes.add(new NodeAddress(current.host, current.port, shard)));
+                    .filter(shard -> shard != current.shard)
+                    .forEach(shard -> remainingNodes.add(
+                            new NodeAddress(current.host, current.port, shard, false)));
         }
     }
 

@@ -37,7 +37,9 @@ class StrictTest extends FaultTestBase {
                 Await.until(
                         "spreading",
                         Tool.TIMEOUT,
-                        () -> cluster.status().toString().contains("database 0 is spread over"));
+                        () -> cluster.status()
+                                .toString()
+                                .matches("(?s).*(is spread over|stays spread).*"));
                 failOver(node(1), clients);
                 clients.stop();
             });

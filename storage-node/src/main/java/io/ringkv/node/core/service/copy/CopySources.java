@@ -127,7 +127,7 @@ public final class CopySources implements SnapshotListener {
         switch (step) {
             case ROUND, PREPARE -> prepare(now, step, request, onReply);
             case UNFOLLOW -> {
-                requests.pauses.end(now, id);
+                requests.pauses.end(now, pauseOf(request));
                 aborted(id);
                 onReply.accept(Reply.ok());
             }
@@ -140,6 +140,11 @@ public final class CopySources implements SnapshotListener {
                 }
             }
         }
+    }
+
+    /** A copy has the id of its first backup, whose pause would keep other backups from starting. */
+    private static String pauseOf(Request request) {
+        return "copy " + request.argument(1);
     }
 
     private static long jointRound(Request request) {
@@ -172,7 +177,7 @@ public final class CopySources implements SnapshotListener {
     private void proceed(
             long now, CopyStep step, CopySource source, Request request, Consumer<Reply> onReply) {
         if (step == CopyStep.PAUSE) {
-            requests.pauses.begin(now, request.argument(1));
+            requests.pauses.begin(now, pauseOf(request));
             requests.intents.whenNone(
                     now,
                     now + WritePauses.TIMEOUT_NANOS,
@@ -181,7 +186,7 @@ public final class CopySources implements SnapshotListener {
         } else if (step == CopyStep.CAPTURE) {
             capture(now, source, request, onReply);
         } else if (step == CopyStep.RESUME) {
-            requests.pauses.end(now, request.argument(1));
+            requests.pauses.end(now, pauseOf(request));
             onReply.accept(Reply.ok());
         } else {
             onReply.accept(source.isInRound() ? source.read() : CopySource.INTERRUPTED);
@@ -206,11 +211,11 @@ public final class CopySources implements SnapshotListener {
     /** The commands wait until the frozen rows are committed (rule F1), and majorities have confirmed the terms. */
     private void freeze(
             long now, Request request, CopySource source, long aborts, Consumer<Reply> onReply) {
-        String id = request.argument(1);
         boolean isAlone = source.jointRound() == CopySource.ALONE;
-        Reply refusal = source.aborts() == aborts && (isAlone || requests.pauses.isOn(id))
-                ? refusal(request.longOption(Option.EPOCH, -1))
-                : CopySource.INTERRUPTED;
+        Reply refusal =
+                source.aborts() == aborts && (isAlone || requests.pauses.isOn(pauseOf(request)))
+                        ? refusal(request.longOption(Option.EPOCH, -1))
+                        : CopySource.INTERRUPTED;
         if (refusal != null) {
             onReply.accept(refusal);
             return;
@@ -227,7 +232,7 @@ public final class CopySources implements SnapshotListener {
                 onReply.accept(isAlone ? source.read() : confirmed);
             }
         });
-        requests.pauses.end(now, id);
+        requests.pauses.end(now, pauseOf(request));
     }
 
     /** Returns the sequence above which a new primary would need the role's tombstones to continue the copies. */
