@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Compares pipelines on a new quickstart cluster with those on one that is relaxed. Each load runs in steps from the start of the
-# cluster, and the script prints the rate of its first step that ends after 20 seconds, as medians of interleaved pairs.
+# Compares pipelines on a new quickstart cluster with those on one that is relaxed. Each load runs from the start of the
+# cluster, and the script prints the rate of the 100,000 requests after its first 18 seconds, as medians of interleaved pairs.
 # Usage: tools/benchmarks/ordered-pipelines.sh [pairs]. Needs a built checkout, redis-benchmark and redis-cli.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -17,17 +17,17 @@ trap 'stop; rm -rf "$work"' EXIT
 seq $step | awk '{ key = "key:" $1; printf "*3\r\n$3\r\nSET\r\n$%d\r\n%s\r\n$3\r\nxxx\r\n", length(key), key }' >"$work/commands"
 benchmark() { redis-benchmark -p "$1" -t set -c 50 -P 16 -r 100000 -n $step; }
 pipe() { redis-cli -p "$1" --pipe <"$work/commands"; }
+export -f benchmark pipe
+export step work
 
 # Prints requests per second. Arguments: the load, and the setting cross-slot.
 measure() {
-    local redis_port began end
+    local redis_port began
     KV_CROSS_SLOT=$2 bin/kv quickstart start --dir "$work/cluster" --base-port $port >/dev/null
     redis_port=$(redis-cli -p $((port + 1)) config get port | tail -n 1)
-    end=$((SECONDS + 20))
-    while ((SECONDS < end)); do
-        began=$EPOCHREALTIME
-        "$1" "$redis_port" >/dev/null
-    done
+    timeout 18 bash -c "while $1 $redis_port; do :; done" >/dev/null || [ $? = 124 ]
+    began=$EPOCHREALTIME
+    "$1" "$redis_port" >/dev/null
     awk "BEGIN { printf \"%d\n\", $step / ($EPOCHREALTIME - $began) }"
     stop
 }

@@ -31,6 +31,9 @@ public final class Colocator {
     /** The size of a slot is unknown until its new primary has reported it, which it does every ten seconds. */
     private static final long SIZES_KNOWN_NANOS = 11_000_000_000L;
 
+    /** If every node has all slots, sizes do not matter. The wait then only keeps a move apart from a failover. */
+    private static final long CALM_NANOS = 6_000_000_000L;
+
     private final Metadata metadata;
     private final NodeStates nodeStates;
     private final Moves moves;
@@ -144,7 +147,7 @@ public final class Colocator {
     }
 
     private boolean isSettled(long now) {
-        return now - epochSince >= SIZES_KNOWN_NANOS
+        return now - epochSince >= (size.isFullyReplicated() ? CALM_NANOS : SIZES_KNOWN_NANOS)
                 && canMove()
                 && moves.remaining().isEmpty();
     }

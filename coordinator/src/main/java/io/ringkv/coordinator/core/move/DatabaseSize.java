@@ -82,7 +82,7 @@ final class DatabaseSize {
                 || metadata.users().settings().isStrict();
     }
 
-    private boolean isFullyReplicated() {
+    boolean isFullyReplicated() {
         Target target = metadata.target();
         return target.members().stream()
                         .filter(member -> Shards.indexOf(member.id()) == 0)
