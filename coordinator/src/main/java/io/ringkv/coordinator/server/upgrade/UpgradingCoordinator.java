@@ -121,10 +121,10 @@ public final class UpgradingCoordinator implements ServerCommand.Running {
         }
         mark();
         if (listen.serverSecret().isShared()) {
-            LOG.info("the coordinator starts again, to require the cluster secret on its ports");
             process.stop();
             process = CoordinatorProcess.start(
                     settings, memory, AccessPolicy.of(listen, usersGate), onFailure);
+            LOG.info("the coordinator has started again, and its log requires the cluster secret");
         }
     }
 

@@ -125,7 +125,7 @@ class UpgradeTest {
                         TIMEOUT,
                         () -> ask(server, AS_SERVER).isError(ErrorCode.NOT_AUTHORIZED));
             }
-            // The change commits only if the coordinators have found each other again.
+            awaitRestartAndElection(cluster.coordinators());
             Await.until(
                     "a change of the metadata",
                     TIMEOUT,
@@ -318,6 +318,22 @@ class UpgradeTest {
                 }
                 assertThat(wire.call("EXISTS", key)).isEqualTo(":0\r\n");
             }
+        }
+    }
+
+    /** Each coordinator restarts its log on its own, up to a second after the format is enabled. */
+    private static void awaitRestartAndElection(List<RealServer> coordinators) {
+        for (RealServer each : coordinators) {
+            Await.until(
+                    each.name() + " has started again",
+                    TIMEOUT,
+                    () -> each.logText().contains("has started again"));
+        }
+        for (RealServer each : coordinators) {
+            Await.until(
+                    each.name() + " reaches the leader",
+                    TIMEOUT,
+                    () -> "HEALTHY".equals(RealCluster.status(each).field("health")));
         }
     }
 
