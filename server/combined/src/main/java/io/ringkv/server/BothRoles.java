@@ -60,6 +60,13 @@ final class BothRoles implements ServerCommand.Running {
     }
 
     @Override
+    public void prepareStop() throws InterruptedException {
+        if (redisStart != null) {
+            redisStart.saveBeforeStop();
+        }
+    }
+
+    @Override
     public void stop() {
         if (redisStart != null) {
             redisStart.close();

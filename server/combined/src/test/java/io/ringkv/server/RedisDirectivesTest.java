@@ -1,11 +1,11 @@
 package io.ringkv.server;
 
+import io.ringkv.redis.state.SavePoints;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.access.Setting;
 import io.ringkv.runtime.process.ServerMain;
 import io.ringkv.server.redis.RedisConfig;
-import io.ringkv.server.redis.SavePoints;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,7 +67,7 @@ class RedisDirectivesTest {
         assertThat(config.users())
                 .containsExactly(Map.entry("default", List.of("resetpass", ">--$ecret")));
         assertThat(config.settings()).containsExactly(Map.entry(Setting.MAXMEMORY, "268435456"));
-        assertThat(config.savePoints().points()).containsExactly(new SavePoints.Point(60, 1));
+        assertThat(config.savePoints()).isEqualTo(SavePoints.parse("60 1"));
         assertThat(config.notes()).isEmpty();
         assertThat(option("--redis-port")).isEqualTo("6379");
         assertThat(option("--redis-host")).isEqualTo("*,-::*");

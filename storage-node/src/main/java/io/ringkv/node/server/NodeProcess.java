@@ -1,5 +1,6 @@
 package io.ringkv.node.server;
 
+import java.time.Duration;
 import io.ringkv.http.HttpPort;
 import io.ringkv.http.console.HistorySampler;
 import io.ringkv.node.core.config.Durability;
@@ -282,6 +283,13 @@ public final class NodeProcess implements ServerCommand.Running {
 
     public SnapshotSaves snapshotSaves() {
         return loop.activity().server().snapshotSaves();
+    }
+
+    /** Lets no further write of a client begin until the node stops. */
+    public void holdWrites() {
+        long nanos = Duration.ofDays(1).toNanos();
+        group.loops()
+                .forEach(each -> each.execute(actor -> each.network().pauseClients(nanos, true)));
     }
 
     /** Writes an RDB file with a consistent snapshot of the whole cluster. */

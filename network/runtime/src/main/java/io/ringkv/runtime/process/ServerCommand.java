@@ -24,6 +24,9 @@ public interface ServerCommand {
         /** Returns the line to print when the server is ready. */
         String ready();
 
+        /** Does the part of a shutdown whose time depends on the size of the data, and so has no limit. */
+        default void prepareStop() throws InterruptedException {}
+
         /** Shuts down gracefully. Everything is on disk when this returns. */
         void stop();
     }

@@ -142,6 +142,12 @@ public final class ServerMain {
             LogSetup.flush();
             return;
         }
+        try {
+            // A failure of another thread still halts the process meanwhile.
+            running.prepareStop();
+        } catch (InterruptedException | RuntimeException failure) {
+            failed(failure);
+        }
         if (!exiting.compareAndSet(false, true)) {
             return;
         }

@@ -1,5 +1,6 @@
 package io.ringkv.redis.server;
 
+import io.ringkv.redis.state.SavePoints;
 import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Declaration.local;
 import static io.ringkv.redis.command.Flag.ADMIN;
@@ -69,13 +70,12 @@ public final class ConfigCommands {
 
     private ConfigCommands() {}
 
-    /** Returns the parameters of Redis that cannot change. Some clients set them to these values when they connect. */
+    /** Returns the parameters of Redis that are no settings of the cluster. Some clients set them to these values when they connect. */
     private static Map<String, String> fixedParameters(ClientState client) {
         Map<String, String> parameters = new TreeMap<>(client.server().startParameters());
         parameters.putAll(client.server().snapshotSaves().parameters());
         parameters.put("cluster-enabled", client.clusterMode() ? "yes" : "no");
         parameters.put("databases", Integer.toString(Slots.DATABASES));
-        parameters.putIfAbsent("save", "");
         return parameters;
     }
 
@@ -117,11 +117,14 @@ public final class ConfigCommands {
         }
         Map<Setting, String> changes = new EnumMap<>(Setting.class);
         String password = null;
+        SavePoints savePoints = null;
         for (int i = 2; i < call.count(); i += 2) {
             Setting setting = Setting.named(call.text(i));
             try {
                 if (call.option(i).equals("requirepass")) {
                     password = call.text(i + 1);
+                } else if (call.option(i).equals("save")) {
+                    savePoints = SavePoints.parse(call.text(i + 1));
                 } else if (setting == null || !setting.isListed()) {
                     requireNoEffect(call, i);
                 } else if (changes.put(setting, setting.parse(call.text(i + 1))) != null) {
@@ -132,9 +135,13 @@ public final class ConfigCommands {
                         + call.text(i) + "') - " + e.getMessage());
             }
         }
-        if (password != null && !changes.isEmpty()) {
+        if (password != null && (!changes.isEmpty() || savePoints != null)) {
             throw new RespException(
                     "ERR requirepass cannot change atomically with other settings; nothing was changed. Send it in a CONFIG SET of its own");
+        }
+        requireBackupPermission(call, changes);
+        if (savePoints != null) {
+            call.client().server().snapshotSaves().choose(savePoints);
         }
         if (password != null) {
             setPassword(call, password);
@@ -164,13 +171,17 @@ public final class ConfigCommands {
         call.send(request, ReplyHandlers.OK);
     }
 
-    private static void change(Call call, Map<Setting, String> changes) throws RespException {
+    private static void requireBackupPermission(Call call, Map<Setting, String> changes)
+            throws RespException {
         if (changes.keySet().stream().anyMatch(Setting::concernsBackups)
                 && !mayAlso(
                         call, permissions -> AdminPermissions.backupDenial(permissions) == null)) {
             throw new RespException(
                     "NOPERM the settings of backups need the permission +backup, and read access to all keys");
         }
+    }
+
+    private static void change(Call call, Map<Setting, String> changes) {
         Request.Builder request = Request.builder(Verb.SET_CONFIG);
         changes.forEach((setting, value) -> {
             request.argument(setting.toString());

@@ -1,5 +1,6 @@
 package io.ringkv.redis.state;
 
+import org.jspecify.annotations.Nullable;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -10,14 +11,16 @@ import java.util.TreeMap;
  */
 public final class SnapshotSaves {
     private final Map<String, String> parameters = new TreeMap<>();
+    private @Nullable SavePoints chosenPoints;
+    private boolean hasFile;
     private long requested;
     private long begun;
     private long ended;
     private long savedAtMs;
     private String error = "";
 
-    public synchronized void enable(String dir, String fileName, String savePoints) {
-        parameters.put("save", savePoints);
+    public synchronized void enable(String dir, String fileName, boolean fileExists) {
+        hasFile = fileExists;
         parameters.put("dir", dir);
         parameters.put("dbfilename", fileName);
     }
@@ -28,7 +31,21 @@ public final class SnapshotSaves {
 
     /** Returns what {@code CONFIG GET} says about the file. */
     public synchronized Map<String, String> parameters() {
-        return Collections.unmodifiableMap(new TreeMap<>(parameters));
+        Map<String, String> all = new TreeMap<>(parameters);
+        all.put("save", savePoints().text());
+        return Collections.unmodifiableMap(all);
+    }
+
+    public synchronized void choose(SavePoints points) {
+        chosenPoints = points;
+    }
+
+    /** Without a choice, the save points of Redis only keep an existing file from going stale. */
+    public synchronized SavePoints savePoints() {
+        if (chosenPoints != null && isEnabled()) {
+            return chosenPoints;
+        }
+        return hasFile ? SavePoints.OF_REDIS : SavePoints.NONE;
     }
 
     /** Returns the number of a save that has not begun yet, and so will have every write so far. */
@@ -46,6 +63,7 @@ public final class SnapshotSaves {
 
     public synchronized void succeed(long nowMs) {
         ended = begun;
+        hasFile = true;
         savedAtMs = nowMs;
         error = "";
     }

@@ -1,5 +1,7 @@
 package io.ringkv.server.redis;
 
+import org.jspecify.annotations.Nullable;
+import io.ringkv.redis.state.SavePoints;
 import io.ringkv.protocol.access.RedisParameter;
 import io.ringkv.protocol.access.Setting;
 import io.ringkv.runtime.process.Problems;
@@ -18,6 +20,7 @@ import java.util.TreeSet;
  *
  * @param users the rules of each declared user, with their passwords
  * @param admitsAnonymous whether those leave the default user without a password
+ * @param savePoints null without a {@code save} directive
  * @param notes lines for the log, about directives that have no effect
  */
 public record RedisConfig(
@@ -25,7 +28,7 @@ public record RedisConfig(
         boolean admitsAnonymous,
         Map<Setting, String> settings,
         RedisFiles files,
-        SavePoints savePoints,
+        @Nullable SavePoints savePoints,
         List<String> notes) {
     /** Applies each directive, notes that it has no effect, or adds a problem. */
     static RedisConfig of(
@@ -46,9 +49,22 @@ public record RedisConfig(
         durability(directives, options);
         List<String> unused = new ArrayList<>();
         Map<Setting, String> settings = settings(directives, unused);
-        SavePoints savePoints = SavePoints.take(directives);
+        SavePoints savePoints = savePoints(directives);
         reportOthers(directives, unused, notes);
         return new RedisConfig(rules, users.admitsAnonymous(), settings, files, savePoints, notes);
+    }
+
+    private static @Nullable SavePoints savePoints(Directives directives) {
+        SavePoints all = null;
+        for (Directive line : directives.takeAll(each -> each.name().equals("save"))) {
+            try {
+                SavePoints more = SavePoints.parse(line.value());
+                all = all == null || more.isEmpty() ? more : all.plus(more);
+            } catch (IllegalArgumentException e) {
+                directives.refuse(line, String.valueOf(e.getMessage()));
+            }
+        }
+        return all;
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.ringkv.server.redis;
 
+import org.jspecify.annotations.Nullable;
+import io.ringkv.redis.state.SavePoints;
 import io.ringkv.node.server.NodeProcess;
 import io.ringkv.node.server.NodeSettings;
 import io.ringkv.protocol.access.BadRuleException;
@@ -30,6 +32,7 @@ public final class RedisStart implements AutoCloseable {
     private final KnownFiles known;
     private final InitialLoad load;
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private volatile @Nullable SnapshotSaver saver;
     private volatile boolean isClosed;
 
     @FunctionalInterface
@@ -71,24 +74,27 @@ public final class RedisStart implements AutoCloseable {
     public void finish(NodeProcess node, Consumer<Throwable> onFailure) {
         Path snapshot = config.files().snapshot();
         Path dir = Objects.requireNonNull(snapshot.getParent());
+        SavePoints savePoints = config.savePoints();
         // A service may have only a password in Redis' words, and run in a directory such as /.
         if (!config.files().dir().toString().isEmpty()
-                || !config.savePoints().text().isEmpty()
+                || savePoints != null && !savePoints.isEmpty()
                 || Files.isWritable(dir)
                 || Files.exists(snapshot)) {
             node.snapshotSaves()
                     .enable(
                             dir.toString(),
                             String.valueOf(snapshot.getFileName()),
-                            config.savePoints().text());
+                            Files.exists(snapshot));
+        }
+        if (savePoints != null) {
+            node.snapshotSaves().choose(savePoints);
         }
         Task task = () -> {
             apply(node);
             if (node.snapshotSaves().isEnabled()) {
-                start(
-                        "save",
-                        new SnapshotSaver(id, snapshot, config.savePoints(), known, node)::run,
-                        onFailure);
+                SnapshotSaver started = new SnapshotSaver(id, snapshot, known, node);
+                start("save", started::run, onFailure);
+                saver = started;
             }
             applied.shareLines(config, node);
         };
@@ -128,6 +134,14 @@ public final class RedisStart implements AutoCloseable {
         load.finish(node);
         if (gate.isClosed()) {
             gate.openAt(cluster.version());
+        }
+    }
+
+    /** Does nothing during the initial load, whose file must not be replaced by a part of its data. */
+    public void saveBeforeStop() throws InterruptedException {
+        SnapshotSaver started = saver;
+        if (started != null) {
+            started.saveBeforeStop();
         }
     }
 

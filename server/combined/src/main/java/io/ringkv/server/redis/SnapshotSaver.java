@@ -1,5 +1,6 @@
 package io.ringkv.server.redis;
 
+import io.ringkv.redis.state.SavePoints;
 import io.ringkv.node.server.NodeProcess;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -23,7 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Writes {@code dir/dbfilename} for the {@code SAVE} and {@code BGSAVE} of this server's clients, and at its save points. */
+/** Writes {@code dir/dbfilename} for the {@code SAVE} and {@code BGSAVE} of this server's clients, at its save points, and before it stops. */
 final class SnapshotSaver {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSaver.class);
     private static final Duration POLL = Duration.ofMillis(100);
@@ -37,17 +38,15 @@ final class SnapshotSaver {
 
     private final Path file;
     private final Path temporary;
-    private final SavePoints points;
     private final KnownFiles known;
     private final NodeProcess node;
     private long savedAt = System.nanoTime();
     private long changesSaved;
     private long nextCheckAt = savedAt;
 
-    SnapshotSaver(String id, Path file, SavePoints points, KnownFiles known, NodeProcess node) {
+    SnapshotSaver(String id, Path file, KnownFiles known, NodeProcess node) {
         this.file = file;
         this.temporary = file.resolveSibling("temp-ringkv-" + id + ".rdb");
-        this.points = points;
         this.known = known;
         this.node = node;
     }
@@ -80,6 +79,20 @@ final class SnapshotSaver {
         }
     }
 
+    /** As in Redis, the file then has every acknowledged write. That is impossible while other servers go on. */
+    void saveBeforeStop() throws InterruptedException {
+        SnapshotSaves saves = node.snapshotSaves();
+        if (saves.savePoints().isEmpty() || node.view().byNode().members().size() > 1) {
+            return;
+        }
+        LOG.info("saving {} before the stop", file);
+        node.holdWrites();
+        long number = saves.request();
+        while (!saves.hasEnded(number)) {
+            Thread.sleep(POLL.toMillis());
+        }
+    }
+
     private boolean hasReachedSavePoint() {
         long now = System.nanoTime();
         if (now - nextCheckAt < 0) {
@@ -87,8 +100,8 @@ final class SnapshotSaver {
         }
         nextCheckAt = now + TimeUnit.SECONDS.toNanos(1);
         Duration elapsed = Duration.ofNanos(now - savedAt);
-        return (points.areGiven() || Files.exists(file))
-                && points.isDue(elapsed, Long.MAX_VALUE)
+        SavePoints points = node.snapshotSaves().savePoints();
+        return points.isDue(elapsed, Long.MAX_VALUE)
                 && points.isDue(elapsed, changes() - changesSaved);
     }
 

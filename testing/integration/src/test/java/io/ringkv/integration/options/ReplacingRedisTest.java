@@ -1,5 +1,8 @@
 package io.ringkv.integration.options;
 
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.integration.harness.Await;
@@ -295,6 +298,47 @@ class ReplacingRedisTest {
                 Tool.TIMEOUT,
                 () -> Files.readString(dir.resolve("dump.rdb"), StandardCharsets.ISO_8859_1)
                         .contains("written-later"));
+    }
+
+    @Test
+    void aStopSavesEveryAcknowledgedWriteUnlessSavingIsOff() throws Exception {
+        writeSnapshot("SET count 0");
+        configure();
+        RealServer server = standalone();
+        server.start();
+        assertThat(firstReply(redisPort, "CONFIG GET save")).contains("3600 1 300 100 60 10000");
+        assertThat(firstReply(redisPort, "INCR count")).isEqualTo(":1\r\n");
+        AtomicLong acknowledged = new AtomicLong(1);
+        CompletableFuture<Void> writer =
+                CompletableFuture.runAsync(() -> incrementUntilClosed(acknowledged));
+        Await.until("the writer runs", Tool.TIMEOUT, () -> acknowledged.get() > 10);
+
+        assertThat(server.stop(Tool.TIMEOUT)).isZero();
+
+        writer.join();
+        try (RealRedis redis = new RealRedis("--dir", dir.toString(), "--save", "")) {
+            assertThat(firstReply(redis.port(), "GET count")).endsWith("\n" + acknowledged + "\r\n");
+        }
+
+        byte[] saved = Files.readAllBytes(dir.resolve("dump.rdb"));
+        server.start();
+        assertThat(firstReply(redisPort, "SET later v")).isEqualTo(OK);
+        assertThat(call(redisPort, "CONFIG SET save 60")).contains("takes pairs of seconds");
+        assertThat(call(redisPort, "CONFIG SET save ")).isEqualTo(OK);
+
+        assertThat(server.stop(Tool.TIMEOUT)).isZero();
+
+        assertThat(dir.resolve("dump.rdb")).hasBinaryContent(saved);
+    }
+
+    private void incrementUntilClosed(AtomicLong acknowledged) {
+        assertThatIOException().isThrownBy(() -> {
+            try (RespWire wire = new RespWire(redisPort, Tool.TIMEOUT)) {
+                while (wire.call("INCR", "count").startsWith(":")) {
+                    acknowledged.incrementAndGet();
+                }
+            }
+        });
     }
 
     @Test
