@@ -4,7 +4,7 @@ package io.ringkv.protocol;
 final class UserHelp {
     static final VerbHelp AUTH = new VerbHelp(
             "AUTH [--remote] [user] password",
-            "Logs in on this connection; without a name, as the user default. After --remote, the connection counts as one from another machine.",
+            "Logs in on this connection; without a name, as the user default. After --remote, the connection is treated as if it came from another machine.",
             "AUTH alice s3cret",
             "OK user=alice");
 

@@ -71,7 +71,7 @@ public final class Login {
         unrestricted &= authenticated;
     }
 
-    /** From now on the client counts as one of another machine, because a gateway acts for such a one. */
+    /** Treats the client as remote from now on. A gateway asks for this when its own caller is on another machine. */
     public void treatAsRemote() {
         if (isLocal) {
             isLocal = false;

@@ -131,6 +131,7 @@ class MovingFromRedisTest extends SharedClusterTestBase {
                 .as("database 0")
                 .contains("\"result\":\"equal\"", "\"left-out\":1", "\"differences\":[]")
                 .doesNotContain("\"deleted\":0");
+        assertThat(last.out().lines()).allMatch(line -> line.contains("\"result\":\"equal\""));
         compare();
     }
 

@@ -1,5 +1,9 @@
 package io.ringkv.integration.options;
 
+import java.util.concurrent.CompletableFuture;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import io.ringkv.client.RingKvClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.integration.harness.Await;
@@ -63,6 +67,26 @@ class DefaultsTest {
             }
         } finally {
             RealServer.abort(List.of(server));
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void pipelines_of_the_java_library_leave_database_0_spread() throws IOException {
+        try (RealCluster cluster = RealCluster.embedded(3);
+                RingKvClient client = RingKvClient.connect(
+                        cluster.coordinator().address())) {
+            // Ordered pipelines colocate it in less than half of this time.
+            boolean hasColocated = Await.holdsWithin(Duration.ofSeconds(25), () -> {
+                IntStream.range(0, 100 * PIPELINE_DEPTH)
+                        .mapToObj(i -> client.put(("key" + i).getBytes(StandardCharsets.US_ASCII), new byte[1]))
+                        .toList()
+                        .forEach(CompletableFuture::join);
+                return cluster.status().toString().contains("is colocated");
+            });
+
+            assertThat(hasColocated).isFalse();
+            assertThat(client.count().join()).isEqualTo(100L * PIPELINE_DEPTH);
         }
     }
 

@@ -1,5 +1,17 @@
 package io.ringkv.integration.security;
 
+import java.util.Iterator;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import io.ringkv.runtime.tls.TestCertificate;
+import javax.net.SocketFactory;
+import java.io.InputStreamReader;
+import java.io.InputStream;
+import java.io.BufferedReader;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.grpc.TlsChannelCredentials;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ChannelCredentials;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Attributes;
@@ -198,24 +210,28 @@ class AdmissionTest {
                                 .getBytes(StandardCharsets.UTF_8));
     }
 
+    private static String login(Client client) {
+        return client.password.isEmpty() ? "" : "AUTH " + client.user + " " + client.password + "\n";
+    }
+
     private static String text(Client client, String request) {
-        return (client.password.isEmpty()
-                        ? ""
-                        : "AUTH " + client.user + " " + client.password + "\n")
-                + request + "\nQUIT\n";
+        return login(client) + request + "\nQUIT\n";
+    }
+
+    private static String respLogin(Client client) {
+        return client.password.isEmpty()
+                ? ""
+                : RespWire.command(List.of("AUTH", client.user, client.password));
     }
 
     private static String resp(Client client) {
-        return (client.password.isEmpty()
-                        ? ""
-                        : RespWire.command(List.of("AUTH", client.user, client.password)))
+        return respLogin(client)
                 + RespWire.command(List.of("GET", "k"))
                 + RespWire.command(List.of("QUIT"));
     }
 
     private static String http(
             Client client, String line, String host, String body, String... headers) {
-
         List<String> lines = new ArrayList<>(List.of(
                 line + " HTTP/1.1",
                 "Host: " + host,
@@ -230,11 +246,19 @@ class AdmissionTest {
     }
 
     private static String send(InetAddress from, int port, String request) throws IOException {
-        try (Socket socket = new Socket(HERE, port, from, 0)) {
-            socket.setSoTimeout((int) Tool.TIMEOUT.toMillis());
-            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return send(new Socket(HERE, port, from, 0), request);
+    }
+
+    private static String send(Socket socket, String request) throws IOException {
+        try (socket) {
+            return new String(responseTo(socket, request).readAllBytes(), StandardCharsets.UTF_8);
         }
+    }
+
+    private static InputStream responseTo(Socket socket, String request) throws IOException {
+        socket.setSoTimeout((int) Tool.TIMEOUT.toMillis());
+        socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+        return socket.getInputStream();
     }
 
     private static InetAddress elsewhere() throws IOException {
@@ -337,6 +361,58 @@ class AdmissionTest {
     }
 
     @Test
+    @Tag("full")
+    void streams_of_changes_and_the_tls_port_admit_the_same_users() throws Exception {
+        TestCertificate certificate = TestCertificate.make();
+        int tlsPort = Tool.freePort();
+        start(
+                "--redis-port=" + redisPort,
+                "--redis-tls-port=" + tlsPort,
+                "--redis-tls-cert=" + certificate.writeCertificate(dir.resolve("cert.pem")),
+                "--redis-tls-key=" + certificate.writeKey(dir.resolve("key.pem")));
+        SocketFactory tls = certificate.trusted().getSocketFactory();
+        List<Route> routes = List.of(
+                new Route(
+                        "the TLS port",
+                        tlsPort,
+                        (from, client) ->
+                                send(tls.createSocket(HERE, tlsPort, from, 0), resp(client)),
+                        VALUE),
+                new Route(
+                        "the feed",
+                        mainPort,
+                        (from, client) -> startOfReply(from, mainPort, login(client), "FOLLOW\n"),
+                        "OK"),
+                new Route(
+                        "a live copy",
+                        redisPort,
+                        (from, client) -> startOfReply(from, redisPort, respLogin(client), RespWire.command(List.of("PSYNC", "?", "-1"))),
+                        "+FULLRESYNC"),
+                new Route(
+                        "the feed over HTTP",
+                        httpPort,
+                        (from, client) -> startOfReply(
+                                from, httpPort, "", http(client, "GET /v1/follow", "localhost", "")),
+                        " 200 "));
+
+        assertAdmitsOnly(elsewhere(), routes, Client.APP, owner());
+    }
+
+    /** Returns only the first line of the reply to the request, because a stream has no end. */
+    private static String startOfReply(InetAddress from, int port, String login, String request)
+            throws IOException {
+        try (Socket socket = new Socket(HERE, port, from, 0)) {
+            Iterator<String> lines = new BufferedReader(new InputStreamReader(responseTo(socket, login), StandardCharsets.UTF_8))
+                    .lines()
+                    .filter(line -> !line.isEmpty())
+                    .iterator();
+            String reply = login.isEmpty() ? "" : lines.next();
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            return lines.hasNext() ? lines.next() : reply;
+        }
+    }
+
+    @Test
     void a_user_of_another_machine_cannot_switch_to_the_default_user() throws IOException {
         start("--redis-port=" + redisPort);
         Client client = Client.OF_OTHER_KEYS;
@@ -418,17 +494,18 @@ class AdmissionTest {
     void a_program_cannot_pose_as_a_server_without_the_secret(boolean isOneOfSeveral)
             throws IOException {
         int port = Tool.freePort();
+        int logPort = Tool.freePort();
         List<String> command = isOneOfSeveral
                 ? List.of(
                         Tool.KV,
                         "server",
-                        "--peers=s1=127.0.0.1:" + mainPort + "/" + port + "/" + Tool.freePort(),
+                        "--peers=s1=127.0.0.1:" + mainPort + "/" + port + "/" + logPort,
                         "--data-dir=" + dir.resolve("data"))
                 : List.of(
                         Tool.KV,
                         "coordinator",
                         "--port=" + port,
-                        "--log-port=" + Tool.freePort(),
+                        "--log-port=" + logPort,
                         "--data-dir=" + dir.resolve("data"));
         servers.add(new RealServer("s1", port, dir, command).embedded(true));
         servers.add(new RealServer(
@@ -455,6 +532,26 @@ class AdmissionTest {
                                 server.port(),
                                 "HELLO " + token + "--role=coordinator 1\nQUIT\n"))
                         .contains("NOT_AUTHORIZED");
+            }
+        }
+        assertLogPortRefusesStrangers(logPort);
+    }
+
+    /** A gRPC server that admits a caller answers an unknown method with UNIMPLEMENTED. */
+    private static void assertLogPortRefusesStrangers(int logPort) {
+        assertThatCode(() -> new Socket(HERE, logPort).close()).doesNotThrowAnyException();
+        for (ChannelCredentials credentials : List.of(
+                InsecureChannelCredentials.create(),
+                TlsChannelCredentials.newBuilder()
+                        .trustManager(InsecureTrustManagerFactory.INSTANCE.getTrustManagers())
+                        .build())) {
+            ManagedChannel channel = NettyChannelBuilder.forAddress(
+                            new InetSocketAddress(HERE, logPort), credentials)
+                    .build();
+            try {
+                assertThatThrownBy(() -> range(channel)).hasMessageStartingWith("UNAVAILABLE");
+            } finally {
+                channel.shutdownNow();
             }
         }
     }

@@ -1,5 +1,13 @@
 package io.ringkv.client.command.content;
 
+import java.util.HashSet;
+import java.util.Set;
+import java.time.Duration;
+import java.io.IOException;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Reply;
+import io.ringkv.client.ScriptedServer;
+import io.ringkv.client.RingKvClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -63,6 +71,23 @@ class DefinitionsTest {
         assertThat(leftOut.count()).isEqualTo(2);
         assertThat(String.join("\n", messages))
                 .contains("the synonyms of the search index i", "GEOSHAPE");
+    }
+
+    @Test
+    void a_command_whose_reply_a_failover_has_lost_is_repeated() throws IOException {
+        Set<String> seen = new HashSet<>();
+        try (ScriptedServer node = ScriptedServer.node(request -> seen.add(request.name())
+                        ? null
+                        : Reply.ok().withBlock("+OK\r\n".getBytes(UTF_8)));
+                RingKvClient client = RingKvClient.connect(List.of(node.address()))) {
+            Definitions cluster = Definitions.of(client, Duration.ofMinutes(1));
+
+            assertThat(cluster.create(redis.indexes(leftOut).get(0), leftOut)).isTrue();
+
+            assertThat(node.requests())
+                    .extracting(Request::name)
+                    .containsExactly("FT.CREATE", "FT.CREATE", "FT.ALIASUPDATE", "FT.ALIASUPDATE");
+        }
     }
 
     @Test
