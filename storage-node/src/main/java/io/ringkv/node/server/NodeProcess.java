@@ -1,6 +1,5 @@
 package io.ringkv.node.server;
 
-import java.time.Duration;
 import io.ringkv.http.HttpPort;
 import io.ringkv.http.console.HistorySampler;
 import io.ringkv.node.core.config.Durability;
@@ -38,6 +37,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

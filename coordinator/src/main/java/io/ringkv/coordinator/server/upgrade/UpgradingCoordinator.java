@@ -15,6 +15,7 @@ import io.ringkv.runtime.UsersGate;
 import io.ringkv.runtime.process.AtomicFile;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 import io.ringkv.runtime.process.ServerCommand;
+import io.ringkv.runtime.process.ServerDirectory;
 import io.ringkv.runtime.tls.ServerTls;
 import io.ringkv.runtime.upgrade.OpenServers;
 
@@ -58,8 +59,13 @@ public final class UpgradingCoordinator implements ServerCommand.Running {
         this.memory = memory;
         this.usersGate = usersGate;
         this.onFailure = onFailure;
-        boolean isOlder = Files.isDirectory(RatisLogConfig.directoryIn(listen.dataDir()))
-                && !Files.exists(marker());
+        if (!Files.isDirectory(RatisLogConfig.directoryIn(listen.dataDir()))) {
+            // The marker precedes the log, because the first start may fail after it has created
+            // that.
+            ServerDirectory.prepareForCoordinator(listen.dataDir());
+            mark();
+        }
+        boolean isOlder = !Files.exists(marker());
         AccessPolicy access = AccessPolicy.of(listen, usersGate);
         access.olderServers()
                 .useFormat(isOlder ? Formats.SAFE_DEFAULTS - 1 : Formats.SAFE_DEFAULTS);
@@ -68,8 +74,6 @@ public final class UpgradingCoordinator implements ServerCommand.Running {
             Thread thread = new Thread(this::awaitUpgrade, "upgrade");
             thread.setDaemon(true);
             thread.start();
-        } else if (!Files.exists(marker())) {
-            mark();
         }
     }
 

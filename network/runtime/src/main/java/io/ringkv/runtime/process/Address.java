@@ -47,7 +47,9 @@ public record Address(String host, int port) {
 
     /** Whether only this machine can reach the host. */
     public static boolean isLoopback(String host) {
-        return host.equals("localhost") || host.equals("::1") || host.startsWith("127.");
+        return host.equals("localhost")
+                || host.equals("::1")
+                || host.matches("127(\\.[0-9]+){1,3}");
     }
 
     /** Whether both are the same text, or name the same machine and port. May block on a DNS lookup. */

@@ -15,8 +15,10 @@ public final class ServerDirectory {
             "storage node",
             "identity.properties",
             Set.of("lock", "view", "store", "quarantine", "ballast", "native", "last-save"));
-    private static final Role COORDINATOR =
-            new Role("coordinator", "coordinator.properties", Set.of("lock", "log", "quarantine"));
+    private static final Role COORDINATOR = new Role(
+            "coordinator",
+            "coordinator.properties",
+            Set.of("lock", "log", "quarantine", "format-6", "format-6.new"));
     private static final Role BOTH = new Role(
             "server", "coordinator", Set.of("coordinator", "node", "secret", "secret.new"));
     /** Entries that the file system itself creates in the root of a volume. */

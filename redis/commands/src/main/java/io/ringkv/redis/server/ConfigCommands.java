@@ -1,6 +1,5 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.redis.state.SavePoints;
 import static io.ringkv.redis.command.Declaration.container;
 import static io.ringkv.redis.command.Declaration.local;
 import static io.ringkv.redis.command.Flag.ADMIN;
@@ -29,6 +28,7 @@ import io.ringkv.redis.session.Call;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.state.NodeReport;
+import io.ringkv.redis.state.SavePoints;
 import io.ringkv.redis.wire.RespException;
 
 import java.nio.charset.StandardCharsets;

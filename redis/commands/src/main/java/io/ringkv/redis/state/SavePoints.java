@@ -30,7 +30,8 @@ public record SavePoints(List<Point> points) {
     }
 
     public SavePoints plus(SavePoints more) {
-        return new SavePoints(Stream.concat(points.stream(), more.points.stream()).toList());
+        return new SavePoints(
+                Stream.concat(points.stream(), more.points.stream()).toList());
     }
 
     public boolean isEmpty() {

@@ -1,6 +1,7 @@
 package io.ringkv.redis.state;
 
 import org.jspecify.annotations.Nullable;
+
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;

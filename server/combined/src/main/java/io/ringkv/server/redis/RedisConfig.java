@@ -1,10 +1,11 @@
 package io.ringkv.server.redis;
 
-import org.jspecify.annotations.Nullable;
-import io.ringkv.redis.state.SavePoints;
 import io.ringkv.protocol.access.RedisParameter;
 import io.ringkv.protocol.access.Setting;
+import io.ringkv.redis.state.SavePoints;
 import io.ringkv.runtime.process.Problems;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Model.CommandSpec;
 

@@ -1,13 +1,13 @@
 package io.ringkv.server.redis;
 
-import org.jspecify.annotations.Nullable;
-import io.ringkv.redis.state.SavePoints;
 import io.ringkv.node.server.NodeProcess;
 import io.ringkv.node.server.NodeSettings;
 import io.ringkv.protocol.access.BadRuleException;
+import io.ringkv.redis.state.SavePoints;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.UsersGate;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

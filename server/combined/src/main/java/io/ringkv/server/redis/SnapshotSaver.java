@@ -1,9 +1,9 @@
 package io.ringkv.server.redis;
 
-import io.ringkv.redis.state.SavePoints;
 import io.ringkv.node.server.NodeProcess;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.state.SavePoints;
 import io.ringkv.redis.state.SnapshotSaves;
 import io.ringkv.runtime.process.AtomicFile;
 import io.ringkv.runtime.process.FileProblem;

@@ -1,11 +1,8 @@
 package io.ringkv.integration.options;
 
-import java.util.concurrent.CompletableFuture;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import io.ringkv.client.RingKvClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.client.RingKvClient;
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
@@ -20,9 +17,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -74,12 +74,12 @@ class DefaultsTest {
     @Tag("full")
     void pipelines_of_the_java_library_leave_database_0_spread() throws IOException {
         try (RealCluster cluster = RealCluster.embedded(3);
-                RingKvClient client = RingKvClient.connect(
-                        cluster.coordinator().address())) {
+                RingKvClient client = RingKvClient.connect(cluster.coordinator().address())) {
             // Ordered pipelines colocate it in less than half of this time.
             boolean hasColocated = Await.holdsWithin(Duration.ofSeconds(25), () -> {
                 IntStream.range(0, 100 * PIPELINE_DEPTH)
-                        .mapToObj(i -> client.put(("key" + i).getBytes(StandardCharsets.US_ASCII), new byte[1]))
+                        .mapToObj(i -> client.put(
+                                ("key" + i).getBytes(StandardCharsets.US_ASCII), new byte[1]))
                         .toList()
                         .forEach(CompletableFuture::join);
                 return cluster.status().toString().contains("is colocated");

@@ -1,9 +1,7 @@
 package io.ringkv.integration.options;
 
-import static org.assertj.core.api.Assertions.assertThatIOException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealRedis;
@@ -35,6 +33,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -317,7 +317,8 @@ class ReplacingRedisTest {
 
         writer.join();
         try (RealRedis redis = new RealRedis("--dir", dir.toString(), "--save", "")) {
-            assertThat(firstReply(redis.port(), "GET count")).endsWith("\n" + acknowledged + "\r\n");
+            assertThat(firstReply(redis.port(), "GET count"))
+                    .endsWith("\n" + acknowledged + "\r\n");
         }
 
         byte[] saved = Files.readAllBytes(dir.resolve("dump.rdb"));

@@ -1,30 +1,24 @@
 package io.ringkv.integration.security;
 
-import java.util.Iterator;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThatCode;
-import io.ringkv.runtime.tls.TestCertificate;
-import javax.net.SocketFactory;
-import java.io.InputStreamReader;
-import java.io.InputStream;
-import java.io.BufferedReader;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import io.grpc.TlsChannelCredentials;
-import io.grpc.InsecureChannelCredentials;
-import io.grpc.ChannelCredentials;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
+import io.grpc.ChannelCredentials;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.TlsChannelCredentials;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.ringkv.grpc.GrpcCommand;
 import io.ringkv.grpc.v1.Entry;
 import io.ringkv.grpc.v1.RangeRequest;
@@ -34,6 +28,7 @@ import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.Tool;
 import io.ringkv.runtime.process.ServerCommand;
 import io.ringkv.runtime.process.ServerMain;
+import io.ringkv.runtime.tls.TestCertificate;
 
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
@@ -43,11 +38,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -57,10 +56,13 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+
+import javax.net.SocketFactory;
 
 /**
  * Sends every kind of user through every route to a server. The server listens on loopback. A client of "another machine"
@@ -211,7 +213,9 @@ class AdmissionTest {
     }
 
     private static String login(Client client) {
-        return client.password.isEmpty() ? "" : "AUTH " + client.user + " " + client.password + "\n";
+        return client.password.isEmpty()
+                ? ""
+                : "AUTH " + client.user + " " + client.password + "\n";
     }
 
     private static String text(Client client, String request) {
@@ -386,13 +390,20 @@ class AdmissionTest {
                 new Route(
                         "a live copy",
                         redisPort,
-                        (from, client) -> startOfReply(from, redisPort, respLogin(client), RespWire.command(List.of("PSYNC", "?", "-1"))),
+                        (from, client) -> startOfReply(
+                                from,
+                                redisPort,
+                                respLogin(client),
+                                RespWire.command(List.of("PSYNC", "?", "-1"))),
                         "+FULLRESYNC"),
                 new Route(
                         "the feed over HTTP",
                         httpPort,
                         (from, client) -> startOfReply(
-                                from, httpPort, "", http(client, "GET /v1/follow", "localhost", "")),
+                                from,
+                                httpPort,
+                                "",
+                                http(client, "GET /v1/follow", "localhost", "")),
                         " 200 "));
 
         assertAdmitsOnly(elsewhere(), routes, Client.APP, owner());
@@ -402,7 +413,8 @@ class AdmissionTest {
     private static String startOfReply(InetAddress from, int port, String login, String request)
             throws IOException {
         try (Socket socket = new Socket(HERE, port, from, 0)) {
-            Iterator<String> lines = new BufferedReader(new InputStreamReader(responseTo(socket, login), StandardCharsets.UTF_8))
+            Iterator<String> lines = new BufferedReader(new InputStreamReader(
+                            responseTo(socket, login), StandardCharsets.UTF_8))
                     .lines()
                     .filter(line -> !line.isEmpty())
                     .iterator();
@@ -534,6 +546,39 @@ class AdmissionTest {
                         .contains("NOT_AUTHORIZED");
             }
         }
+        assertLogPortRefusesStrangers(logPort);
+    }
+
+    @Test
+    @Tag("full")
+    void a_coordinator_whose_first_start_has_failed_is_not_taken_for_an_older_one()
+            throws IOException {
+        int logPort = Tool.freePort();
+        RealServer server = new RealServer(
+                "c1",
+                coordinatorPort,
+                dir,
+                List.of(
+                        Tool.KV,
+                        "coordinator",
+                        "--port=" + coordinatorPort,
+                        "--log-port=" + logPort,
+                        "--data-dir=" + dir.resolve("data")));
+        servers.add(server);
+        try (ServerSocket taken = new ServerSocket(coordinatorPort, 1, HERE)) {
+            server.start();
+            server.awaitExit(Tool.TIMEOUT);
+            assertThat(server.logText())
+                    .contains(taken.getLocalPort() + ": another process listens");
+        }
+
+        server.start();
+
+        assertThat(Await.result(
+                        "the coordinator replies",
+                        Tool.TIMEOUT,
+                        () -> send(HERE, coordinatorPort, "HELLO --role=coordinator 1\nQUIT\n")))
+                .contains("NOT_AUTHORIZED");
         assertLogPortRefusesStrangers(logPort);
     }
 

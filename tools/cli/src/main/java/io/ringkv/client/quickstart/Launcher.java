@@ -21,6 +21,8 @@ import java.util.stream.Collectors;
  * log.
  */
 final class Launcher {
+    private static final String SLOW_DISK = "a sync of this disk takes";
+
     private static final String COORDINATOR_MAIN =
             "io.ringkv.coordinator.server.CoordinatorCommand";
     private static final String SERVER_MAIN = "io.ringkv.server.BothRolesCommand";
@@ -43,8 +45,6 @@ final class Launcher {
 
     private final Path dir;
     /** The length of each log when this launcher started its server. */
-    private static final String SLOW_DISK = "a sync of this disk takes";
-
     private final Map<String, Long> logOffsets = new TreeMap<>();
 
     Launcher(Path dir) {

@@ -1,26 +1,26 @@
 package io.ringkv.client.command.content;
 
-import java.util.HashSet;
-import java.util.Set;
-import java.time.Duration;
-import java.io.IOException;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Reply;
-import io.ringkv.client.ScriptedServer;
-import io.ringkv.client.RingKvClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ringkv.client.RingKvClient;
+import io.ringkv.client.ScriptedServer;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.index.IndexDefinition;
 import io.ringkv.redis.wire.RespValue;
 
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Against a Redis with the search module, whose replies are scripted. */
 class DefinitionsTest {
