@@ -100,6 +100,15 @@ public record CollectionPart(
         return commands.stream().map(command -> withKey(command, key)).toList();
     }
 
+    /** Returns the last part of a stream with {@code FORCE} in its final {@code XSETID}. */
+    public CollectionPart withForcedIds() {
+        List<List<byte[]>> forced = new ArrayList<>(commands);
+        List<byte[]> setId = new ArrayList<>(forced.remove(forced.size() - 1));
+        setId.add("FORCE".getBytes(StandardCharsets.US_ASCII));
+        forced.add(setId);
+        return new CollectionPart(key, type, expiryMs, number, more, forced);
+    }
+
     /** Whether the part has something that format 3 cannot store. */
     public boolean needsFormat4() {
         return type == ValueType.JSON

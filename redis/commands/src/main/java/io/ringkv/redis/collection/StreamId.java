@@ -1,6 +1,7 @@
 package io.ringkv.redis.collection;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 
 /** The id of a stream entry. Both parts are unsigned. */
 public record StreamId(long ms, long sequence) implements Comparable<StreamId> {
@@ -8,6 +9,12 @@ public record StreamId(long ms, long sequence) implements Comparable<StreamId> {
     public static final StreamId MAX = new StreamId(-1, -1);
 
     static final int BYTES = 2 * Long.BYTES;
+
+    /** Reads an id as a server writes it, with both numbers. */
+    public static StreamId of(byte[] text) {
+        String[] parts = new String(text, StandardCharsets.US_ASCII).split("-", 2);
+        return new StreamId(Long.parseUnsignedLong(parts[0]), Long.parseUnsignedLong(parts[1]));
+    }
 
     static StreamId read(ByteBuffer from) {
         return new StreamId(from.getLong(), from.getLong());

@@ -2,7 +2,6 @@ package io.ringkv.client.command.backup;
 
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
-import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.content.PartRequests;
 import io.ringkv.client.command.content.RefusedKeys;
 import io.ringkv.client.command.content.RefusedKeys.Write;
@@ -23,9 +22,7 @@ import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.value.Extent;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
 
 /**
  * Writes the entries of a backup. A key that the cluster refuses is named and left out, so that it does not cost the others. An
@@ -100,15 +97,9 @@ final class RestoreWriter implements BackupChain.Entries, RequestPipeline.ReplyH
 
     /** The commands of a stream delete placeholders, and only {@code FORCE} takes back the id that this records. */
     private CollectionPart forced(CollectionPart part) {
-        if (part.type() != ValueType.STREAM || part.more() || format < Formats.FORCED_STREAM_IDS) {
-            return part;
-        }
-        List<List<byte[]>> commands = new ArrayList<>(part.commands());
-        List<byte[]> setId = new ArrayList<>(commands.get(commands.size() - 1));
-        setId.addAll(KeyCalls.words("FORCE"));
-        commands.set(commands.size() - 1, setId);
-        return new CollectionPart(
-                part.key(), part.type(), part.expiryMs(), part.number(), false, commands);
+        return part.type() != ValueType.STREAM || part.more() || format < Formats.FORCED_STREAM_IDS
+                ? part
+                : part.withForcedIds();
     }
 
     private void send(Write entry, Request request) {

@@ -3,18 +3,25 @@ package io.ringkv.client.command.bulk;
 import io.ringkv.client.command.content.KeyWriter;
 import io.ringkv.client.command.rdb.Spool;
 import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.collection.StreamId;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Writes the pages of a snapshot. The shards take turns, so the parts of a large collection are kept until the last has arrived. */
 final class SnapshotExporter {
     private final KeyWriter writer;
     private final Map<Map.Entry<Integer, ByteBuffer>, Spool> incomplete = new HashMap<>();
+
+    /** The highest id that the commands of the current stream have deleted. */
+    private StreamId deletedId = StreamId.MIN;
 
     SnapshotExporter(KeyWriter writer) {
         this.writer = writer;
@@ -42,10 +49,33 @@ final class SnapshotExporter {
                     writeParts(earlier);
                 }
             }
-            writer.write(part);
+            write(part);
             keys++;
         }
         return keys;
+    }
+
+    private void write(CollectionPart part) {
+        if (part.isFirst()) {
+            deletedId = StreamId.MIN;
+        }
+        boolean needsForce = false;
+        if (part.type() == ValueType.STREAM) {
+            for (List<byte[]> command : part.commands()) {
+                String name = CollectionPart.name(command);
+                if (name.equals("XDEL")) {
+                    deletedId = Collections.max(List.of(deletedId, StreamId.of(command.get(1))));
+                }
+                needsForce = name.equals("XSETID") && needsForce(command);
+            }
+        }
+        writer.write(needsForce ? part.withForcedIds() : part);
+    }
+
+    /** Redis lacks that option, so it is added only if a plain XSETID cannot undo the deletion of a placeholder. */
+    private boolean needsForce(List<byte[]> setId) {
+        boolean keepsDeletedId = StreamId.of(setId.get(setId.size() - 1)).equals(StreamId.MIN);
+        return deletedId.isAfter(keepsDeletedId ? StreamId.MIN : StreamId.of(setId.get(1)));
     }
 
     private void writeParts(Spool parts) throws IOException {
@@ -54,7 +84,7 @@ final class SnapshotExporter {
         while (left > 0) {
             byte[] encoded = in.readNBytes(in.readInt());
             left -= Integer.BYTES + encoded.length;
-            writer.write(CollectionPart.decode(encoded));
+            write(CollectionPart.decode(encoded));
         }
     }
 }

@@ -52,7 +52,7 @@ final class StreamReader {
         addOption(
                 setId,
                 "MAXDELETEDID",
-                maxDeletedId != null && id(maxDeletedId).isAfter(id(lastId))
+                maxDeletedId != null && StreamId.of(maxDeletedId).isAfter(StreamId.of(lastId))
                         ? lastId
                         : maxDeletedId);
         commands.accept(setId);
@@ -78,7 +78,7 @@ final class StreamReader {
                 && number(entriesRead) > number(entriesAdded)
                 && hasGrownSince(entriesAdded);
         byte[] delivered = required(info, "last-delivered-id");
-        boolean isBeyondCopy = isAhead && id(delivered).isAfter(id(lastId));
+        boolean isBeyondCopy = isAhead && StreamId.of(delivered).isAfter(StreamId.of(lastId));
         List<byte[]> create = words("XGROUP", "CREATE", group, isBeyondCopy ? lastId : delivered);
         addOption(create, "ENTRIESREAD", isAhead ? entriesAdded : entriesRead);
         commands.accept(create);
@@ -95,7 +95,7 @@ final class StreamReader {
                     for (int i = 0; i < page.size(); i += LOOKUPS_MAX) {
                         addPending(
                                 group,
-                                id(lastId),
+                                StreamId.of(lastId),
                                 page.subList(i, Math.min(page.size(), i + LOOKUPS_MAX)),
                                 nowMs);
                     }
@@ -121,7 +121,7 @@ final class StreamReader {
             claim.addAll(words("RETRYCOUNT", pending.get(3).bytes(), "JUSTID", "FORCE"));
             if (calls.await(lookups.get(i)).isEmpty()) {
                 claim.addAll(words("DELETED"));
-            } else if (id(pending.get(0).bytes()).isAfter(lastId)) {
+            } else if (StreamId.of(pending.get(0).bytes()).isAfter(lastId)) {
                 // Its entry was added meanwhile, and is not copied.
                 continue;
             }
@@ -151,13 +151,8 @@ final class StreamReader {
 
     /** Returns the next id; null after the highest. Redis before 6.2 has no exclusive ranges. */
     private static @Nullable String after(byte[] text) {
-        StreamId id = id(text);
+        StreamId id = StreamId.of(text);
         return id.equals(StreamId.MAX) ? null : id.next().toString();
-    }
-
-    private static StreamId id(byte[] text) {
-        String[] parts = new String(text, StandardCharsets.US_ASCII).split("-", 2);
-        return new StreamId(Long.parseUnsignedLong(parts[0]), Long.parseUnsignedLong(parts[1]));
     }
 
     /** Returns a field of an XINFO reply; null if it is nil, or if the server is too old to have it. */

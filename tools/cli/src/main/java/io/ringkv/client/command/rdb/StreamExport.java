@@ -116,7 +116,6 @@ final class StreamExport {
     }
 
     private static StreamId id(List<byte[]> words, int i) {
-        String[] parts = text(words, i).split("-", 2);
-        return new StreamId(Long.parseUnsignedLong(parts[0]), Long.parseUnsignedLong(parts[1]));
+        return StreamId.of(words.get(i));
     }
 }
