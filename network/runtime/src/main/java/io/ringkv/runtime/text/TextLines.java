@@ -4,7 +4,6 @@ import io.ringkv.protocol.Limits;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -38,7 +37,7 @@ public final class TextLines implements Closeable {
 
     TextLines(InputStream in, int lineBytesMax) throws IOException {
         this.lineBytesMax = lineBytesMax;
-        this.in = TextInput.skipBom(new BufferedInputStream(in));
+        this.in = TextInput.skipBom(in);
     }
 
     /** Returns all lines of a file. */

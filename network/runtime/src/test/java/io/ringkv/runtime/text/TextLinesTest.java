@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -59,6 +60,18 @@ class TextLinesTest {
         assertThat(lines("a\r\n".repeat(20_000).getBytes(UTF_8)))
                 .hasSize(20_000)
                 .containsOnly("a");
+    }
+
+    @Test
+    void a_pipe_that_is_opened_as_a_file_can_be_read() throws IOException {
+        InputStream pipe = new FilterInputStream(new ByteArrayInputStream("pw".getBytes(UTF_8))) {
+            @Override
+            public int available() throws IOException {
+                throw new IOException("Illegal seek");
+            }
+        };
+
+        assertThat(TextLines.of(pipe)).containsExactly("pw");
     }
 
     @Test
