@@ -135,13 +135,9 @@ public final class ConfigCommands {
                         + call.text(i) + "') - " + e.getMessage());
             }
         }
-        if (password != null && (!changes.isEmpty() || savePoints != null)) {
+        if (password != null && !changes.isEmpty()) {
             throw new RespException(
                     "ERR requirepass cannot change atomically with other settings; nothing was changed. Send it in a CONFIG SET of its own");
-        }
-        requireBackupPermission(call, changes);
-        if (savePoints != null) {
-            call.client().server().snapshotSaves().choose(savePoints);
         }
         if (password != null) {
             setPassword(call, password);
@@ -149,6 +145,9 @@ public final class ConfigCommands {
             call.ok();
         } else {
             change(call, changes);
+        }
+        if (savePoints != null) {
+            call.client().server().snapshotSaves().choose(savePoints);
         }
     }
 
@@ -171,17 +170,13 @@ public final class ConfigCommands {
         call.send(request, ReplyHandlers.OK);
     }
 
-    private static void requireBackupPermission(Call call, Map<Setting, String> changes)
-            throws RespException {
+    private static void change(Call call, Map<Setting, String> changes) throws RespException {
         if (changes.keySet().stream().anyMatch(Setting::concernsBackups)
                 && !mayAlso(
                         call, permissions -> AdminPermissions.backupDenial(permissions) == null)) {
             throw new RespException(
                     "NOPERM the settings of backups need the permission +backup, and read access to all keys");
         }
-    }
-
-    private static void change(Call call, Map<Setting, String> changes) {
         Request.Builder request = Request.builder(Verb.SET_CONFIG);
         changes.forEach((setting, value) -> {
             request.argument(setting.toString());
