@@ -88,6 +88,10 @@ public final class Message {
     }
 
     /** Returns the memory that the message takes in a queue. */
+    public boolean isNotification() {
+        return kind == Kind.KEY_EVENT;
+    }
+
     public long bytes() {
         return (long) OVERHEAD_BYTES + channel.length + payload.length;
     }

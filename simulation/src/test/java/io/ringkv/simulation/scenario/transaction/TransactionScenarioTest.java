@@ -227,6 +227,50 @@ class TransactionScenarioTest {
                 .contains("[message, news, done]", "[message, __keyevent@0__:del, " + b + "]");
     }
 
+    @Test
+    void a_manager_that_dies_with_the_notifications_of_a_commit_disconnects_nobody() {
+        run("CONFIG SET notify-keyspace-events E$");
+        RedisClient subscriber =
+                script.redis(cluster.nodeOfA).send("SUBSCRIBE news __keyevent@0__:set");
+        script.waitFor("the subscriptions", () -> subscriber.received().size() == 2);
+        RedisClient writer = script.redis(cluster.nodeOfA).send("MULTI");
+        writer.send("SET " + a + " 1").send("SET " + b + " 1").send("EXEC");
+
+        script.killAfter(manager, sent -> sent.verb() == Verb.MESSAGES);
+
+        script.waitFor("the commit", () -> writer.received().contains("[OK, OK]"));
+        assertThat(run("MGET $a $b", "PUBLISH news after")).containsExactly("[1, 1]", "1");
+        script.seconds(1);
+        assertThat(subscriber.received())
+                .endsWith("[message, news, after]")
+                .doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+    void a_manager_that_hands_off_its_role_loses_no_notification_unnoticed(int delayMillis) {
+        run("CONFIG SET notify-keyspace-events E$");
+        RedisClient subscriber = script.redis(cluster.nodeOfA).send("SUBSCRIBE __keyevent@0__:set");
+        script.waitFor("the subscription", () -> subscriber.received().size() == 1);
+        RedisClient writer = script.redis(cluster.nodeOfA);
+        int writes = 500;
+        for (int i = 0; i < writes; i++) {
+            writer.send("MSETEX 2 " + a + " 1 " + b + " 1");
+            script.seconds(0.001);
+            if (i == 10 + delayMillis) {
+                script.cluster().stop(manager);
+            }
+        }
+
+        script.waitFor("the replies", () -> writer.received().size() == writes);
+        script.seconds(1);
+        assertThat(manager.running()).isFalse();
+        assertThat(subscriber.received())
+                .satisfiesAnyOf(
+                        all -> assertThat(all.size()).isEqualTo(1 + 2 * writes),
+                        some -> assertThat(some.get(some.size() - 1)).isEqualTo("closed"));
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 40, 150})
     void pipelined_transfers_happen_once_and_in_order_when_the_manager_dies(int repliesBefore) {

@@ -14,6 +14,7 @@ import io.ringkv.node.core.service.transaction.wire.Wire;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.message.Message;
 
 import org.jspecify.annotations.Nullable;
 
@@ -182,6 +183,12 @@ final class BatchCommit {
         } else if (logRole.hasEnded() && phase == Phase.DECIDING) {
             // The next manager has the decision or not, and the slots will ask it.
             transactions.forEach(each -> each.reply = TransactionManager.TERM_ENDED);
+            if (publishes) {
+                services.messages()
+                        .reportGap(slots.messages.stream()
+                                .filter(Message::isNotification)
+                                .toList());
+            }
             phase = Phase.ENDED;
         }
         for (services.participants().collect(now);

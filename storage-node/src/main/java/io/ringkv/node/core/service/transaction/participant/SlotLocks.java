@@ -12,6 +12,7 @@ import io.ringkv.node.core.service.transaction.wire.BatchOutcome;
 import io.ringkv.node.core.service.transaction.wire.Intent;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
@@ -231,6 +232,9 @@ public final class SlotLocks {
             }
             if (intent.isPublishedByManager()) {
                 if (outcome.isFromEarlierTerm()) {
+                    // A manager that lives reports its notifications itself. Those of a dead one
+                    // are lost like those of any primary.
+                    intent.changes().messages().removeIf(Message::isNotification);
                     requests.writes.messages.reportGap(intent.changes().messages());
                 }
                 intent.changes().messages().clear();
