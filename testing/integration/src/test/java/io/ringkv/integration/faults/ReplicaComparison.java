@@ -2,6 +2,7 @@ package io.ringkv.integration.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
@@ -26,6 +27,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Compares the stores of all nodes on disk, after all processes have been killed. Every node of these clusters is a
@@ -82,12 +85,26 @@ final class ReplicaComparison {
 
     /** Writes one record at level all. A replica that has this record also has everything that was sent before it. */
     private static void awaitReplicas(RealCluster cluster, RealServer primary) throws IOException {
-        String key = cluster.keysOf(primary, 1).get(0);
+        String key = keyOf(cluster, primary);
         // A replica may still be catching up.
         try (Wire wire = primary.wire(TIMEOUT)) {
             Reply written = wire.call("PUT --level=all --timeout=25s " + key + " last");
             assertThat(written.isOk()).as("%s", written).isTrue();
         }
+    }
+
+    /** Returns a key with its options. Pipelines may have colocated database 0 on another node. */
+    private static String keyOf(RealCluster cluster, RealServer primary) throws IOException {
+        List<String> candidates = Stream.concat(
+                        IntStream.range(0, 100).mapToObj(i -> "own:" + i),
+                        IntStream.range(1, Slots.DATABASES).mapToObj(db -> "--db=" + db + " own"))
+                .toList();
+        for (String key : candidates) {
+            if (cluster.primaryOf(key).equals(primary)) {
+                return key;
+            }
+        }
+        return cluster.keysOf(primary, 1).get(0);
     }
 
     private static Map<RowId, ByteBuffer> rows(RealCluster cluster, RealServer node)
