@@ -87,11 +87,11 @@ public final class Message {
         return pattern;
     }
 
-    /** Returns the memory that the message takes in a queue. */
     public boolean isNotification() {
         return kind == Kind.KEY_EVENT;
     }
 
+    /** Returns the memory that the message takes in a queue. */
     public long bytes() {
         return (long) OVERHEAD_BYTES + channel.length + payload.length;
     }
