@@ -75,7 +75,7 @@ public record RedisParameter(boolean isAlwaysHarmless, Pattern harmless, String 
     static {
         ignore(OTHERS, ONE_WORD, "");
         ignore("appendonly", "yes|no", "every write is logged");
-        ignore("save", "[0-9 ]*", "every write is logged; for backups, see kv backup schedule");
+        ignore("save", "[0-9 ]*", "set it with CONFIG SET save");
         ignore("daemonize", "yes|no", "the server stays in the foreground");
         ignore("logfile", ONE_WORD, "the log goes to the standard error");
         ignore("loglevel", ONE_WORD, "see kv log-level");

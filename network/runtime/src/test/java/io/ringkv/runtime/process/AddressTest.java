@@ -19,6 +19,13 @@ class AddressTest {
     }
 
     @Test
+    void a_name_that_only_begins_like_a_loopback_address_is_not_one() {
+        assertThat(Address.isLoopback("127.0.0.2")).isTrue();
+        assertThat(Address.isLoopback("127.example.com")).isFalse();
+        assertThat(Address.isLoopback("127.0.0.1.example.com")).isFalse();
+    }
+
+    @Test
     void a_pod_is_the_same_with_and_without_its_namespace() {
         Address pod = Address.parse("ringkv-0.ringkv:5100");
 

@@ -56,7 +56,7 @@ public final class ConfigCommands {
                             .summary("Resets the counters that INFO reports for this node."),
                     local("REWRITE", 2, (args, nowMs, out) -> out.ok())
                             .flags(ADMIN)
-                            .summary("Has no effect, because CONFIG SET is durable."))
+                            .summary("Has no effect. CONFIG SET is durable, except for save."))
             .flags(NOSCRIPT, LOADING, STALE)
             .summary("Reads and changes settings."));
 

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 /** The parameter {@code save}: when the snapshot file is written without a command. */
 public record SavePoints(List<Point> points) {
     public static final SavePoints NONE = new SavePoints(List.of());
+    private static final int POINTS_MAX = 100;
     static final SavePoints OF_REDIS = parse("3600 1 300 100 60 10000");
 
     /** A save is due once both have been reached since the last one. */
@@ -16,11 +17,14 @@ public record SavePoints(List<Point> points) {
 
     /** @throws IllegalArgumentException unless the text is empty, or has pairs of numbers */
     public static SavePoints parse(String text) {
-        String[] numbers = text.isBlank() ? new String[0] : text.strip().split(" +", -1);
+        // The limit leaves the rest of a longer text in one odd part.
+        String[] numbers =
+                text.isBlank() ? new String[0] : text.strip().split(" +", 2 * POINTS_MAX + 1);
         if (numbers.length % 2 != 0
                 || !Stream.of(numbers).allMatch(number -> number.matches("[0-9]{1,18}"))) {
             throw new IllegalArgumentException(
-                    "takes pairs of seconds and changes, such as 60 1000, or an empty value");
+                    "takes pairs of seconds and changes, such as 60 1000, at most " + POINTS_MAX
+                            + " of them, or an empty value");
         }
         List<Point> points = new ArrayList<>();
         for (int i = 0; i < numbers.length; i += 2) {
