@@ -94,11 +94,10 @@ public final class RingKvClient implements AutoCloseable {
             @Nullable Credentials credentials,
             @Nullable Tls tls) {
         return connectWithLogin(
-                name, servers, credentials == null ? null : credentials.auth(), tls);
+                name, servers, credentials == null ? null : ProtocolAccess.login(credentials), tls);
     }
 
-    /** Returns a client whose connections begin with this {@code AUTH} request, as a gateway needs it for its callers. */
-    public static RingKvClient connectWithLogin(
+    static RingKvClient connectWithLogin(
             String name, List<HostAndPort> servers, @Nullable Request login, @Nullable Tls tls) {
         ClientSettings settings = ClientSettings.of(name, servers).withLogin(login);
         Outgoing protection = tls == null ? Outgoing.PLAIN : tls.protection();
@@ -402,8 +401,7 @@ public final class RingKvClient implements AutoCloseable {
                 new ClientRequest(request, Route.PRIMARY, timeoutNanos, options.identified()));
     }
 
-    /** Sends any request to a server that handles its verb. An error reply completes the future normally. */
-    public CompletableFuture<Reply> request(Request request, Duration timeout) {
+    CompletableFuture<Reply> request(Request request, Duration timeout) {
         return BlockingCalls.blocks(request)
                 ? loop.submitBlocking(request.in(database), timeout, reply -> reply)
                 : submit(new ClientRequest(request, Route.of(request), timeout.toNanos(), true));
@@ -425,8 +423,7 @@ public final class RingKvClient implements AutoCloseable {
         });
     }
 
-    /** Sends any request to one specific server. */
-    public CompletableFuture<Reply> request(Request request, HostAndPort to, Duration timeout) {
+    CompletableFuture<Reply> request(Request request, HostAndPort to, Duration timeout) {
         return submit(ClientRequest.of(request, Route.to(to), timeout.toNanos()));
     }
 

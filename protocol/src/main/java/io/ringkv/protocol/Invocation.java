@@ -18,7 +18,4 @@ public interface Invocation {
 
     /** Returns the total length of the words. */
     long size();
-
-    /** Returns the cluster format that the command needs; see {@link Formats}. */
-    int format();
 }

@@ -46,7 +46,7 @@ public record LiveCopy(
                 .withText(problem);
     }
 
-    /** Takes the reply to {@code INFO copies}. An older node sends its statistics instead. */
+    /** Takes the reply to {@code INFO copies}. */
     public static List<LiveCopy> listOf(Reply info) {
         return info.items().stream()
                 .filter(item -> item.word(0).equals("COPY"))

@@ -72,16 +72,12 @@ public enum Option {
     READ_ONLY(OptionKind.FLAG),
     /** The permissions of a script, as ACL rules for keys and commands; unrestricted by default. */
     RIGHTS(OptionKind.TEXT),
-    /** Between nodes: the digest of a script whose source the connection has sent before. */
-    PINNED(OptionKind.TEXT),
     /** For tracking: a script reports the keys that it has read; {@code TRACK} names keys that have been read already. */
     READ_KEYS(OptionKind.FLAG),
     /** A script reports its {@code refusals}, or {@code all}: also its commands. */
     REPORT(OptionKind.TEXT),
     /** A full store refuses a script as Redis does, with {@code OOM}, instead of with {@code DISK_FULL} when it has run. */
     CHECK_OOM(OptionKind.FLAG),
-    /** Between nodes: the id of a client that wants no invalidations for its own writes. */
-    WRITER(OptionKind.NUMBER),
     /** The version of the user list that the sender enforces. */
     USERS(OptionKind.NUMBER),
     /** The version of RESP in which the reply of a script or a Redis command is written. */
@@ -91,8 +87,6 @@ public enum Option {
      * The client will not retry any request of this session up to this request number.
      */
     SETTLED(OptionKind.NUMBER),
-    /** A node has added the request id, which must therefore never be the reason for a refusal. */
-    ID_OF_NODE(OptionKind.FLAG),
     FORWARDED(OptionKind.FLAG),
     TRACE(OptionKind.TAG),
 
@@ -159,29 +153,19 @@ public enum Option {
     COUNT(OptionKind.NUMBER),
     ROUND(OptionKind.NUMBER),
     MODE(OptionKind.TEXT),
-    /** The id of the blocked client for which a node tries a blocking command; 0 to run it without waiting in line. */
-    WAITER(OptionKind.NUMBER),
-    /** The position in the wait queue that a primary gave to the blocked client. */
-    TICKET(OptionKind.NUMBER),
     /** The receiver may have missed messages before this stream. */
     GAP(OptionKind.FLAG),
     /** The sender lacks the receiver's stream of messages, and needs a new one. */
     RESEND(OptionKind.FLAG),
-    /** The request runs as a cross-slot transaction. Between nodes, the text names the client's connection. */
-    CROSS_SLOT(OptionKind.MARK),
-    /** A cross-slot transaction stores its reply under the node's request id, even if it writes nothing. */
-    STORE_ID(OptionKind.FLAG),
-    /** Between nodes: how long a request may wait behind others, or a script may run, beyond its timeout. */
-    QUEUE_TIMEOUT(OptionKind.DURATION),
+    /** The request runs as a cross-slot transaction. */
+    CROSS_SLOT(OptionKind.FLAG),
     /** The reply to a read names the log position of its slot's last cross-slot transaction, in the field of this name. */
     LAST_COMMIT(OptionKind.FLAG),
     /** The node splits this command on several slots, such as {@code MGET} or {@code DEL}. A read ends with a conflict in place of waiting. */
     PER_PRIMARY(OptionKind.FLAG),
-    /** Identifies a forwarded request that its node may retry. */
-    ATTEMPT(OptionKind.TEXT),
     /** The request concerns the keys of all databases. */
     ALL_DATABASES(OptionKind.FLAG),
-    /** Between nodes: the cross-slot transaction stands for a {@code DELETE_ALL} without a prefix. */
+    /** Between nodes: a client has flushed a database. */
     FLUSH(OptionKind.FLAG),
     /** Within a node: the id of the search index for which the user's permissions were checked. */
     INDEX(OptionKind.NUMBER),
@@ -217,15 +201,6 @@ public enum Option {
     /** Whether the value must not reach logs, histories or monitors. */
     public boolean secret() {
         return this == TOKEN;
-    }
-
-    /** Whether a client is refused if it sets this option on a data request. Nodes send these during a rolling upgrade. */
-    public boolean isOnlyForNodes() {
-        return switch (this) {
-            case WAITER, ATTEMPT, ID_OF_NODE, STORE_ID, QUEUE_TIMEOUT, FLUSH, WRITER, PINNED ->
-                true;
-            default -> false;
-        };
     }
 
     /** Whether the option announces a block, instead of describing the request. */

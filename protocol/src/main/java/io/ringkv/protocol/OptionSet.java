@@ -77,64 +77,39 @@ final class OptionSet {
     static final OptionSet KEY_LOCATION = of(DB);
     static final OptionSet TRACK = of(DB, Option.READ_KEYS, Option.FLUSH);
     static final OptionSet VIEW = of(IF_NEWER);
-    static final OptionSet READ =
-            of(DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, Option.ATTEMPT, Option.NO_TOUCH);
+    static final OptionSet READ = of(DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, Option.NO_TOUCH);
     static final OptionSet GET = READ.and(Option.LAST_COMMIT);
-    static final OptionSet WRITE = READ.and(IF, REQUEST_ID, SETTLED, Option.WRITER);
+    static final OptionSet WRITE = READ.and(IF, REQUEST_ID, SETTLED);
     static final OptionSet PUT = WRITE.and(TTL, UNTIL, KEEP_TTL, Option.GET);
     static final OptionSet DELETE = WRITE.and(Option.GET);
-    static final OptionSet COPY =
-            WRITE.and(Option.ID_OF_NODE, Option.CROSS_SLOT, Option.STORE_ID, Option.QUEUE_TIMEOUT);
+    static final OptionSet COPY = WRITE.and(Option.CROSS_SLOT);
     static final OptionSet INCR = WRITE.and(BY);
     static final OptionSet APPEND = WRITE.and(AT);
     static final OptionSet EXPIRE = WRITE.and(TTL, UNTIL, HAS, Option.GET);
-    static final OptionSet BATCH = READ.and(
-            Option.ID_OF_NODE,
-            Option.CROSS_SLOT,
-            Option.STORE_ID,
-            Option.QUEUE_TIMEOUT,
-            COUNT,
-            Option.EACH,
-            Option.FLUSH,
-            Option.ALL_DATABASES,
-            Option.WRITER,
-            REQUEST_ID,
-            SETTLED);
+    static final OptionSet BATCH =
+            READ.and(Option.CROSS_SLOT, COUNT, Option.EACH, REQUEST_ID, SETTLED);
     static final OptionSet EVAL = READ.and(
-            Option.ID_OF_NODE,
             Option.CROSS_SLOT,
-            Option.STORE_ID,
-            Option.QUEUE_TIMEOUT,
             Option.READ_ONLY,
             Option.RESP,
             Option.RIGHTS,
-            Option.PINNED,
             Option.READ_KEYS,
             Option.REPORT,
             Option.CHECK_OOM,
-            Option.WRITER,
             REQUEST_ID,
             SETTLED);
     static final OptionSet CALL = READ.and(
-            Option.ID_OF_NODE,
             Option.CROSS_SLOT,
-            Option.STORE_ID,
-            Option.QUEUE_TIMEOUT,
             Option.LAST_COMMIT,
             Option.PER_PRIMARY,
             Option.INDEX,
-            Option.WAITER,
-            Option.TICKET,
-            Option.SINCE,
             Option.RESP,
             Option.CURSOR,
             Option.READ_KEYS,
-            Option.WRITER,
             REQUEST_ID,
             SETTLED);
 
-    static final OptionSet WATCH =
-            of(DB, Option.SINCE, Option.ATTEMPT, TIMEOUT, EPOCH, FORWARDED, TRACE);
+    static final OptionSet WATCH = of(DB, Option.SINCE, TIMEOUT, EPOCH, FORWARDED, TRACE);
     static final OptionSet KEY_COUNT = of(
             DB,
             TIMEOUT,

@@ -8,8 +8,7 @@ final class RequestEffects {
     static boolean changes(Request request) {
         Verb verb = request.verb();
         return switch (verb) {
-            case BATCH ->
-                request.has(Option.FLUSH) || request.parts().stream().anyMatch(Request::changes);
+            case BATCH -> request.parts().stream().anyMatch(Request::changes);
             case EVAL -> !request.has(Option.READ_ONLY);
             default -> request.writes() || verb.changesCluster() && !isPlanOrStatus(request);
         };

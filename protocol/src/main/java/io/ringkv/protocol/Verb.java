@@ -108,8 +108,7 @@ public enum Verb {
     SYNC_SLOT(NODE, STORAGE, OTHER, Shape.message(1), OptionSet.PEER, NOW),
     SYNC_GROUP(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW),
     GOSSIP(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW),
-    FORWARD(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.PEER, NOW),
-
+    FORWARD(NODE, STORAGE, OTHER, Shape.message(0), OptionSet.NONE, NOW),
     /** A Redis command. Whether it reads or writes depends on the command; see {@link Request#writes}. */
     CALL(CLIENT, STORAGE, WRITES, Shape.message(Integer.MAX_VALUE), OptionSet.CALL, NOW),
     LIBRARIES(

@@ -60,7 +60,6 @@ public final class Convergence {
     boolean everySlotServed() {
         View view = cluster.view();
         return view.formed()
-                && view.format() == Formats.NEWEST
                 && cluster.members().stream()
                         .allMatch(node -> node.running()
                                 && cluster.core(node).recovering() == 0
@@ -69,6 +68,7 @@ public final class Convergence {
 
     public boolean reached() {
         return everySlotServed()
+                && cluster.view().format() == Formats.CURRENT
                 && cluster.replicas().firstOutOfSyncSlot() < 0
                 && hasNoSuspectSlots()
                 && hasNoBacklog()

@@ -2,6 +2,7 @@ package io.ringkv.simulation;
 
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.InvariantViolation;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.access.Eviction;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.check.NoEarlyExpiry;
@@ -150,6 +151,9 @@ public final class Simulation {
     public Outcome run() {
         try {
             faults.prepare();
+            if (settings.isUpgraded()) {
+                cluster.holdFormat(Formats.PREVIOUS);
+            }
             cluster.startAll();
             waitFor("the cluster to form", 30 * SECOND, convergence::everySlotServed);
             waitFor(
@@ -157,6 +161,7 @@ public final class Simulation {
                     30 * SECOND,
                     workload.subscriber()::hasCursor);
             faults.start();
+            world.after(settings.seconds() * SECOND / 3, cluster::releaseFormat);
             long end = world.now() + settings.seconds() * SECOND;
             workload.start(end);
             world.runUntil(end);

@@ -7,7 +7,6 @@ import io.ringkv.coordinator.core.metadata.LogEntry;
 import io.ringkv.coordinator.core.status.ViewChanges;
 import io.ringkv.coordinator.port.LogEvents;
 import io.ringkv.coordinator.port.MetadataLog;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -150,16 +149,17 @@ public final class CoordinatorCore implements Actor, LogEvents {
                     () -> parts.metadata.created() ? List.of() : collector.records());
             return;
         }
-        if (parts.pauseDetector.wasRecentlyPaused(parts.now)) {
+        parts.formatUpgrade.tickAsLeader(parts.now);
+        parts.proposals.propose(() -> parts.formatUpgrade.upgradeRecords(parts.now));
+        // No node can register before a full-stop upgrade has raised the format.
+        if (parts.pauseDetector.wasRecentlyPaused(parts.now) || parts.fullStop.isPending()) {
             parts.detector.extendGracePeriod(parts.now);
         }
         parts.detector.tick(parts.now);
         parts.proposals.propose(() -> SentinelSelector.records(view(), parts.nodeStates));
         parts.recoveries.tick(parts.now);
         parts.maintenance.tick(parts.now);
-        parts.formatUpgrade.tickAsLeader(parts.now);
-        parts.proposals.propose(() -> parts.formatUpgrade.upgradeRecords(
-                parts.maintenance.waitsForShards(), parts.config.colocation()));
+
         parts.proposals.propose(parts.group::membershipRecords);
         if (!parts.maintenance.waitsToForm()) {
             parts.proposals.propose(() -> parts.ringMembership.updateRing(parts.now));
@@ -212,8 +212,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
         long usersBefore = parts.metadata.users().version();
         boolean applied = parts.metadata.apply(entry);
         enforceUsers();
-        if (parts.metadata.users().version() != usersBefore
-                && before.format() >= Formats.SETTINGS) {
+        if (parts.metadata.users().version() != usersBefore) {
             parts.subscribers.announceUsers(parts.metadata.users().version());
         }
         if (!created && parts.metadata.created()) {
@@ -245,6 +244,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
             parts.detector.becameLeader(parts.now);
             parts.maintenance.becameLeader();
             parts.formatUpgrade.becameLeader();
+            parts.fullStop.restartWait(parts.now);
             parts.ringMembership.becameLeader();
             parts.colocator.becameLeader(parts.now);
             if (parts.accessWarnings.isUnrestricted()) {

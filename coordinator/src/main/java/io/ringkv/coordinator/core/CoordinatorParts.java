@@ -11,6 +11,7 @@ import io.ringkv.coordinator.core.group.FormatUpgrade;
 import io.ringkv.coordinator.core.group.Rebuild;
 import io.ringkv.coordinator.core.group.RebuildViewCollector;
 import io.ringkv.coordinator.core.group.WaitingCoordinators;
+import io.ringkv.coordinator.core.legacy.FullStopUpgrade;
 import io.ringkv.coordinator.core.liveness.FailureDetector;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.liveness.Probing;
@@ -58,6 +59,7 @@ final class CoordinatorParts {
     final Membership membership = new Membership(metadata, nodeStates);
     final Moves moves = new Moves(metadata, nodeStates);
     final SlowRecoveries recoveries = new SlowRecoveries(metadata);
+    final FullStopUpgrade fullStop = new FullStopUpgrade(metadata);
     final PauseDetector pauseDetector = new PauseDetector();
     final OutboundConnections outbound = new OutboundConnections();
     final CoordinatorGroup group;
@@ -97,7 +99,8 @@ final class CoordinatorParts {
         this.group = new CoordinatorGroup(metadata, log::group, handshakes::cluster);
         this.waitingCoordinators = new WaitingCoordinators(log::group, () -> now);
         this.forwarding = new Forwarding(network, config.secret(), metadata, log::group);
-        this.proposals = new Proposals(metadata, log, new EpochJump(config.epochJump()));
+        this.proposals =
+                new Proposals(metadata, log, new EpochJump(config.epochJump()), fullStop::refusal);
         this.accessWarnings = new AccessWarnings(metadata);
         this.enforcedUsers = new EnforcedUsers(network, config.secret(), metadata, log::group);
         this.subscribers = new Subscribers(network);
@@ -105,14 +108,14 @@ final class CoordinatorParts {
         this.detector =
                 new FailureDetector(config, nodeStates, probing, metadata::view, this::declareDown);
         this.formatUpgrade = new FormatUpgrade(
-                network, metadata, nodeStates, () -> log.group().self(), config.crossSlot());
-        this.userChanges = new UserChanges(
+                network,
                 metadata,
                 nodeStates,
-                proposals,
-                formatUpgrade,
-                userPropagation,
-                config.colocation());
+                fullStop,
+                () -> log.group().self(),
+                config.crossSlot());
+        this.userChanges =
+                new UserChanges(metadata, nodeStates, proposals, formatUpgrade, userPropagation);
         this.colocator = new Colocator(metadata, nodeStates, moves, journal);
         LossReport lossReport = new LossReport(metadata);
         LostMajorities lostMajorities = new LostMajorities(metadata);

@@ -42,7 +42,11 @@ final class RequestRouter {
     private void handleLocally(long connection, long sequence, Request request) {
         switch (request.verb()) {
             case HELLO -> {
-                parts.handshakes.hello(connection, sequence, Hello.of(request));
+                Hello hello = Hello.of(request);
+                if (parts.handshakes.isOfMember(hello)) {
+                    parts.fullStop.onHello(parts.now, hello);
+                }
+                parts.handshakes.hello(connection, sequence, hello);
                 if (parts.handshakes.isCoordinator(connection)) {
                     parts.waitingCoordinators.onHello(request);
                 }
@@ -137,6 +141,9 @@ final class RequestRouter {
     }
 
     private Reply query(Request request) {
+        if (request.verb() == Verb.STATUS && parts.fullStop.isPending()) {
+            return parts.fullStop.status();
+        }
         RebuildViewCollector collector = parts.rebuilding();
         return collector != null && request.verb() == Verb.STATUS
                 ? collector.status()

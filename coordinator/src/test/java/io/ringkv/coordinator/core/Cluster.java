@@ -11,6 +11,7 @@ import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.coordinator.core.move.MoveLimiter;
 import io.ringkv.coordinator.core.move.Moves;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -42,14 +43,24 @@ public final class Cluster {
 
     /** A cluster without nodes. */
     public static Cluster created(int replicas) {
+        return created(replicas, Formats.CURRENT);
+    }
+
+    public static Cluster created(int replicas, int format) {
         Cluster cluster = new Cluster();
-        cluster.apply(List.of(new MetadataRecord.ClusterCreated(ID, "", replicas, 20)));
+        cluster.apply(List.of(
+                new MetadataRecord.ClusterCreated(ID, "", replicas, 20),
+                new MetadataRecord.FormatRaised(format)));
         return cluster;
     }
 
     /** Nodes n1, n2, ... that are UP, on disks d1, d2, ..., in incarnations 1, 2, ..., with all slots assigned. */
     public static Cluster formed(int replicas, int nodes) {
-        Cluster cluster = created(replicas);
+        return formed(replicas, nodes, Formats.CURRENT);
+    }
+
+    public static Cluster formed(int replicas, int nodes, int format) {
+        Cluster cluster = created(replicas, format);
         for (int i = 1; i <= nodes; i++) {
             cluster.join("n" + i);
         }

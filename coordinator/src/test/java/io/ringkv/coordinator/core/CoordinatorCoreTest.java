@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.coordinator.core.metadata.LogEntry;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
@@ -98,6 +99,7 @@ class CoordinatorCoreTest {
     void every_role_but_client_is_refused_with_a_wrong_secret() {
         for (String role : List.of("node", "coordinator", "x")) {
             Request hello = hello().option(Option.ROLE, role)
+                    .option(Option.CLIENT, "ringkv/" + Formats.CURRENT)
                     .option(Option.TOKEN, "wrong")
                     .build();
             assertThat(coordinator.send(9, hello).isError()).as(role).isTrue();

@@ -8,6 +8,7 @@ import io.ringkv.coordinator.core.metadata.LogEntry;
 import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -175,6 +176,7 @@ class FollowerTest {
                 60,
                 Request.builder(Verb.HELLO)
                         .option(Option.ROLE, "coordinator")
+                        .option(Option.CLIENT, "ringkv/" + Formats.CURRENT)
                         .argument("1")
                         .build());
         assertThat(coordinator.send(60, DRAIN).isError(ErrorCode.NOT_LEADER)).isTrue();

@@ -3,7 +3,6 @@ package io.ringkv.coordinator.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
-import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -30,7 +29,7 @@ class InitialLoadTest {
         ScriptedCoordinator coordinator = new ScriptedCoordinator();
 
         assertThat(announce(coordinator, "s1").isOk()).isTrue();
-        assertThat(coordinator.view().format()).isEqualTo(Formats.NEWEST);
+        assertThat(coordinator.view().format()).isEqualTo(Formats.CURRENT);
         assertThat(coordinator.log.appended.stream().flatMap(entry -> entry.records().stream()))
                 .filteredOn(MetadataRecord.UsersChanged.class::isInstance)
                 .map(record -> ((MetadataRecord.UsersChanged) record).users().settings())
@@ -42,8 +41,17 @@ class InitialLoadTest {
 
     @Test
     void aClusterThatWasNeverWrittenToAccepts() {
-        assertThat(announce(ScriptedCoordinator.ofThree(), "s1").isError(ErrorCode.BAD_ARGUMENT))
-                .isFalse();
+        ScriptedCoordinator coordinator = ScriptedCoordinator.ofThree();
+        for (int i = 1; i <= 3; i++) {
+            // The reply waits until the nodes enforce the setting.
+            coordinator.setHeartbeat(
+                    i,
+                    ScriptedCoordinator.heartbeat("n" + i, i).toBuilder()
+                            .option(Option.USERS, Long.MAX_VALUE >> 8)
+                            .build());
+        }
+
+        assertThat(announce(coordinator, "s1").isOk()).isTrue();
     }
 
     @Test

@@ -3,11 +3,13 @@ package io.ringkv.coordinator.core;
 import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.LogEntry;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.CrossSlot;
+import io.ringkv.protocol.request.Hello;
 import io.ringkv.protocol.scripted.ScriptedNetwork;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
@@ -81,7 +83,7 @@ public final class ScriptedCoordinator {
                 0,
                 SlotSet.ALL,
                 Colocation.AUTO,
-                CrossSlot.RELAXED);
+                CrossSlot.STRICT);
         core = new CoordinatorCore(config, network, log, () -> 1_700_000_000_000L, what -> {});
         prepare.accept(core);
         core.start(now);
@@ -104,6 +106,11 @@ public final class ScriptedCoordinator {
         }
         coordinator.seconds(6);
         return coordinator;
+    }
+
+    /** Returns a new leader whose log has this metadata. No node has registered with it. */
+    public static ScriptedCoordinator leading(Cluster cluster) {
+        return new ScriptedCoordinator(core -> core.restored(0, cluster.metadata.snapshot()));
     }
 
     /** From now on the log fails to append these entries, and reports the failure. */
@@ -134,18 +141,30 @@ public final class ScriptedCoordinator {
 
     /** A node opens a connection and registers; it sends heartbeats if it is admitted. */
     public Reply register(long connection, String id, long incarnation) {
+        return register(connection, id, incarnation, Formats.CURRENT);
+    }
+
+    /** A node opens a connection. Before format 6, its {@code HELLO} names no format. */
+    public Reply hello(long connection, String id, int format) {
         core.accepted(now, connection);
-        send(
+        Request.Builder hello = Hello.ofNode(new Hello.Sender(id, 1, null), "").toBuilder();
+        return send(
                 connection,
-                Request.builder(Verb.HELLO)
-                        .option(Option.ROLE, "node")
-                        .argument("1")
-                        .build());
+                (format < Formats.SAFE_DEFAULTS ? hello.without(Option.CLIENT) : hello).build());
+    }
+
+    /** Registers a node whose newest format is this one. */
+    public Reply register(long connection, String id, long incarnation, int format) {
+        hello(connection, id, format);
         Reply reply = send(
                 connection,
                 Cluster.registration(id, incarnation, "d" + id.substring(1)).build());
         if (reply.isOk()) {
-            heartbeats.put(connection, heartbeat(id, incarnation));
+            heartbeats.put(
+                    connection,
+                    heartbeat(id, incarnation).toBuilder()
+                            .option(Option.FORMAT, format)
+                            .build());
         }
         return reply;
     }
@@ -154,6 +173,7 @@ public final class ScriptedCoordinator {
         return Request.builder(Verb.HEARTBEAT)
                 .option(Option.NODE, id)
                 .option(Option.INCARNATION, incarnation)
+                .option(Option.FORMAT, Formats.CURRENT)
                 .build();
     }
 

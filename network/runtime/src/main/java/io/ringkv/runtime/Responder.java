@@ -5,7 +5,6 @@ import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Line;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -70,9 +69,7 @@ final class Responder {
         if (!isServer && negotiator.codec().isPartOfCommand()) {
             times.commands().started(sequence, request);
         }
-        if (request.invocation() instanceof Args args
-                && args.blocks()
-                && !request.has(Option.WAITER)) {
+        if (request.invocation() instanceof Args args && args.blocks()) {
             blocked = request;
             blockedSequence = sequence;
             pipeline.waitsForData(true);

@@ -1,7 +1,5 @@
 package io.ringkv.protocol.access;
 
-import io.ringkv.protocol.Formats;
-
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
@@ -91,15 +89,6 @@ final class CommandRules {
 
     boolean allowAll() {
         return allowedByDefault && rules.isEmpty();
-    }
-
-    /** Returns the first format whose members can read these rules. */
-    int format() {
-        return rules.stream()
-                .mapToInt(rule -> rule.target.startsWith(SELECT_ONE)
-                        ? Formats.DATABASE_RULES
-                        : AclNames.format(rule.target))
-                .reduce(2, Math::max);
     }
 
     /** @param rule starts with a plus or a minus */

@@ -1,6 +1,5 @@
 package io.ringkv.protocol.access;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.keys.Glob;
 
 import org.jspecify.annotations.Nullable;
@@ -32,12 +31,6 @@ public record PermissionSet(
     /** Whether all commands are allowed on all keys. */
     boolean isUnrestricted() {
         return commands.allowAll() && mayUseAllKeys() && mayUseAllDatabases();
-    }
-
-    /** Returns the first format whose members can read these rules. */
-    int format() {
-        return Math.max(
-                commands.format(), mayUseAllDatabases() ? Formats.FIRST : Formats.DATABASE_RULES);
     }
 
     public boolean may(AclCommand command) {

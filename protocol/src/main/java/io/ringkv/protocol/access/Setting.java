@@ -131,15 +131,11 @@ public enum Setting {
         return isListed() && !concernsBackups() && this != CROSS_SLOT && this != RDB_TARGET;
     }
 
-    /** Returns the first format whose members know the setting. */
+    /** Returns the oldest format of a running cluster whose members know the setting. */
     public int format() {
-        return switch (this) {
-            case NOTIFY_KEYSPACE_EVENTS -> Formats.MESSAGES;
-            case CROSS_SLOT -> Formats.CONSISTENCY_GROUPS;
-            case INITIAL_LOAD, RDB_TARGET -> Formats.REDIS_FILES;
-            case APPLIED_LINES, EXPLICIT_RULES -> Formats.SAFE_DEFAULTS;
-            default -> Formats.SETTINGS;
-        };
+        return this == APPLIED_LINES || this == EXPLICIT_RULES
+                ? Formats.SAFE_DEFAULTS
+                : Formats.PREVIOUS;
     }
 
     /**

@@ -153,6 +153,8 @@ public record Settings(Map<Setting, String> values) {
 
     /** Returns the first format whose members can read these settings. */
     public int format() {
-        return values.keySet().stream().mapToInt(Setting::format).reduce(Formats.FIRST, Math::max);
+        return values.keySet().stream()
+                .mapToInt(Setting::format)
+                .reduce(Formats.PREVIOUS, Math::max);
     }
 }

@@ -1,7 +1,5 @@
 package io.ringkv.protocol.access;
 
-import io.ringkv.protocol.Formats;
-
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
@@ -43,13 +41,6 @@ public record User(
     /** Whether the root permissions allow all channels. */
     boolean mayUseAllChannels() {
         return root.mayUseAllChannels();
-    }
-
-    /** Returns the cluster format that a member must support in order to read this user's rules. */
-    public int format() {
-        return selectors.stream()
-                .mapToInt(selector -> Math.max(Formats.SELECTORS, selector.format()))
-                .reduce(root.format(), Math::max);
     }
 
     boolean canLogIn() {

@@ -92,11 +92,6 @@ public final class Users {
         return new Users(version + 1, byName, libraries, next, settings);
     }
 
-    /** Whether there is more than users, which needs format 3. */
-    public boolean hasLibrariesOrSettings() {
-        return !libraries.isEmpty() || !settings.equals(Settings.NONE);
-    }
-
     public Settings settings() {
         return settings;
     }

@@ -24,7 +24,7 @@ public interface Network extends ClientNetwork {
                 : connect(to.host(), to.port());
     }
 
-    /** Opens a connection to one shard of the node at this address, which must support format 3. */
+    /** Opens a connection to one shard of the node at this address. */
     long connectToShard(String host, int port, int shard);
 
     /** Opens a connection to another shard of this process. */
@@ -124,9 +124,9 @@ public interface Network extends ClientNetwork {
         return 0;
     }
 
-    /** From now on, clients are told of the commands that this format has. */
+    /** Reports the format that the cluster has enabled. */
     default void useFormat(int format) {
-        // A process that accepts no connections tells nobody.
+        // A process that accepts no connections has no use for it.
     }
 
     /** Holds the requests of clients, or only their writes, for this long. A time of 0 ends the pause. */

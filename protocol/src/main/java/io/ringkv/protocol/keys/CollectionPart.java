@@ -109,13 +109,6 @@ public record CollectionPart(
         return new CollectionPart(key, type, expiryMs, number, more, forced);
     }
 
-    /** Whether the part has something that format 3 cannot store. */
-    public boolean needsFormat4() {
-        return type == ValueType.JSON
-                || type == ValueType.BLOOM
-                || commands.stream().anyMatch(command -> ExpiringField.ofCommand(command) != null);
-    }
-
     public boolean isFirst() {
         return number == 1;
     }

@@ -22,7 +22,7 @@ import java.util.Objects;
  * @param droppedIds the request-id rows of this key that are deleted, because their clients have acknowledged the
  *     replies
  * @param replacedBytes the length of the replaced row, so that the replica can track its stored bytes; {@link #UNKNOWN_LENGTH}
- *     while a member of the cluster does not support format 2
+ *     if there is none, or the sender has not read it
  * @param replies a block of {@link CachedReply}, for the reply cache; only the last record of an operation has any
  * @param delta a {@link RowDelta} against the replaced row, which is sent instead of the row. A record that was received
  *     with a delta has no row until it is {@linkplain #resolve resolved}.

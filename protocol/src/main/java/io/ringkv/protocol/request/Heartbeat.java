@@ -1,6 +1,5 @@
 package io.ringkv.protocol.request;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -68,24 +67,15 @@ public sealed interface Heartbeat {
             ShardLoad load,
             NodeCapacity capacity)
             implements Heartbeat {
-        /**
-         * Leaves out what the coordinator does not know, because it would refuse the request.
-         *
-         * @param coordinatorFormat 0 for version 0.1.0, which reports none
-         */
-        public Request.Builder toBuilder(long coordinatorFormat) {
-            OptionWriter heartbeat =
-                    writerFor(this).value(Option.EPOCH, epoch).value(Option.WRITES, writes);
+        public Request.Builder toBuilder() {
+            OptionWriter heartbeat = writerFor(this)
+                    .value(Option.EPOCH, epoch)
+                    .value(Option.WRITES, writes)
+                    .value(Option.USERS, usersVersion);
             health.addTo(heartbeat);
-            if (coordinatorFormat > 0) {
-                setup.addTo(heartbeat.value(Option.USERS, usersVersion), coordinatorFormat);
-            }
-            if (coordinatorFormat >= Formats.COLOCATION) {
-                load.addTo(heartbeat.builder());
-            }
-            if (coordinatorFormat >= Formats.STORE_CAPACITY) {
-                capacity.addTo(heartbeat.builder());
-            }
+            setup.addTo(heartbeat);
+            load.addTo(heartbeat.builder());
+            capacity.addTo(heartbeat.builder());
             return heartbeat.builder();
         }
     }
@@ -105,7 +95,7 @@ public sealed interface Heartbeat {
             long clientCapacity) {
         private static Setup of(Request heartbeat) {
             return new Setup(
-                    (int) heartbeat.longOption(Option.FORMAT, Formats.FIRST),
+                    (int) heartbeat.longOption(Option.FORMAT, 0),
                     heartbeat.longOption(Option.SHARDS, 1),
                     (int) heartbeat.longOption(Option.CLUSTER_PORT, 0),
                     (int) heartbeat.longOption(Option.SENTINEL_PORT, 0),
@@ -113,20 +103,14 @@ public sealed interface Heartbeat {
                     heartbeat.longOption(Option.CLIENT_CAPACITY, 0));
         }
 
-        private void addTo(OptionWriter heartbeat, long coordinatorFormat) {
-            heartbeat.value(Option.FORMAT, format).value(Option.CLUSTER_PORT, clusterPort);
-            if (shards > 1 && coordinatorFormat >= Formats.SHARDS) {
-                heartbeat.value(Option.SHARDS, shards);
-            }
-            if (coordinatorFormat >= Formats.SENTINELS) {
-                heartbeat.positive(Option.SENTINEL_PORT, sentinelPort);
-            }
-            if (coordinatorFormat >= Formats.REPLICA_PORTS) {
-                heartbeat.positive(Option.REPLICA_PORT, replicaPort);
-            }
-            if (coordinatorFormat >= Formats.CLIENT_CAPACITY) {
-                heartbeat.positive(Option.CLIENT_CAPACITY, clientCapacity);
-            }
+        private void addTo(OptionWriter heartbeat) {
+            heartbeat
+                    .value(Option.FORMAT, format)
+                    .value(Option.CLUSTER_PORT, clusterPort)
+                    .value(Option.SHARDS, shards)
+                    .positive(Option.SENTINEL_PORT, sentinelPort)
+                    .positive(Option.REPLICA_PORT, replicaPort)
+                    .positive(Option.CLIENT_CAPACITY, clientCapacity);
         }
     }
 

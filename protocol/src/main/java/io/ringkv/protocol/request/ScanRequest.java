@@ -83,10 +83,6 @@ public record ScanRequest(
         public Filter between(byte[] from, byte @Nullable [] to) {
             return new Filter(List.of(from, to == null ? new byte[0] : to), true, pattern, type);
         }
-
-        public Filter withoutType() {
-            return new Filter(bounds, isRange, pattern, null);
-        }
     }
 
     /** @param cursor as the previous page has returned it; null or empty for the first page */

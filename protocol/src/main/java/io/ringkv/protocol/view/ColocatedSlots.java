@@ -1,7 +1,6 @@
 package io.ringkv.protocol.view;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.Formats;
 
 import java.util.function.BiPredicate;
 
@@ -31,7 +30,6 @@ public final class ColocatedSlots {
     static boolean allMatch(View view, BiPredicate<Assignment, Assignment> isWithLog) {
         Assignment log = view.assignment(Slots.TRANSACTION_LOG);
         return log != null
-                && view.format() >= Formats.COLOCATION
                 && view.assignedSlots().stream()
                         .allMatch(each -> isWithLog.test(each.assignment(), log)
                                 || !each.slots().intersects(ConsistencyGroup.SLOTS));

@@ -1,7 +1,7 @@
 package io.ringkv.protocol.view;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.legacy.OldFormats;
 
 /**
  * Says whether database 0 and the transaction log are a consistency group. Its slots share one assignment, are replicated in one
@@ -29,7 +29,7 @@ public record ConsistencyGroup(long since, boolean isOpen) {
     public ConsistencyGroup next(View view, boolean isWanted) {
         Assignment log = view.assignment(Slots.TRANSACTION_LOG);
         if (log == null
-                || view.format() < Formats.CONSISTENCY_GROUPS
+                || !OldFormats.hasConsistencyGroups(view)
                 || !ColocatedSlots.allMatch(view, Assignment::equals)) {
             return NONE;
         }

@@ -84,7 +84,7 @@ public final class View {
                 Assignments.of(assignedSlots),
                 gaps,
                 coordinators,
-                Formats.FIRST,
+                Formats.CURRENT,
                 List.of(),
                 ConsistencyGroup.NONE);
     }

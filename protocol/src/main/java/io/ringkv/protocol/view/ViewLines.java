@@ -1,7 +1,5 @@
 package io.ringkv.protocol.view;
 
-import io.ringkv.protocol.Formats;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -9,8 +7,7 @@ import java.util.stream.Collectors;
 /** Writes and reads the individual lines in the text form of a view, or of a change to a view. */
 final class ViewLines {
     /**
-     * The prefix of a line with the slots of databases 1–15. Readers of format 1 would reject these slots; with the
-     * prefix they parse the line as an empty set of unassigned slots.
+     * The prefix of a line with the slots of databases 1–15, in saved views as on the wire.
      */
     static final String DATABASE_SLOTS_PREFIX = "unassigned - slots ";
 
@@ -28,8 +25,7 @@ final class ViewLines {
                 .append(word(view.clusterName()));
         text.append(' ').append(view.epoch()).append(' ').append(view.replicas());
         text.append(' ').append(view.virtualNodes());
-        // Readers of format 1 ignore this word, and it is only sent once all of them are upgraded.
-        text.append(view.format() == Formats.FIRST ? "" : " " + view.format());
+        text.append(' ').append(view.format());
         // Released clients ignore further words, but would reject a new kind of line.
         if (!view.sentinels().isEmpty()) {
             text.append(view.sentinels().stream()

@@ -76,8 +76,7 @@ public final class ViewReplies {
         Assignment assignment = view.assignment(slot);
         if (assignment == null && view.formed()) {
             return Reply.error(
-                    ErrorCode.UNAVAILABLE,
-                    "databases 1-15 become available once every member runs this version or a later one");
+                    ErrorCode.UNAVAILABLE, "this slot is about to be assigned; try again");
         }
         if (assignment == null) {
             return Reply.error(

@@ -1,6 +1,6 @@
 package io.ringkv.protocol.view;
 
-import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.legacy.OldFormats;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ final class ViewText {
                 assignments,
                 gaps,
                 coordinators,
-                cluster.length > 6 ? Integer.parseInt(cluster[6]) : Formats.FIRST,
+                cluster.length > 6 ? Integer.parseInt(cluster[6]) : OldFormats.FIRST,
                 cluster.length > 7
                         ? Stream.of(cluster[7].split(",", -1))
                                 .map(Sentinel::parse)

@@ -18,7 +18,6 @@ class UserRulesTest {
         assertThat(user.root().commandRules()).isEqualTo("+@all -debug +xinfo -config|rewrite");
         assertThat(user.may(new AclCommand("config|get", List.of("admin", "slow"), false)))
                 .isTrue();
-        assertThat(user.format()).isEqualTo(3);
     }
 
     private static final String STORED = "pbkdf2:1:" + "0".repeat(32) + ":" + "a".repeat(64);
@@ -81,23 +80,6 @@ class UserRulesTest {
                     assertThat(error.rule()).isEqualTo(rule);
                     assertThat(error.reason()).isEqualTo(reason);
                 });
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = ';', textBlock = """
-            +get -@read             ; 2
-            db=1                    ; 4
-            +select|1               ; 4
-            (+get)                  ; 5
-            (+get) clearselectors   ; 2
-            -@cuckoo                ; 5
-            +FT.CONFIG|GET          ; 5
-            db=1 +vadd              ; 5
-            +select|1 -commandlog   ; 5
-            """)
-    void a_user_needs_the_format_of_its_newest_rule(String rules, int format)
-            throws BadRuleException {
-        assertThat(apply(rules).format()).isEqualTo(format);
     }
 
     @Test

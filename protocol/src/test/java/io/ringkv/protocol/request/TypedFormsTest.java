@@ -16,9 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 class TypedFormsTest {
@@ -28,7 +25,7 @@ class TypedFormsTest {
             3,
             4,
             5,
-            new Heartbeat.Setup(Formats.NEWEST, 6, 7, 8, 9, 10),
+            new Heartbeat.Setup(Formats.CURRENT, 6, 7, 8, 9, 10),
             new Heartbeat.Health(
                     SuspectScope.PRIOR_REPLICA_SETS,
                     "leaving",
@@ -38,13 +35,6 @@ class TypedFormsTest {
                     SlotSet.parse("1-5,9")),
             new ShardLoad(11, 12, 13),
             new NodeCapacity(14, true));
-
-    private static Map<Option, String> optionsOf(Request request) {
-        return IntStream.range(0, request.optionCount())
-                .mapToObj(request::optionAt)
-                .collect(Collectors.toMap(
-                        option -> option, option -> String.valueOf(request.option(option))));
-    }
 
     /** Fails when a verb gets an option that the primaries would not receive. */
     @ParameterizedTest
@@ -68,21 +58,7 @@ class TypedFormsTest {
         Heartbeat.Pulse pulse = new Heartbeat.Pulse("n1", 2, 3_000_000);
 
         assertThat(Heartbeat.of(pulse.toRequest())).isEqualTo(pulse);
-        assertThat(Heartbeat.of(REPORT.toBuilder(Formats.NEWEST).build())).isEqualTo(REPORT);
-    }
-
-    @Test
-    void a_coordinator_of_the_first_release_gets_only_the_options_that_it_knows() {
-        assertThat(optionsOf(REPORT.toBuilder(0).build()))
-                .containsOnlyKeys(
-                        Option.NODE,
-                        Option.INCARNATION,
-                        Option.EPOCH,
-                        Option.WRITES,
-                        Option.STORE,
-                        Option.SICK,
-                        Option.SUSPECTS,
-                        Option.UNCONNECTED);
+        assertThat(Heartbeat.of(REPORT.toBuilder().build())).isEqualTo(REPORT);
     }
 
     @Test

@@ -3,6 +3,8 @@ package io.ringkv.protocol.view;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringkv.protocol.Formats;
+
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
@@ -58,7 +60,7 @@ class ViewChangeTest {
         assertThat(change(view).lines())
                 .containsExactly(
                         "change 7",
-                        "cluster c - 8 1 100",
+                        "cluster c - 8 1 100 " + Formats.CURRENT,
                         "member n2 d 1 n2 5000 - 1 DOWN 0 whole",
                         "slots 18-19 8 n1 1 n1/d - sure");
         assertThat(ViewCodec.encode(applied(BEFORE, view))).isEqualTo(ViewCodec.encode(view));

@@ -88,12 +88,11 @@ public final class CallRequests {
     /** Looks up a command that a primary can execute, without checking any limits. */
     public static Args lookUp(List<byte[]> words, boolean inBatch) throws RespException {
         Args parsed = RedisCommands.TABLE.parse(words);
-        Args args = parsed.command().isData() ? parsed : inBatch ? parsed.asKeylessPart() : null;
-        if (args == null) {
+        if (!parsed.command().isData() && !(inBatch && parsed.canJoinBatch())) {
             throw new RespException("ERR " + parsed.command()
                     + " is not a command on keys, so it cannot be part of a BATCH");
         }
-        return args;
+        return parsed;
     }
 
     public static void requireValueLengths(List<byte[]> words, Limits limits) throws RespException {

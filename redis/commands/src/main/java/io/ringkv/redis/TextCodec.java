@@ -248,12 +248,11 @@ public final class TextCodec implements ClientCodec {
         return null;
     }
 
-    /** A blocking command waits on this node, unless it is the attempt of another node. */
+    /** A blocking command waits on this node. */
     private static boolean goesToPrimary(Args args, Request call, int database) {
         boolean staysInSlot = args.isInOneSlot(database)
                 && (call.has(Option.FORWARDED) || !args.usesOtherSlots(database));
-        return call.has(Option.WAITER)
-                || !args.blocks() && (call.has(Option.CROSS_SLOT) || staysInSlot);
+        return !args.blocks() && (call.has(Option.CROSS_SLOT) || staysInSlot);
     }
 
     /** Runs a command with the database and the RESP version from its options, then restores the connection's own. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.Limits;
 import io.ringkv.redis.collection.StringLimits;
+import io.ringkv.redis.collection.bloom.BlockedHeaders;
 import io.ringkv.redis.collection.bloom.ClassicHeader;
 import io.ringkv.redis.collection.bloom.ClassicLayer;
 import io.ringkv.redis.collection.bloom.FilterChunk;
@@ -28,6 +29,18 @@ class BloomFilterTest {
 
     private final MapServer server = new MapServer();
 
+    /** Only a dump can still create a filter in the layout of format 4. */
+    private void reserve(int format, double rate, long capacity, int expansion) {
+        if (format > 4) {
+            server.run("BF.RESERVE f " + rate + " " + capacity
+                    + (expansion == 0 ? " NONSCALING" : " EXPANSION " + expansion));
+        } else {
+            assertThat(server.run("BF.LOADCHUNK f 1", (Object)
+                            BlockedHeaders.ofEmptyFilter(rate, capacity, expansion)))
+                    .isEqualTo("OK");
+        }
+    }
+
     /** Sends the items with these numbers, and returns how many got the reply 1. */
     private long count(String command, int from, int to) {
         long count = 0;
@@ -44,19 +57,18 @@ class BloomFilterTest {
 
     @ParameterizedTest
     @CsvSource({
-        "4, 0.01, 20000 NONSCALING",
-        "4, 0.001, 20000 NONSCALING",
-        "4, 0.01, 100",
-        "4, 0.05, 2000 EXPANSION 1",
-        "5, 0.01, 20000 NONSCALING",
-        "5, 0.001, 20000 NONSCALING",
-        "5, 0.01, 100",
-        "5, 0.05, 2000 EXPANSION 1"
+        "4, 0.01, 20000, 0",
+        "4, 0.001, 20000, 0",
+        "4, 0.01, 100, 2",
+        "4, 0.05, 2000, 1",
+        "5, 0.01, 20000, 0",
+        "5, 0.001, 20000, 0",
+        "5, 0.01, 100, 2",
+        "5, 0.05, 2000, 1"
     })
     void no_item_is_denied_and_the_error_rate_is_near_the_requested_one(
-            int format, double rate, String options) {
-        server.keys.setFormat(format);
-        server.run("BF.RESERVE f " + rate + " " + options);
+            int format, double rate, long capacity, int expansion) {
+        reserve(format, rate, capacity, expansion);
         count("BF.MADD f", 0, 20_000);
         assertThat(count("BF.MEXISTS f", 0, 20_000)).isEqualTo(20_000);
         double expected = rate * 50_000;
@@ -83,9 +95,8 @@ class BloomFilterTest {
     @ParameterizedTest
     @CsvSource({"4, 1", "5, 8"})
     void an_add_to_a_filter_for_100_million_items_writes_a_few_pages(int format, int blocks) {
-        server.keys.setFormat(format);
-        server.keys.setLimits(new StringLimits(Limits.DEFAULT, 4_096, true));
-        server.run("BF.RESERVE f 0.01 100000000");
+        server.keys.setLimits(new StringLimits(Limits.DEFAULT, 4_096));
+        reserve(format, 0.01, 100_000_000, 2);
         assertThat(server.keys.pagesWritten()).isZero();
         count("BF.MADD f", 0, 5_000);
         int before = server.keys.pagesWritten();
@@ -96,8 +107,7 @@ class BloomFilterTest {
     @ParameterizedTest
     @ValueSource(ints = {4, 5})
     void a_dump_keeps_all_earlier_items_even_if_the_filter_grows_meanwhile(int format) {
-        server.keys.setFormat(format);
-        server.run("BF.RESERVE f 0.000001 20000");
+        reserve(format, 0.000001, 20_000, 2);
         count("BF.MADD f", 0, 19_000);
         int chunks = 0;
         for (List<RespValue> chunk = server.call("BF.SCANDUMP f 0").elements();
@@ -118,7 +128,7 @@ class BloomFilterTest {
     @ParameterizedTest
     @ValueSource(ints = {4, 5})
     void a_damaged_header_is_refused_or_gives_a_usable_filter(int format) {
-        server.keys.setFormat(format);
+        reserve(format, 0.01, 100, 2);
         server.run("BF.MADD f a b");
         byte[] header = server.call("BF.SCANDUMP f 0").elements().get(1).bytes();
         for (int bit = 0; bit < header.length * Byte.SIZE; bit++) {
@@ -132,11 +142,9 @@ class BloomFilterTest {
 
     /** Stored filters would deny their items if the positions of the bits changed. */
     @Test
-    void a_filter_of_format_4_keeps_its_layout_after_the_upgrade() {
-        server.keys.setFormat(4);
-        server.run("BF.INSERT f CAPACITY 4 ITEMS a b");
-        server.keys.setFormat(5);
-        server.run("BF.ADD f c");
+    void a_filter_of_format_4_keeps_its_layout() {
+        reserve(4, 0.01, 4, 2);
+        server.run("BF.MADD f a b c");
         assertThat(server.run("DUMP f")).contains("layout of RingKV 0.4");
         assertThat(HexFormat.of()
                         .formatHex(
@@ -206,17 +214,5 @@ class BloomFilterTest {
                 .filter(chunk -> chunk.offset() >= start && chunk.offset() < start + length)
                 .forEach(chunk -> bits.put((int) (chunk.offset() - start), chunk.bytes()));
         return new FilterChunk(start + length + 1, bits.array());
-    }
-
-    @Test
-    void a_filter_of_redis_is_refused_until_the_upgrade_is_complete() {
-        server.run("BF.ADD f a");
-        byte[] header = dump("f").get(0).bytes();
-        byte[] payload = server.call("DUMP f").bytes();
-        server.keys.setFormat(4);
-
-        assertThat(server.run("BF.LOADCHUNK copy 1", (Object) header)).contains("all upgraded");
-        assertThat(server.run("RESTORE copy 0", (Object) payload)).contains("all upgraded");
-        assertThat(server.run("EXISTS copy")).isEqualTo("0");
     }
 }

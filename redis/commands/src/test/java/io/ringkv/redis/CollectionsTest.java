@@ -2,7 +2,6 @@ package io.ringkv.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.User;
@@ -175,7 +174,7 @@ class CollectionsTest {
     @Test
     void a_list_and_a_hash_of_long_and_short_elements_agree_with_their_models()
             throws RespException {
-        store.setLimits(new StringLimits(Limits.DEFAULT, 128, true));
+        store.setLimits(new StringLimits(Limits.DEFAULT, 128));
         SplittableRandom random = new SplittableRandom(1);
         List<String> list = new ArrayList<>();
         Map<String, String> hash = new HashMap<>();
@@ -316,40 +315,6 @@ class CollectionsTest {
                 .isEqualTo(isAllowed);
     }
 
-    @Test
-    void a_sorted_set_of_a_few_pages_is_one_row_unless_the_cluster_is_older() {
-        MapServer upgraded = new MapServer();
-        upgraded.keys.setFormat(Formats.LONG_SORTED_SET_HEADS - 1);
-        for (int i = 0; i < 128; i++) {
-            upgraded.run("ZADD old", i, "member" + i);
-        }
-        int pages = upgraded.keys.pages();
-        upgraded.keys.setFormat(Formats.LONG_SORTED_SET_HEADS);
-
-        upgraded.run("ZUNIONSTORE new 1 old");
-
-        assertThat(upgraded.keys.pages()).isPositive().isEqualTo(pages);
-        for (String key : List.of("old", "new")) {
-            assertThat(upgraded.run("ZREMRANGEBYRANK", key, 0, 99)).isEqualTo("100");
-            assertThat(upgraded.run("ZMSCORE", key, "member99", "member100"))
-                    .isEqualTo("(nil 100)");
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"ZREM k member0", "ZPOPMIN k"})
-    void a_node_with_an_older_view_can_change_a_sorted_set_of_the_newer_format(String removal) {
-        MapServer lagging = new MapServer();
-        for (int i = 0; i < 128; i++) {
-            lagging.run("ZADD k", i, "member" + i);
-        }
-        lagging.keys.setFormat(Formats.LONG_SORTED_SET_HEADS - 1);
-
-        lagging.run(removal);
-
-        assertThat(lagging.run("ZMSCORE k member0 member1")).isEqualTo("(nil 1)");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"COPY k c", "RENAME k c", "EXPIRE k 9", "DEL k", "SET k v"})
     void a_command_that_needs_the_row_of_an_open_collection_ends_its_group(String command)
@@ -363,5 +328,17 @@ class CollectionsTest {
 
         assertThat(executor.executeInGroup(push, grouped.keys, keys, false)).isNotNull();
         assertThat(executor.executeInGroup(next, grouped.keys, keys, false)).isNull();
+    }
+
+    @Test
+    void a_sorted_set_of_a_few_pages_is_one_row() {
+        MapServer server = new MapServer();
+        for (int i = 0; i < 128; i++) {
+            server.run("ZADD k", i, "member" + i);
+        }
+
+        assertThat(server.keys.pages()).isZero();
+        assertThat(server.run("ZREMRANGEBYRANK k 0 99")).isEqualTo("100");
+        assertThat(server.run("ZMSCORE k member99 member100")).isEqualTo("(nil 100)");
     }
 }

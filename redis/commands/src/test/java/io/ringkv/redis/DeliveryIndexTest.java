@@ -1,8 +1,7 @@
 package io.ringkv.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
-import io.ringkv.protocol.Formats;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import org.junit.jupiter.api.Test;
 
@@ -27,30 +26,39 @@ class DeliveryIndexTest {
 
     private void runOnBoth(String command) {
         assertThat(indexed.run(command)).as(command).isEqualTo(scanning.run(command));
+        // A restored stream has no index, so each claim starts from the entries.
+        assertThat(scanning.run("RESTORE k 0", scanning.call("DUMP k").bytes(), "REPLACE"))
+                .isEqualTo("OK");
         indexed.keys.passTime(1);
         scanning.keys.passTime(1);
     }
 
+    private static long memory(MapServer server) {
+        return Long.parseLong(server.run("MEMORY USAGE k"));
+    }
+
     private void createStream(int entries) {
-        scanning.keys.setFormat(Formats.DELIVERY_INDEX - 1);
+
         for (int id = 1; id <= entries; id++) {
-            runOnBoth("XADD k " + id + " f v");
+            indexed.run("XADD k " + id + " f v");
+            scanning.run("XADD k " + id + " f v");
         }
         runOnBoth("XGROUP CREATE k g 0");
     }
 
     @Test
-    void a_claim_finds_the_same_entries_with_and_without_the_index() {
+    void a_claim_finds_the_same_entries_with_a_maintained_index_as_with_a_new_one() {
         Random random = new Random(1);
         createStream(500);
-        for (int i = 0; i < 2_000; i++) {
+        for (int i = 0; i < 500; i++) {
             runOnBoth(COMMANDS.get(random.nextInt(COMMANDS.size()))
                     .replace(" C ", " c" + random.nextInt(5) + " ")
                     .replace(" N", " " + random.nextInt(500)));
         }
-        assertThat(indexed.keys.pages()).isGreaterThan(scanning.keys.pages());
+        assertThat(memory(indexed)).isGreaterThan(memory(scanning));
         runOnBoth("XGROUP DESTROY k g");
-        runOnBoth("MEMORY USAGE k");
+        // The pages of a restored stream are fuller.
+        assertThat(memory(indexed)).isCloseTo(memory(scanning), withinPercentage(1));
     }
 
     @Test

@@ -28,7 +28,7 @@ class FieldExpiryTest {
     @ParameterizedTest
     @ValueSource(ints = {5, 300})
     void no_command_counts_or_shows_an_expired_field(int fields) {
-        server.keys.setLimits(new StringLimits(Limits.DEFAULT, 64, true));
+        server.keys.setLimits(new StringLimits(Limits.DEFAULT, 64));
         SplittableRandom random = new SplittableRandom(fields);
         Map<String, Long> deadlines = new TreeMap<>();
         for (int round = 0; round < 1_500; round++) {

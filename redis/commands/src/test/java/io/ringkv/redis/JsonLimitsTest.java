@@ -24,8 +24,7 @@ class JsonLimitsTest {
         assertThat(server.run("JSON.SET k $", nested(128))).isEqualTo("OK");
         assertThat(server.run("JSON.SET k $", nested(100_000))).contains("at most 128 levels");
         assertThat(server.run("JSON.ARRAPPEND k $", nested(128))).contains("at most 128 levels");
-        server.keys.setLimits(
-                new StringLimits(Limits.DEFAULT.withValueBytesMax(10_000), 1_024, true));
+        server.keys.setLimits(new StringLimits(Limits.DEFAULT.withValueBytesMax(10_000), 1_024));
         assertThat(server.run("JSON.ARRAPPEND k $..*", '"' + "x".repeat(100) + '"'))
                 .contains("--max-value-bytes is 10000");
         assertThat(server.run("JSON.GET k")).isEqualTo(nested(128));

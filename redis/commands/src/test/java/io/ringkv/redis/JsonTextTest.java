@@ -59,8 +59,7 @@ class JsonTextTest {
     /** A map that searched them one by one would take minutes. */
     @Test
     void names_with_equal_hashes_are_told_apart() {
-        server.keys.setLimits(
-                new StringLimits(Limits.DEFAULT.withValueBytesMax(4 << 20), 1_024, true));
+        server.keys.setLimits(new StringLimits(Limits.DEFAULT.withValueBytesMax(4 << 20), 1_024));
         List<String> names = List.of("");
         for (int i = 0; i < 16; i++) {
             names = names.stream()

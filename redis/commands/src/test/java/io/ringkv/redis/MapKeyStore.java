@@ -1,7 +1,6 @@
 package io.ringkv.redis;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
@@ -33,9 +32,8 @@ final class MapKeyStore implements KeyStore {
     private final Map<ByteBuffer, Row> rows = new HashMap<>();
     private final Map<PageId, byte[]> pages = new HashMap<>();
     private final RandomGenerator random = new SplittableRandom(1);
-    private StringLimits limits = new StringLimits(Limits.DEFAULT, 1_024, true);
+    private StringLimits limits = new StringLimits(Limits.DEFAULT, 1_024);
     private long nowMs = NOW_MS;
-    private int format = Formats.NEWEST;
     private long allocated;
     private int changes;
     private int pagesRead;
@@ -83,15 +81,6 @@ final class MapKeyStore implements KeyStore {
 
     void setLimits(StringLimits newLimits) {
         limits = newLimits;
-    }
-
-    void setFormat(int newFormat) {
-        format = newFormat;
-    }
-
-    @Override
-    public int format() {
-        return format;
     }
 
     void passTime(long millis) {

@@ -2,7 +2,6 @@ package io.ringkv.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.collection.StringLimits;
@@ -114,8 +113,8 @@ class PagedJsonTest {
     @Test
     void a_paged_document_behaves_like_a_flat_one() {
         MapServer flat = new MapServer();
-        flat.keys.setLimits(new StringLimits(Limits.DEFAULT, 1 << 20, true));
-        server.keys.setLimits(new StringLimits(Limits.DEFAULT, 32, true));
+        flat.keys.setLimits(new StringLimits(Limits.DEFAULT, 1 << 20));
+        server.keys.setLimits(new StringLimits(Limits.DEFAULT, 32));
         int paged = 0;
         for (int i = 0; i < 2_000; i++) {
             String command = i % 20 == 0 ? "JSON.SET k $ " + value(4) : command();
@@ -136,14 +135,6 @@ class PagedJsonTest {
         assertThat(isPaged()).isFalse();
         server.run("JSON.ARRAPPEND k $ 1");
         assertThat(isPaged()).isTrue();
-    }
-
-    @Test
-    void an_older_cluster_gets_no_pages() {
-        server.keys.setFormat(Formats.PAGED_DOCUMENTS - 1);
-        server.run("JSON.SET k $ " + numbers(20_000));
-        assertThat(server.run("JSON.ARRAPPEND k $ 1")).isEqualTo("(20002)");
-        assertThat(isPaged()).isFalse();
     }
 
     @Test

@@ -51,7 +51,7 @@ class PagedStringsTest {
 
     @Test
     void a_string_that_is_written_whole_is_paged_if_it_is_mostly_zeros() throws RespException {
-        store.setLimits(new StringLimits(Limits.DEFAULT, 1_024, true));
+        store.setLimits(new StringLimits(Limits.DEFAULT, 1_024));
         byte[] value = new byte[1_000_000];
         for (int i = 0; i < value.length; i += 1_000) {
             value[i] = 1;
@@ -105,7 +105,7 @@ class PagedStringsTest {
 
     @Test
     void memory_usage_counts_extents_of_unequal_sizes_and_no_zeros() throws RespException {
-        store.setLimits(new StringLimits(Limits.DEFAULT, 1_024, true));
+        store.setLimits(new StringLimits(Limits.DEFAULT, 1_024));
         run("SETRANGE k 500000", "x".repeat(20_000));
         run("SETRANGE k 65535 abc");
 
@@ -115,7 +115,7 @@ class PagedStringsTest {
     @ParameterizedTest
     @ValueSource(ints = {40, 700, 5_000, 100_000})
     void random_commands_agree_with_a_byte_array(int size) throws RespException {
-        store.setLimits(new StringLimits(Limits.DEFAULT, 64, true));
+        store.setLimits(new StringLimits(Limits.DEFAULT, 64));
         SplittableRandom random = new SplittableRandom(size);
         byte[] model = {1};
         run("SET k", model);
@@ -271,24 +271,10 @@ class PagedStringsTest {
     }
 
     @Test
-    void strings_stay_flat_until_the_format_has_pages_and_a_part_is_written() throws RespException {
-        store.setLimits(new StringLimits(Limits.DEFAULT, 64, false));
-        run("SET k", "x".repeat(100_000));
-        run("APPEND k y");
-        assertThat(isPaged()).isFalse();
-        assertThat(run("SETBIT k", LAST_BIT, 1).firstError()).contains("--max-value-bytes");
-
-        store.setLimits(new StringLimits(Limits.DEFAULT, 64, true));
-        run("APPEND k z");
-        assertThat(isPaged()).isTrue();
-        assertThat(run("GET k").text()).isEqualTo("x".repeat(100_000) + "yz");
-    }
-
-    @Test
     void an_explicit_limit_holds_for_offsets_and_payloads() throws RespException {
         run("SETRANGE long 20000 x");
         store.setLimits(new StringLimits(
-                Limits.DEFAULT.withValueBytesMax(10_000).withStringBytesMax(10_000), 64, true));
+                Limits.DEFAULT.withValueBytesMax(10_000).withStringBytesMax(10_000), 64));
 
         assertThat(number("SETBIT k 79999 1")).isZero();
         assertThat(run("SETBIT k 80000 1").firstError()).contains("--max-value-bytes");

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Limits;
@@ -18,9 +17,7 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.Login;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.session.ClientState;
-import io.ringkv.redis.session.LastCommits;
 import io.ringkv.redis.session.Session;
-import io.ringkv.redis.state.CommandMonitor;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -460,30 +457,5 @@ class RespCodecTest {
         assertThat(replies(RespCodecTest::echoKey).substring(16_900_000))
                 .doesNotContain("getrange")
                 .endsWith(Limits.RAISE_HEAP + "\r\n");
-    }
-
-    @Test
-    void a_transaction_publishes_after_its_batch_if_the_cluster_is_not_upgraded() {
-        codec = new RespCodec(
-                new ClientState(
-                        7, "", "", false, new CommandMonitor(() -> 0), new LastCommits(), () -> 0),
-                Login.ofServer(),
-                Limits.DEFAULT,
-                size -> true,
-                () -> 0);
-        Function<Request, Reply> format3 = request -> Formats.neededBy(request) > 3
-                ? Reply.error(ErrorCode.STARTING, "not upgraded")
-                : request.verb() == Verb.BATCH
-                        ? Reply.ok().withItem(new Item(resp(":1\r\n").line()))
-                        : resp(":2\r\n");
-
-        assertThat(send("MULTI", "PUBLISH c m", "INCR a", "EXEC")).containsExactly("BATCH a");
-        replies(format3);
-        assertThat(send()).containsExactly("BATCH a");
-        assertThat(codec.isPaused()).isTrue();
-        replies(format3);
-        assertThat(send()).containsExactly("CALL ");
-        assertThat(replies(format3)).isEqualTo("*2\r\n:2\r\n:1\r\n");
-        assertThat(codec.isPaused()).isFalse();
     }
 }

@@ -133,13 +133,7 @@ class SignaturesTest {
     }
 
     private static List<Object> properties(Invocation call) {
-        return List.of(
-                call.name(),
-                call.keys(),
-                call.writes(),
-                call.size(),
-                call.format(),
-                call.toString());
+        return List.of(call.name(), call.keys(), call.writes(), call.size(), call.toString());
     }
 
     private static Stream<Command> commands() {

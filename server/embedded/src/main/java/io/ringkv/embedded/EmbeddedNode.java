@@ -113,14 +113,14 @@ public final class EmbeddedNode {
         new Thread(threads, this::stop, "stop " + id()).start();
     }
 
-    /** A new cluster serves strings a moment before it enables the newest format. */
+    /** The cluster of an older directory serves a moment before it enables the current format. */
     boolean isServing() {
         if (!StartPhase.SERVING.name().equals(ask(Verb.STATS).field("phase"))) {
             return false;
         }
         byte[] encoded = ask(Verb.GET_VIEW).block();
         View view = encoded == null ? View.none() : ViewCodec.decode(encoded);
-        return view.formed() && view.format() >= Formats.NEWEST;
+        return view.formed() && view.format() >= Formats.CURRENT;
     }
 
     private Reply ask(Verb verb) {

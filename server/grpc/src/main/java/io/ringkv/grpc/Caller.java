@@ -9,6 +9,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.ringkv.client.Credentials;
+import io.ringkv.client.ProtocolAccess;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.access.User;
@@ -39,7 +40,7 @@ record Caller(Credentials credentials, boolean isLocal) {
     }
 
     Request login() {
-        Request login = credentials.auth();
+        Request login = ProtocolAccess.login(credentials);
         return isLocal ? login : login.toBuilder().option(Option.REMOTE).build();
     }
 

@@ -2,8 +2,9 @@ package io.ringkv.grpc;
 
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
-import io.ringkv.client.Health;
+import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
+import io.ringkv.client.core.Health;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -37,7 +38,8 @@ final class ClusterHealth {
         if (stopped) {
             return;
         }
-        var unused = cluster.request(Request.of(Verb.STATUS), RingKvClient.DEFAULT_TIMEOUT)
+        var unused = ProtocolAccess.send(
+                        cluster, Request.of(Verb.STATUS), RingKvClient.DEFAULT_TIMEOUT)
                 .whenComplete((status, unreachable) -> {
                     health.setStatus(
                             SERVICE,

@@ -10,6 +10,7 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
+import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
 import io.ringkv.client.core.HostAndPort;
@@ -145,8 +146,8 @@ public final class GrpcCommand implements ServerCommand {
         ClusterHealth clusterHealth = new ClusterHealth(cluster, health);
         clusterHealth.start();
         Tls tls = connection.tls(System.getenv());
-        CallerClients callers = new CallerClients(
-                login -> RingKvClient.connectWithLogin("grpc", servers, login, tls));
+        CallerClients callers =
+                new CallerClients(login -> ProtocolAccess.connect("grpc", servers, login, tls));
         Server server = NettyServerBuilder.forAddress(address, serverCredentials())
                 .directExecutor()
                 .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)

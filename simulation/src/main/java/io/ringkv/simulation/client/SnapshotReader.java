@@ -103,7 +103,7 @@ final class SnapshotReader {
                 connection,
                 Request.builder(Verb.BACKUP)
                         .option(Option.POS, page)
-                        .option(Option.FORMAT, Formats.COLLECTIONS)
+                        .option(Option.FORMAT, Formats.CURRENT)
                         .argument("READ")
                         .argument(id)
                         .build());

@@ -6,6 +6,7 @@ import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.shared.SharedState;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.memory.MemoryBudget;
@@ -152,6 +153,17 @@ public final class SimCluster {
         return members.stream()
                 .filter(host -> Shards.sameNode(host.name(), node.name()))
                 .toList();
+    }
+
+    /** Makes the cluster one that an earlier release has created, and whose nodes support no later format. Call it before the start. */
+    public void holdFormat(int format) {
+        coordinators.createIn(format);
+        network.limitFormat(format);
+    }
+
+    /** Lets the nodes report the current format, so that the leader raises it. */
+    public void releaseFormat() {
+        network.limitFormat(Formats.CURRENT);
     }
 
     public void startAll() {

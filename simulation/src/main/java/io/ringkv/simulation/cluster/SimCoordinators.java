@@ -3,11 +3,16 @@ package io.ringkv.simulation.cluster;
 import io.ringkv.coordinator.core.CoordinatorCore;
 import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
+import io.ringkv.coordinator.core.metadata.LogEntry;
+import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.access.Settings;
+import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
@@ -35,6 +40,8 @@ import java.util.function.LongSupplier;
 public final class SimCoordinators {
     /** A connection whose replies are dropped. */
     static final long NO_CONNECTION = -1;
+
+    private static final int VIRTUAL_NODES = 100;
 
     private final World world;
     private final SimSettings settings;
@@ -137,12 +144,36 @@ public final class SimCoordinators {
         boot(first(), core -> core.rebuild(Set.of()));
     }
 
+    void createIn(int format) {
+        Settings stored =
+                Settings.NONE.with(Setting.CROSS_SLOT, settings.crossSlot().toString());
+        log.startWith(new LogEntry(
+                        0,
+                        List.of(
+                                new MetadataRecord.ClusterCreated(
+                                        "sim", "", replicas(), VIRTUAL_NODES),
+                                new MetadataRecord.FormatRaised(format),
+                                new MetadataRecord.UsersChanged(Users.NONE.with(stored)),
+                                new MetadataRecord.TargetSet(Target.NONE
+                                        .withReplicas(replicas())
+                                        .withColocation(colocation()))))
+                .encode());
+    }
+
+    private int replicas() {
+        return Math.min(settings.cluster().replicas(), settings.cluster().nodes());
+    }
+
+    private Colocation colocation() {
+        return settings.startsColocated() ? Colocation.ON : Colocation.OFF;
+    }
+
     private void boot(SimHost coordinator, Consumer<CoordinatorCore> prepare) {
         CoordinatorConfig config = new CoordinatorConfig(
                 "sim",
                 "",
-                Math.min(settings.cluster().replicas(), settings.cluster().nodes()),
-                100,
+                replicas(),
+                VIRTUAL_NODES,
                 60_000_000_000L,
                 3_000_000_000L,
                 60_000_000_000L,
@@ -151,7 +182,7 @@ public final class SimCoordinators {
                 "",
                 epochSkips.getAsLong(),
                 slots,
-                settings.startsColocated() ? Colocation.ON : Colocation.OFF,
+                colocation(),
                 settings.crossSlot());
         CoordinatorCore core = new CoordinatorCore(
                 config,

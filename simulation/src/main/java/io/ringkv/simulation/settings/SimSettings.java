@@ -187,6 +187,11 @@ public record SimSettings(
                 : hunted == Rule.C1 || hunted == Rule.C2 || hunted == Rule.C3;
     }
 
+    /** Whether the cluster starts in the previous format, and raises it among the faults: in one run of seven. */
+    public boolean isUpgraded() {
+        return hunted == null && seed % 7 == 5;
+    }
+
     public boolean usesSearch() {
         return hunted == null ? seed % 4 == 2 : hunted.name().startsWith("N");
     }
@@ -240,7 +245,8 @@ public record SimSettings(
     @Override
     public String toString() {
         return "seed " + seed + ", " + seconds + " s of faults, " + rules
-                + (isStrict() ? ", strict" : "") + "\n  cluster: "
+                + (isStrict() ? ", strict" : "") + (isUpgraded() ? ", upgraded" : "")
+                + "\n  cluster: "
                 + cluster + "\n  network: " + network + "\n  workload: " + workload + "\n  faults: "
                 + faults;
     }

@@ -90,6 +90,11 @@ public final class SimLog {
         return world;
     }
 
+    /** Commits an entry before any process has started. */
+    public void startWith(byte[] entry) {
+        committed.add(entry);
+    }
+
     /** Whether no entry was ever committed. */
     public boolean isEmpty() {
         return committed.isEmpty();

@@ -68,7 +68,7 @@ public final class SimNetwork {
     private final Set<SimHost> withoutViews = new LinkedHashSet<>();
     private long nextEndpointId = 1;
     private boolean isHealed;
-    private int formatMax = Formats.NEWEST;
+    private int formatMax = Formats.CURRENT;
 
     public SimNetwork(World world, SimSettings settings, Invariants invariants) {
         this.invariants = invariants;
@@ -78,7 +78,7 @@ public final class SimNetwork {
                 world.after(world.network().nextLong(settings.network().delayNanosMax()), action));
     }
 
-    /** Makes the nodes' heartbeats report this format at most, which keeps a new cluster in the first format. */
+    /** Makes the nodes' heartbeats report this format at most. */
     public void limitFormat(int format) {
         formatMax = format;
     }

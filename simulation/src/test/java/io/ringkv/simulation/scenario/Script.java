@@ -92,7 +92,7 @@ public final class Script {
     }
 
     public Script(SimSettings settings) {
-        this(settings, Formats.NEWEST);
+        this(settings, Formats.CURRENT);
     }
 
     /** Starts a cluster whose nodes report this format until {@link #upgrade}. */
@@ -100,7 +100,9 @@ public final class Script {
         Invariants invariants = new Invariants(settings.cluster().bounds(), false, broken::add);
         network = new SimNetwork(world, settings, invariants);
         cluster = new SimCluster(world, settings, network, invariants, logged::add);
-        network.limitFormat(format);
+        if (format < Formats.CURRENT) {
+            cluster.holdFormat(format);
+        }
         cluster.startAll();
         waitFor(
                 "the cluster to serve",
@@ -113,7 +115,7 @@ public final class Script {
     }
 
     public void upgrade() {
-        network.limitFormat(Formats.NEWEST);
+        cluster.releaseFormat();
     }
 
     /** Returns the messages that the processes have logged. */

@@ -167,7 +167,7 @@ final class NodeParts {
         }
         durableEffects = new DurableEffects(rows, ports.disk(), config);
         peers = new Peers(config, ports, views);
-        frameSender = new FrameSender(peers, views);
+        frameSender = new FrameSender(peers);
         PermissionCache permissions =
                 new PermissionCache(() -> views.view().format() < Formats.SAFE_DEFAULTS);
         parser = new RequestParser(config.bounds().limits(), permissions);
@@ -193,7 +193,7 @@ final class NodeParts {
                 clock,
                 new CoordinatorRedirect(config, () -> knownCoordinator()));
         ReplyCache replyCache = new ReplyCache(slots, config.rules(), memory);
-        replyCacheSync = new ReplyCacheSync(roleTable, views, replyCache);
+        replyCacheSync = new ReplyCacheSync(roleTable, replyCache);
         requests = new RequestPath(
                 config,
                 ports,
@@ -218,8 +218,7 @@ final class NodeParts {
         moveThrottle = new MoveThrottle(ports.random());
         logTail = new LogTail(config.bounds().logTailBytes(), memory);
         slots.useTail(logTail);
-        Differences differences =
-                new Differences(logTail, memory, () -> views.view().format());
+        Differences differences = new Differences(logTail, memory);
         catchUp = new CatchUp(
                 slots,
                 roleTable,

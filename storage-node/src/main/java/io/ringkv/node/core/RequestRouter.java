@@ -6,12 +6,10 @@ import io.ringkv.node.core.execution.write.ScriptKill;
 import io.ringkv.node.core.request.codec.InvalidRequestException;
 import io.ringkv.node.core.request.forward.PeerScripts;
 import io.ringkv.node.core.request.model.DataRequest;
-import io.ringkv.node.core.request.upgrade.NodeOptions;
 import io.ringkv.node.core.service.clients.ClientServices;
 import io.ringkv.node.core.service.copy.LiveCopies;
 import io.ringkv.node.core.service.scan.Flushes;
 import io.ringkv.node.core.service.search.Searches;
-import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -156,7 +154,7 @@ final class RequestRouter {
     }
 
     private void scan(long now, long connection, long sequence, ScanRequest request) {
-        if (Flushes.needsTransaction(request, parts.views.view().format())) {
+        if (Flushes.needsTransaction(request)) {
             parts.data.admit(now, connection, sequence, Flushes.transactionOf(request), null);
         } else {
             parts.scans.request(now, connection, sequence, request, parts.clients::flushed);
@@ -171,15 +169,7 @@ final class RequestRouter {
     }
 
     void data(long now, long connection, long sequence, Request request, boolean isOrdered) {
-        Option forNodes = NodeOptions.firstIn(request);
-        if (forNodes != null && parts.handshakes.inboundPeer(connection) == null) {
-            parts.network.sendReply(
-                    connection,
-                    sequence,
-                    Reply.error(
-                            ErrorCode.NOT_AUTHORIZED,
-                            "options such as " + forNodes + " are for nodes; nothing was applied"));
-        } else if (ClientServices.serves(request, forNodes != null)) {
+        if (ClientServices.serves(request)) {
             parts.data.routeArrivals(now);
             if (Searches.serves(request)) {
                 parts.searches.call(
@@ -192,17 +182,13 @@ final class RequestRouter {
                 parts.clients.call(now, connection, sequence, request);
             }
         } else {
-            admit(now, connection, sequence, request, forNodes != null, isOrdered);
+            admit(now, connection, sequence, request, isOrdered);
         }
     }
 
     private void admit(
-            long now,
-            long connection,
-            long sequence,
-            Request request,
-            boolean hasNodeOptions,
-            boolean isOrdered) {
+            long now, long connection, long sequence, Request request, boolean isOrdered) {
+
         DataRequest parsed;
         try {
             parsed = parts.parser.parse(request);
@@ -214,20 +200,13 @@ final class RequestRouter {
                 now,
                 connection,
                 sequence,
-                hasNodeOptions
-                        ? NodeOptions.read(request, parsed)
-                        : parts.clients.withWriter(
-                                connection, isOrdered ? parsed.withOrder(true) : parsed),
-                NodeOptions.readHeader(
-                        request, parsed.route(), parts.config.timing().requestTimeoutNanos()));
+                parts.clients.withWriter(connection, isOrdered ? parsed.withOrder(true) : parsed),
+                null);
     }
 
     private void setConfig(long now, long connection, long sequence, Request request) {
         Reply own =
-                parts.settings.replyDuringUpgrade(request, parts.views.view().format());
-        own = own == null && Settings.concernsBackups(request)
-                ? parts.backupSchedule.refusal(request)
-                : own;
+                Settings.concernsBackups(request) ? parts.backupSchedule.refusal(request) : null;
         if (own == null) {
             parts.users.change(now, connection, sequence, request);
         } else {

@@ -33,7 +33,7 @@ final class IdentityFile {
 
     private final Path file;
 
-    /** From format 3 on, earlier versions would misread the rows or the users of the cluster's format; 0 before. */
+    /** Makes earlier releases refuse the directory, whose rows or users they would misread. */
     private int clusterFormat;
 
     IdentityFile(Path file) {
@@ -57,7 +57,7 @@ final class IdentityFile {
 
     /** Raises the format permanently, from the next save on. Returns whether it was lower. */
     boolean raiseFormat(int format) {
-        boolean isRaised = format >= Formats.COLLECTIONS && format > clusterFormat;
+        boolean isRaised = format > clusterFormat;
         clusterFormat = isRaised ? format : clusterFormat;
         return isRaised;
     }
@@ -120,11 +120,11 @@ final class IdentityFile {
     }
 
     private void refuseNewerFormat(String found) {
-        if (found.matches("[1-9][0-9]{0,8}") && Integer.parseInt(found) > Formats.NEWEST) {
+        if (found.matches("[1-9][0-9]{0,8}") && Integer.parseInt(found) > Formats.CURRENT) {
             throw new StoreException(
                     Kind.IO,
                     "the data directory " + file.getParent() + " has format " + found
-                            + ", and this program knows formats up to " + Formats.NEWEST
+                            + ", and this program knows formats up to " + Formats.CURRENT
                             + ": start the version that wrote it, or a later one");
         }
     }

@@ -3,7 +3,6 @@ package io.ringkv.node.server;
 import io.ringkv.hashing.Shards;
 import io.ringkv.node.directory.ShardDirectories;
 import io.ringkv.node.port.StoreException;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
@@ -26,7 +25,7 @@ import java.util.function.Consumer;
 
 /**
  * Starts, retires and stops the shards of a node. Those that have a directory start with the process. New ones start
- * once the cluster's format allows them. A surplus shard runs until the cluster has removed it, which it does when no
+ * once the first shard is a member. A surplus shard runs until the cluster has removed it, which it does when no
  * slot needs it any more, and only then is its directory deleted.
  */
 final class RunningShards {
@@ -98,9 +97,8 @@ final class RunningShards {
         if (self == null || self.incarnation() != host.incarnation()) {
             return;
         }
-        if (index == 0
-                && view.format() >= Formats.SHARDS
-                && mayStartNew.compareAndSet(false, true)) {
+        if (index == 0 && mayStartNew.compareAndSet(false, true)) {
+
             change(() -> startMissing(view));
         } else if (index < host.count().configured() && self.isUp()) {
             group.serveClients(index);

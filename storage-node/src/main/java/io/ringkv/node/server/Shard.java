@@ -14,8 +14,8 @@ import io.ringkv.node.port.Journal;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.server.search.SearchThreads;
 import io.ringkv.node.shared.SharedState;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.legacy.OldFormats;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
@@ -134,14 +134,11 @@ final class Shard {
         if (saved.epoch() > 0) {
             core.restore(saved);
         }
-        // Releases up to 0.2.0 saved no users file while the cluster had no users.
+
         Users users = store.directory()
                 .savedUsers()
                 .map(Users::decode)
-                .orElse(
-                        saved.epoch() > 0 && saved.format() < Formats.COLLECTIONS
-                                ? Users.NONE
-                                : Users.UNKNOWN);
+                .orElse(OldFormats.mayLackUsersFile(saved) ? Users.NONE : Users.UNKNOWN);
         search.deleteAllExcept(users.indexes());
         core.restore(users);
         diskWatch = new DiskWatch(store, loop, disk, opened.guard, settings.storeReserveBytes());

@@ -12,7 +12,6 @@ import io.ringkv.node.port.SearchPort;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.shared.SharedState;
 import io.ringkv.node.store.StoreKind;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.access.Setting;
@@ -135,8 +134,7 @@ final class ScratchCluster implements AutoCloseable {
                     SlotSet.parse(i * share + "-" + ((i + 1) * share - 1)
                             + (i == 0 ? "," + Slots.TRANSACTION_LOG : ""))));
         }
-        return new View("scratch", "", TERM, members.size(), 1, members, assigned, EpochGaps.NONE)
-                .withFormat(Formats.NEWEST);
+        return new View("scratch", "", TERM, members.size(), 1, members, assigned, EpochGaps.NONE);
     }
 
     private NodeConfig config(Member self, int coordinatorPort) {

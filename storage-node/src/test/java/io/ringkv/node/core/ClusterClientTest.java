@@ -53,8 +53,7 @@ class ClusterClientTest {
     void a_request_to_a_primary_without_a_cluster_port_is_forwarded() {
         ScriptedNode node = nodeWithPropagatedTerm(view(5, "n2", 0));
         node.client(followingRedirects(Messages.put("a")));
-        Request forwarded = node.newestTo("n2", Verb.PUT);
-        assertThat(forwarded.has(Option.EPOCH)).isTrue();
+        ScriptedNode.Forward forwarded = node.newestForwardTo("n2");
         node.replies("n2", forwarded, Reply.ok().with("v", "5.1"));
         assertThat(node.lastClientReply().field("v")).isEqualTo("5.1");
     }
@@ -66,7 +65,7 @@ class ClusterClientTest {
         node.client(followingRedirects(Messages.put("a")));
         assertThat(node.clientReplies()).isEmpty();
         node.push(view(6, "n3", 15_000));
-        assertThat(node.sentTo("n3", Verb.PUT)).hasSize(1);
+        assertThat(node.forwardedTo("n3")).hasSize(1);
     }
 
     /** The new primary may not know the term yet, and would redirect the client back. */
@@ -75,7 +74,7 @@ class ClusterClientTest {
         ScriptedNode node = nodeWithPropagatedTerm(view(5, "n2", 15_000));
         node.push(view(6, "n3", 15_000));
         node.client(followingRedirects(Messages.put("a")));
-        Request forwarded = node.newestTo("n3", Verb.PUT);
+        ScriptedNode.Forward forwarded = node.newestForwardTo("n3");
         node.replies("n3", forwarded, Reply.ok().with("v", "6.1"));
         assertThat(node.lastClientReply().isOk()).isTrue();
         node.seconds(1);

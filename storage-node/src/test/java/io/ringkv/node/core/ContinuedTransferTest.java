@@ -28,8 +28,8 @@ class ContinuedTransferTest {
             StoreHealth.EMPTY,
             new NodeBounds(0, 1 << 20, 1 << 11, 1 << 20, 1 << 20, 100, 100)));
 
-    private List<Request> transferIn(int format) {
-        node.joined(view(5, 5, "n1", "n1").withFormat(format));
+    private List<Request> transfer() {
+        node.joined(view(5, 5, "n1", "n1"));
         node.becomesPrimary();
         for (int i = 0; i < 12; i++) {
             node.client(Request.builder(Verb.PUT).argument("{" + KEY + "}" + i).value(new byte[1]));
@@ -48,13 +48,8 @@ class ContinuedTransferTest {
     }
 
     @Test
-    void a_replica_of_format_2_gets_all_keys_in_one_chunk() {
-        assertThat(transferIn(2)).singleElement().matches(chunk -> !chunk.has(Option.MODE));
-    }
-
-    @Test
     void an_installing_replica_gets_records_but_counts_only_after_its_term_bump() {
-        assertThat(transferIn(3))
+        assertThat(transfer())
                 .extracting(chunk -> chunk.option(Option.MODE))
                 .containsExactly("continued", "continued");
         node.client(Messages.put("during the installation"));

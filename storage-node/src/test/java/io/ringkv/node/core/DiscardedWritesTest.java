@@ -10,7 +10,6 @@ import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.core.storage.slot.SlotWatermarks;
 import io.ringkv.node.core.storage.transfer.TransferChunk;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -28,10 +27,10 @@ class DiscardedWritesTest {
 
     private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n1", "n1"));
 
-    private void replicaIsAhead(int format) {
+    private void replicaIsAhead() {
         node.becomesPrimary();
         node.client(Messages.put("a"));
-        node.push(view(7, 7, "n1", "n1").withFormat(format));
+        node.push(view(7, 7, "n1", "n1"));
         node.promiseFrom("n2", new SlotReport(SLOT, 5, 1, false, false, node.core.digest(SLOT)));
         List<Request> earlier = node.sentTo("n3", Verb.DIGEST);
         earlier.forEach(query -> node.replies("n3", query, Reply.ok()));
@@ -41,7 +40,7 @@ class DiscardedWritesTest {
     }
 
     private TransferChunk sentAfter(Reply reply) {
-        replicaIsAhead(Formats.LOG_TAILS);
+        replicaIsAhead();
         Request query = node.newestTo("n3", Verb.FETCH_SLOT);
         assertThat(query.option(Option.VERSION)).isEqualTo("5.1");
         node.replies("n3", query, reply);
@@ -83,12 +82,5 @@ class DiscardedWritesTest {
         assertThat(sentAfter(Reply.error(ErrorCode.STALE_EPOCH, "no valid copy"))
                         .incremental())
                 .isFalse();
-    }
-
-    @Test
-    void a_replica_of_format_3_gets_a_full_sync() {
-        replicaIsAhead(3);
-        assertThat(node.sentTo("n3", Verb.FETCH_SLOT)).isEmpty();
-        assertThat(sent().incremental()).isFalse();
     }
 }

@@ -6,6 +6,7 @@ import static io.ringkv.node.core.TestViews.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -65,10 +66,8 @@ class GracefulShutdownTest {
         completeHandoff();
         node.client(put("a"));
         assertThat(node.lastClientReply().errorCode()).isEqualTo("UNAVAILABLE");
-        Reply toNode = node.send(
-                ScriptedNode.from("n3"),
-                put("a").option(Option.FORWARDED).option(Option.EPOCH, 5).build());
-        assertThat(toNode.errorCode())
+        node.forwardFrom("n3", put("a"));
+        assertThat(node.repliesForwardedTo("n3").get(0).errorCode())
                 .as("the forwarding node retries at the new primary")
                 .isEqualTo("NOT_PRIMARY");
     }
@@ -98,5 +97,21 @@ class GracefulShutdownTest {
         assertThat(stopped).isFalse();
         node.seconds(0.3);
         assertThat(stopped).isTrue();
+    }
+
+    @Test
+    void a_node_that_stops_before_it_has_a_view_returns_forwarded_requests() {
+        ScriptedNode starting = new ScriptedNode();
+        starting.handshake("n3", ScriptedNode.from("n3"));
+        // This request waits for a view, and so keeps the node from exiting at once.
+        starting.forwardFrom("n3", Messages.get());
+        starting.turn(() -> starting.core.shutDown(starting.now(), 0, () -> {}));
+        starting.seconds(0.5);
+
+        starting.forwardFrom("n3", Messages.get());
+
+        assertThat(starting.repliesForwardedTo("n3"))
+                .isNotEmpty()
+                .allMatch(reply -> reply.isError(ErrorCode.NOT_PRIMARY));
     }
 }

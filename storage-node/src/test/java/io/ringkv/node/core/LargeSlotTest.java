@@ -30,7 +30,6 @@ import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.store.MemoryStore;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.memory.Purpose;
@@ -445,7 +444,7 @@ class LargeSlotTest {
         if (arePurged) {
             purgeAll();
         }
-        return new Differences(tail, memory, () -> Formats.NEWEST)
+        return new Differences(tail, memory)
                 .since(source.slot, new CommonPosition(synced.version(), !arePurged));
     }
 

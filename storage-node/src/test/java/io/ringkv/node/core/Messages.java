@@ -4,6 +4,7 @@ import static io.ringkv.node.core.ScriptedNode.KEY;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
 
 import io.ringkv.node.core.storage.slot.SlotReport;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -39,6 +40,7 @@ public final class Messages {
     static Request hello(String node, long incarnation) {
         return Request.builder(Verb.HELLO)
                 .option(Option.ROLE, "node")
+                .option(Option.CLIENT, "ringkv/" + Formats.CURRENT)
                 .option(Option.NODE, node)
                 .option(Option.TO, "n1")
                 .option(Option.INCARNATION, incarnation)
@@ -97,5 +99,10 @@ public final class Messages {
                 .option(Option.POS, position)
                 .value(SlotReport.encode(List.of(report)))
                 .build();
+    }
+
+    /** Makes it the request of a client that knows the placement and retries by itself, so that the node does not. */
+    public static Request.Builder direct(Request.Builder request) {
+        return request.option(Option.EPOCH, 5);
     }
 }

@@ -1,6 +1,7 @@
 package io.ringkv.node.core;
 
 import static io.ringkv.node.core.Messages.delete;
+import static io.ringkv.node.core.Messages.direct;
 import static io.ringkv.node.core.Messages.get;
 import static io.ringkv.node.core.Messages.put;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
@@ -118,7 +119,7 @@ class PrimaryTest {
         node.becomesPrimary();
         node.disconnect(node.to("n2"));
         node.disconnect(node.to("n3"));
-        node.client(put("a"));
+        node.client(direct(put("a")));
         assertThat(node.lastClientReply().errorCode()).isEqualTo("UNAVAILABLE");
         assertThat(node.core.describe(SLOT)).contains("last 0");
     }
@@ -139,9 +140,24 @@ class PrimaryTest {
     @Test
     void pending_writes_fail_as_unknown_when_the_term_ends() {
         node.becomesPrimary();
-        node.client(put("a"));
+        node.client(direct(put("a")));
         node.push(view(6, 6, "n2", "n1"));
         assertThat(node.lastClientReply().errorCode()).isEqualTo("TERM_ENDED");
+    }
+
+    @Test
+    void the_pending_write_of_an_ordinary_client_is_retried_at_the_next_primary() {
+        node.becomesPrimary();
+        node.client(put("a"));
+        node.push(view(6, 6, "n2", "n1"));
+        node.seconds(0.1);
+
+        ScriptedNode.Forward retry = node.newestForwardTo("n2");
+        assertThat(retry.header().attempt())
+                .as("the primary may have its reply")
+                .isNotNull();
+        node.replies("n2", retry, Reply.ok().with("v", "5.1"));
+        assertThat(node.clientReplies()).singleElement().matches(Reply::isOk);
     }
 
     // ---- reads (Q1)
@@ -197,22 +213,21 @@ class PrimaryTest {
         node.seconds(0.1);
         node.confirms("n3");
         assertThat(node.clientReplies()).isEmpty();
-        node.replies("n2", node.newestTo("n2", Verb.GET), Reply.notFound());
+        node.replies("n2", node.newestForwardTo("n2"), Reply.notFound());
         assertThat(node.clientReplies()).hasSize(1);
     }
 
     @Test
     void a_request_that_a_later_write_overtook_is_not_restarted_when_the_term_ends() {
         node.becomesPrimary();
-        node.client(delete());
-        node.client(get());
-        node.client(put("a"));
+        node.client(direct(delete()));
+        node.client(direct(get()));
+        node.client(direct(put("a")));
         node.acknowledges("n2", 2);
         assertThat(node.clientReplies()).as("the put").hasSize(1);
         node.push(view(6, 6, "n2", "n1"));
         node.seconds(0.1);
-        assertThat(node.sentTo("n2", Verb.DELETE)).isEmpty();
-        assertThat(node.sentTo("n2", Verb.GET)).isEmpty();
+        assertThat(node.forwardedTo("n2")).isEmpty();
         assertThat(node.clientReplies()).extracting(Reply::errorCode).contains("UNAVAILABLE");
         assertThat(node.clientReplies()).hasSize(3);
     }
@@ -222,7 +237,7 @@ class PrimaryTest {
         node.becomesPrimary();
         String large = "x".repeat(1 << 20);
         for (int put = 0; put < 40; put++) {
-            node.client(put(large));
+            node.client(direct(put(large)));
         }
         assertThat(node.lastClientReply().errorCode()).isEqualTo("OVERLOADED");
         int refused = node.clientReplies().size();

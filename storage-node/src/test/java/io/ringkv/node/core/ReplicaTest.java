@@ -1,5 +1,6 @@
 package io.ringkv.node.core;
 
+import static io.ringkv.node.core.Messages.direct;
 import static io.ringkv.node.core.Messages.record;
 import static io.ringkv.node.core.Messages.replicate;
 import static io.ringkv.node.core.Messages.termBump;
@@ -9,12 +10,12 @@ import static io.ringkv.node.core.TestViews.view;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringkv.node.core.ScriptedNode.Forward;
 import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.core.storage.transfer.TransferChunk;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -275,34 +276,32 @@ class ReplicaTest {
     @Test
     void a_request_is_forwarded_to_the_primary_with_its_remaining_timeout() {
         node.client(Messages.put("a").option(Option.TIMEOUT, "3s"));
-        Request forwarded = node.newestTo("n2", Verb.PUT);
-        assertThat(forwarded.has(Option.FORWARDED)).isTrue();
-        assertThat(forwarded.option(Option.TIMEOUT)).isEqualTo("3000ms");
+        Forward forwarded = node.newestForwardTo("n2");
+        assertThat(forwarded.header().timeoutMs()).isEqualTo(3_000);
         node.replies("n2", forwarded, Reply.ok().with("v", "5.1"));
         assertThat(node.lastClientReply().field("v")).isEqualTo("5.1");
     }
 
     @Test
     void a_forwarded_request_is_not_forwarded_again() {
-        Request forwarded =
-                Messages.get().option(Option.FORWARDED).option(Option.EPOCH, 5).build();
-        Reply reply = node.send(9, forwarded);
+        node.forwardFrom("n3", Messages.get());
+        Reply reply = node.repliesForwardedTo("n3").get(0);
         assertThat(reply.errorCode()).isEqualTo("NOT_PRIMARY");
         assertThat(reply.field("node")).isEqualTo("n2");
-        assertThat(node.sentTo("n2", Verb.GET)).isEmpty();
+        assertThat(node.forwardedTo("n2")).isEmpty();
     }
 
     @Test
     void a_write_whose_connection_broke_is_unknown_and_a_read_starts_over() {
-        node.client(Messages.put("a"));
-        node.client(Messages.get());
+        node.client(direct(Messages.put("a")));
+        node.client(direct(Messages.get()));
         node.disconnect(node.to("n2"));
         assertThat(node.clientReplies()).hasSize(1);
         assertThat(node.lastClientReply().errorCode()).isEqualTo("TIMEOUT");
         node.seconds(0.3);
         node.connectPeer("n2");
         node.seconds(0.1);
-        node.replies("n2", node.newestTo("n2", Verb.GET), Reply.notFound());
+        node.replies("n2", node.newestForwardTo("n2"), Reply.notFound());
         assertThat(node.clientReplies()).hasSize(2);
     }
 
@@ -312,28 +311,25 @@ class ReplicaTest {
 
     @Test
     void requests_that_the_primary_refused_are_retried_in_arrival_order() {
-        node.client(Messages.put("a"));
-        node.client(Messages.get());
-        List<Request> puts = node.sentTo("n2", Verb.PUT);
-        List<Request> gets = node.sentTo("n2", Verb.GET);
-        node.replies("n2", gets.get(0), refused());
-        node.client(Messages.delete());
-        assertThat(node.sentTo("n2", Verb.DELETE)).as("it must not overtake").isEmpty();
-        node.replies("n2", puts.get(0), refused());
+        node.client(direct(Messages.put("a")));
+        node.client(direct(Messages.get()));
+        List<Forward> sent = node.forwardedTo("n2");
+        node.replies("n2", sent.get(1), refused());
+        node.client(direct(Messages.delete()));
+        assertThat(node.forwardedTo("n2")).as("it must not overtake").hasSize(2);
+        node.replies("n2", sent.get(0), refused());
         node.seconds(0.1);
-        List<Verb> again = node.network.requestsOn(node.to("n2")).stream()
-                .map(Request::verb)
-                .filter(List.of(Verb.PUT, Verb.GET, Verb.DELETE)::contains)
-                .toList();
-        assertThat(again).containsExactly(Verb.PUT, Verb.GET, Verb.PUT, Verb.GET, Verb.DELETE);
+        assertThat(node.forwardedTo("n2"))
+                .map(Forward::verb)
+                .containsExactly(Verb.PUT, Verb.GET, Verb.PUT, Verb.GET, Verb.DELETE);
         assertThat(node.clientReplies()).isEmpty();
     }
 
     @Test
     void a_request_that_a_later_one_overtook_fails_with_nothing_applied() {
-        node.client(Messages.put("a"));
-        node.client(Messages.put("b"));
-        List<Request> puts = node.sentTo("n2", Verb.PUT);
+        node.client(direct(Messages.put("a")));
+        node.client(direct(Messages.put("b")));
+        List<Forward> puts = node.forwardedTo("n2");
         node.replies("n2", puts.get(0), refused());
         node.replies("n2", puts.get(1), Reply.ok().with("v", "5.1"));
         assertThat(node.clientReplies()).hasSize(2);
@@ -343,9 +339,9 @@ class ReplicaTest {
 
     @Test
     void a_read_that_was_lost_after_a_later_write_was_answered_does_not_start_over() {
-        node.client(Messages.get());
-        node.client(Messages.put("a"));
-        node.replies("n2", node.newestTo("n2", Verb.PUT), Reply.ok().with("v", "5.1"));
+        node.client(direct(Messages.get()));
+        node.client(direct(Messages.put("a")));
+        node.replies("n2", node.newestForwardTo("n2"), Reply.ok().with("v", "5.1"));
         node.disconnect(node.to("n2"));
         assertThat(node.clientReplies()).hasSize(2);
         assertThat(node.lastClientReply().errorCode()).isEqualTo("UNAVAILABLE");
@@ -356,12 +352,10 @@ class ReplicaTest {
         node.client(Messages.put("a"));
         node.push(view(6, 6, "n3", "n2"));
         node.client(Messages.put("b"));
-        assertThat(node.sentTo("n3", Verb.PUT)).isEmpty();
-        node.replies("n2", node.newestTo("n2", Verb.PUT), refused());
+        assertThat(node.forwardedTo("n3")).isEmpty();
+        node.replies("n2", node.newestForwardTo("n2"), refused());
         node.seconds(0.1);
-        assertThat(node.sentTo("n3", Verb.PUT))
-                .extracting(put -> new String(put.requiredValue()))
-                .containsExactly("a", "b");
+        assertThat(node.forwardedTo("n3")).map(Forward::value).containsExactly("a", "b");
     }
 
     @Test
@@ -379,7 +373,7 @@ class ReplicaTest {
             String position, boolean isIncremental) {
         bringInSync();
         node.requestFrom("n2", replicate(1, record(5, 1, "a"), record(5, 2, "b")));
-        node.push(view(6, 6, "n2", "n2").withFormat(Formats.LOG_TAILS));
+        node.push(view(6, 6, "n2", "n2"));
         node.requestFrom("n2", termBump(3, 6, 0, node.core.digest(SLOT)));
         Request fetch = Request.builder(Verb.FETCH_SLOT)
                 .option(Option.SLOT, SLOT)

@@ -1,9 +1,19 @@
 package io.ringkv.node.core;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.request.codec.ParsedLines;
+import io.ringkv.node.core.request.codec.PermissionCache;
+import io.ringkv.node.core.request.codec.ReplyFrame;
+import io.ringkv.node.core.request.codec.RequestFrame;
+import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.Forwarded;
+import io.ringkv.node.core.request.model.VerbAction;
+import io.ringkv.node.core.request.retry.BinaryReplies;
 import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.port.SearchPort;
@@ -11,6 +21,7 @@ import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.shared.SharedState;
 import io.ringkv.node.store.MemoryStore;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
@@ -274,6 +285,7 @@ public final class ScriptedNode implements NodeDisk {
                         .with("node", id)
                         .with("data-id", "d" + id.substring(1))
                         .with("incarnation", id.substring(1))
+                        .with("format", Formats.CURRENT)
                         .withTag("h")));
         handshake(id, from(id));
     }
@@ -338,6 +350,61 @@ public final class ScriptedNode implements NodeDisk {
 
     public void replies(String id, Request request, Reply reply) {
         turn(() -> core.reply(now, to(id), reply.withTag(request.tag())));
+    }
+
+    /** A request in a frame. */
+    public record Forward(long id, DataRequest request, Forwarded header) {
+        public Verb verb() {
+            return request.action().verb();
+        }
+
+        public String value() {
+            return new String(((VerbAction) request.action()).operand(), StandardCharsets.UTF_8);
+        }
+    }
+
+    /** Returns the requests that were forwarded to the peer on the current connection, oldest first. */
+    public List<Forward> forwardedTo(String id) {
+        List<Forward> all = new ArrayList<>();
+        for (Request sent : sentTo(id, Verb.FORWARD)) {
+            RequestFrame frame = RequestFrame.of(sent, new PermissionCache());
+            long number = frame.firstId();
+            for (RequestFrame.Entry entry : frame.entries()) {
+                all.add(new Forward(number++, entry.request(), entry.header()));
+            }
+        }
+        return all;
+    }
+
+    public Forward newestForwardTo(String id) {
+        List<Forward> all = forwardedTo(id);
+        assertThat(all).as("the requests forwarded to " + id).isNotEmpty();
+        return all.get(all.size() - 1);
+    }
+
+    public void replies(String id, Forward forward, Reply reply) {
+        ReplyFrame frame = new ReplyFrame(List.of(new ReplyFrame.Entry(forward.id(), reply)), 0);
+        turn(() -> core.push(now, to(id), frame.toPush()));
+    }
+
+    /** The peer forwards a request in this node's epoch. */
+    public void forwardFrom(String id, Request.Builder request) {
+        Forwarded header = new Forwarded(core.epoch(), 5 * SECOND, 0, 0, null, false);
+        RequestFrame.Entry entry =
+                new RequestFrame.Entry(ParsedLines.typed(request.build()), header);
+        sendFrom(id, new RequestFrame(sequences, List.of(entry), 0).toRequest());
+    }
+
+    /** Returns the replies to the requests that the peer has forwarded. */
+    public List<Reply> repliesForwardedTo(String id) {
+        return network.pushes().stream()
+                .filter(sent -> sent.connection() == from(id))
+                .flatMap(sent ->
+                        Objects.requireNonNull(ReplyFrame.of(sent.message(), new BinaryReplies()))
+                                .entries()
+                                .stream())
+                .map(ReplyFrame.Entry::reply)
+                .toList();
     }
 
     /** The peer acknowledges its stream up to this position. */

@@ -11,7 +11,6 @@ import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.port.StoreHealth;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -39,37 +38,30 @@ public final class ScriptedPrimary {
         this.node = node;
     }
 
-    private static ScriptedPrimary leading(ScriptedNode node, int format) {
-        node.joined(view(5, 5, "n1", "n1").withFormat(format));
+    private static ScriptedPrimary leading(ScriptedNode node) {
+        node.joined(view(5, 5, "n1", "n1"));
         node.becomesPrimary();
         return new ScriptedPrimary(node);
     }
 
-    /** Returns a primary in a cluster whose members all support the newest format. */
     public static ScriptedPrimary create() {
-        return ofFormat(Formats.NEWEST);
-    }
-
-    public static ScriptedPrimary ofFormat(int format) {
-        return leading(new ScriptedNode(), format);
+        return leading(new ScriptedNode());
     }
 
     /** @param millis the coordinator's clock when the node registers */
     public static ScriptedPrimary registeredAt(long millis) {
         ScriptedNode node = new ScriptedNode();
         node.coordinatorClock(millis);
-        return leading(node, Formats.NEWEST);
+        return leading(node);
     }
 
     public static ScriptedPrimary limitedTo(StoreLimit limit) {
-        return leading(new ScriptedNode(TestConfigs.limited(limit)), Formats.NEWEST);
+        return leading(new ScriptedNode(TestConfigs.limited(limit)));
     }
 
     public static ScriptedPrimary withBounds(NodeBounds bounds) {
-        return leading(
-                new ScriptedNode(TestConfigs.of(
-                        List.of("coordinator"), "", Durability.OS, StoreHealth.EMPTY, bounds)),
-                Formats.NEWEST);
+        return leading(new ScriptedNode(TestConfigs.of(
+                List.of("coordinator"), "", Durability.OS, StoreHealth.EMPTY, bounds)));
     }
 
     /**
@@ -77,10 +69,10 @@ public final class ScriptedPrimary {
      * the start time.
      */
     public static ScriptedPrimary successorWith(List<ReplicatedRecord> records) {
-        ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2").withFormat(Formats.NEWEST));
+        ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2"));
         node.requestFrom("n2", Messages.termBump(0, 5, 0, 0));
         node.requestFrom("n2", Messages.replicate(1, records.toArray(ReplicatedRecord[]::new)));
-        node.push(view(6, 6, "n1", "n2").withFormat(Formats.NEWEST));
+        node.push(view(6, 6, "n1", "n2"));
         long digest = node.core.digest(ScriptedNode.SLOT);
         node.promiseFrom(
                 "n2", new SlotReport(ScriptedNode.SLOT, 5, records.size(), false, false, digest));

@@ -1,5 +1,6 @@
 package io.ringkv.node.core;
 
+import static io.ringkv.node.core.Messages.direct;
 import static io.ringkv.node.core.Messages.get;
 import static io.ringkv.node.core.Messages.put;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
@@ -83,7 +84,7 @@ class TermContinuationTest {
 
     @Test
     void a_write_fails_as_unknown_if_another_primary_wrote_in_between() {
-        node.client(put("new"));
+        node.client(direct(put("new")));
         startTermAfterOtherPrimary();
         node.promiseFrom("n2", report(6, 1, 11));
         assertThat(reply(2).errorCode()).isEqualTo("TERM_ENDED");
@@ -91,7 +92,7 @@ class TermContinuationTest {
 
     @Test
     void a_write_fails_as_unknown_if_another_node_becomes_primary() {
-        node.client(put("new"));
+        node.client(direct(put("new")));
         node.push(view(6, 6, "n2", "n1"));
         assertThat(reply(2).errorCode()).isEqualTo("TERM_ENDED");
         node.push(view(7, 7, "n1", "n1"));
@@ -116,8 +117,8 @@ class TermContinuationTest {
 
     @Test
     void an_overtaken_read_is_refused_if_another_primary_wrote_in_between() {
-        node.client(get());
-        node.client(put("new"));
+        node.client(direct(get()));
+        node.client(direct(put("new")));
         startTermAfterOtherPrimary();
         node.promiseFrom("n2", report(6, 1, 11));
         node.seconds(0.1);

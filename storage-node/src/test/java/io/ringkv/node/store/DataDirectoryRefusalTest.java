@@ -136,11 +136,12 @@ class DataDirectoryRefusalTest {
     @Test
     void a_newer_format_is_refused_in_one_line() throws IOException {
         open(N1).close();
-        int later = Formats.NEWEST + 1;
+        int later = Formats.CURRENT + 1;
         editIdentity("format=1", "format=" + later);
         assertRefused(
                 N1,
-                "has format " + later + ", and this program knows formats up to " + Formats.NEWEST);
+                "has format " + later + ", and this program knows formats up to "
+                        + Formats.CURRENT);
     }
 
     @Test

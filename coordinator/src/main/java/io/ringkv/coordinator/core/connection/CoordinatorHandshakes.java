@@ -98,7 +98,7 @@ public final class CoordinatorHandshakes {
                 .with("cluster", cluster())
                 .with("name", metadata.view().clusterName())
                 .with("epoch", metadata.view().epoch())
-                .with("format", Formats.NEWEST)
+                .with("format", Formats.CURRENT)
                 .with("enabled-format", metadata.view().format())
                 .with("default-cross-slot", config.crossSlot().toString())
                 .with("line", Limits.DEFAULT.lineBytesMax())
@@ -115,8 +115,11 @@ public final class CoordinatorHandshakes {
         if (!request.isFromServer()) {
             return null;
         }
-        return new ClusterSecret(config.secret()).admits(request.token())
-                ? null
-                : ClusterSecret.REFUSAL;
+        return request.refusal(new ClusterSecret(config.secret()), metadata.view());
+    }
+
+    /** Whether the sender has presented the secret. */
+    public boolean isOfMember(Hello request) {
+        return new ClusterSecret(config.secret()).admits(request.token());
     }
 }

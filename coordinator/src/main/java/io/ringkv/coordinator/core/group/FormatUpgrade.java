@@ -1,11 +1,10 @@
 package io.ringkv.coordinator.core.group;
 
 import io.ringkv.coordinator.core.connection.ConnectionOwner;
+import io.ringkv.coordinator.core.legacy.FullStopUpgrade;
 import io.ringkv.coordinator.core.liveness.NodeStates;
-import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
-import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
@@ -36,6 +35,7 @@ public final class FormatUpgrade implements ConnectionOwner {
     private final Network network;
     private final Metadata metadata;
     private final NodeStates nodeStates;
+    private final FullStopUpgrade fullStop;
     private final Supplier<String> self;
     private final CrossSlot ownCrossSlot;
 
@@ -45,7 +45,7 @@ public final class FormatUpgrade implements ConnectionOwner {
     private String queriedId = "";
     private long queryConnection = -1;
     private long nextQueryAt;
-    private boolean sawFormation;
+    private long queriedAt;
 
     /**
      * @param self returns the id of this coordinator
@@ -55,12 +55,14 @@ public final class FormatUpgrade implements ConnectionOwner {
             Network network,
             Metadata metadata,
             NodeStates nodeStates,
+            FullStopUpgrade fullStop,
             Supplier<String> self,
             CrossSlot ownCrossSlot) {
         this.ownCrossSlot = ownCrossSlot;
         this.network = network;
         this.metadata = metadata;
         this.nodeStates = nodeStates;
+        this.fullStop = fullStop;
         this.self = self;
     }
 
@@ -70,49 +72,50 @@ public final class FormatUpgrade implements ConnectionOwner {
 
     /** Queries the next coordinator, while the cluster could use a newer format. */
     public void tickAsLeader(long now) {
-        sawFormation |= !metadata.view().formed();
-        if (metadata.view().format() >= Formats.NEWEST
-                || now < nextQueryAt
-                || queryConnection >= 0) {
+
+        if (!isPending() || now < nextQueryAt || queryConnection >= 0) {
             return;
         }
-        for (Coordinator other : metadata.view().coordinators()) {
-            if (!other.id().equals(self.get()) && !coordinators.containsKey(other.id())) {
-                nextQueryAt = now + QUERY_INTERVAL_NANOS;
-                queriedId = other.id();
-                queryConnection = network.connect(other.host(), other.port());
-                return;
-            }
+        // They take turns, so that one which is down hides no other.
+        List<Coordinator> unknown = unknownCoordinators();
+        if (!unknown.isEmpty()) {
+            Coordinator other = unknown.stream()
+                    .filter(each -> each.id().compareTo(queriedId) > 0)
+                    .findFirst()
+                    .orElse(unknown.get(0));
+            queriedAt = now;
+            nextQueryAt = now + QUERY_INTERVAL_NANOS;
+            queriedId = other.id();
+            queryConnection = network.connect(other.host(), other.port());
         }
     }
 
-    /**
-     * Returns the records that raise the format, or none.
-     *
-     * @param isAboutToForm whether a new cluster waits for no more nodes, which might be older
-     * @param initial the setting of a new cluster, which only the newest format can store
-     */
-    public List<MetadataRecord> upgradeRecords(boolean isAboutToForm, Colocation initial) {
-        boolean isUpgradePending = metadata.view().format() < Formats.NEWEST
-                && (metadata.view().formed() || isAboutToForm);
-        if (!isUpgradePending || !outdatedMembers().isEmpty()) {
+    private List<Coordinator> unknownCoordinators() {
+        return metadata.view().coordinators().stream()
+                .filter(other ->
+                        !other.id().equals(self.get()) && !coordinators.containsKey(other.id()))
+                .toList();
+    }
+
+    private boolean isPending() {
+        return metadata.created() && metadata.view().format() < Formats.CURRENT;
+    }
+
+    /** Returns the records that raise the format, or none. */
+    public List<MetadataRecord> upgradeRecords(long now) {
+        boolean isDue = fullStop.isPending()
+                ? fullStop.mayRaise(now, unknownCoordinators().isEmpty())
+                : isPending() && metadata.view().formed() && outdatedMembers().isEmpty();
+        if (!isDue) {
             return List.of();
         }
         List<MetadataRecord> records = new ArrayList<>();
-        records.add(new MetadataRecord.FormatRaised(Formats.NEWEST));
+        records.add(new MetadataRecord.FormatRaised(Formats.CURRENT));
         Users users = metadata.users();
         Users raised = ImpliedRules.raised(
                 users.with(users.settings().orElse(Setting.CROSS_SLOT, crossSlot())));
         if (raised.version() != users.version()) {
             records.add(new MetadataRecord.UsersChanged(raised));
-        }
-        // A new cluster forms in the first format, and may take a write or change its leader before
-        // it gets here.
-        boolean isNew = metadata.view().format() == Formats.FIRST
-                && (sawFormation || !metadata.writesSeen());
-        Target target = metadata.target().withReplicas(metadata.view().replicas());
-        if (isNew && !initial.equals(target.colocation())) {
-            records.add(new MetadataRecord.TargetSet(target.withColocation(initial)));
         }
         return records;
     }
@@ -128,25 +131,18 @@ public final class FormatUpgrade implements ConnectionOwner {
         for (Member member : metadata.view().members()) {
             NodeStates.Node node = nodeStates.of(member.id());
             boolean supportsNewest =
-                    node.isRegistered(member.incarnation()) && node.format >= Formats.NEWEST;
+                    node.isRegistered(member.incarnation()) && node.format >= Formats.CURRENT;
             if (member.state() != MemberState.REMOVED && !supportsNewest) {
                 outdatedMembers.add(member.id());
             }
         }
-        for (Coordinator other : metadata.view().coordinators()) {
-            boolean supportsNewest =
-                    other.id().equals(self.get()) || coordinators.containsKey(other.id());
-            if (!supportsNewest) {
-                outdatedMembers.add(other.id());
-            }
-        }
+        unknownCoordinators().forEach(other -> outdatedMembers.add(other.id()));
         return outdatedMembers;
     }
 
     /** Adds a note to the status while members of several versions run. */
     public Reply addedTo(Reply status) {
-        boolean isUpgradePending =
-                metadata.view().format() < Formats.NEWEST && metadata.view().formed();
+        boolean isUpgradePending = isPending() && metadata.view().formed();
         List<String> outdatedMembers = isUpgradePending ? outdatedMembers() : List.of();
         return outdatedMembers.isEmpty()
                 ? status
@@ -170,11 +166,12 @@ public final class FormatUpgrade implements ConnectionOwner {
     @Override
     public void reply(long connection, Reply reply) {
         if (reply.isOk()) {
-            int format = (int) reply.longField("format", Formats.FIRST);
-            if (format >= Formats.NEWEST) {
+            long format = reply.longField("format", 0);
+            fullStop.onCoordinatorFormat(queriedAt, queriedId, format);
+            if (format >= Formats.CURRENT) {
                 coordinators.put(
                         queriedId, CrossSlot.reportedAs(reply.field("default-cross-slot")));
-                // A new cluster refuses most commands until every coordinator has been queried.
+
                 nextQueryAt = 0;
             }
         }

@@ -102,7 +102,7 @@ public final class RebuildViewCollector implements ConnectionOwner {
     @Override
     public void reply(long connection, Reply reply) {
         if (USERS_TAG.equals(reply.tag())) {
-            // A node of version 0.1.0 has no users, and replies with an error.
+
             byte[] block = reply.block();
             Users received = block == null ? Users.NONE : Users.decode(block);
             users = received.version() > users.version() ? received : users;

@@ -1,7 +1,6 @@
 package io.ringkv.coordinator.core.liveness;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Majority;
@@ -37,8 +36,8 @@ public final class NodeStates {
         public long lastHeartbeatAt;
         public long epoch;
         public long writes;
-        /** The newest format version that the node supports. */
-        public int format = Formats.FIRST;
+        /** The newest format version that the node supports; 0 before its first heartbeat. */
+        public int format;
 
         /** The node's port for Redis Cluster clients; 0 for none. */
         public int clusterPort;

@@ -1,7 +1,6 @@
 package io.ringkv.coordinator.core.liveness;
 
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.Sentinel;
@@ -21,7 +20,7 @@ public final class SentinelSelector {
 
     /** Returns the change of the list, if one is due. */
     public static List<MetadataRecord> records(View view, NodeStates states) {
-        if (view.format() < Formats.SENTINELS || !view.formed()) {
+        if (!view.formed()) {
             return List.of();
         }
         Set<Sentinel> selected = new LinkedHashSet<>();
@@ -29,7 +28,7 @@ public final class SentinelSelector {
             int port = states.of(listed.node()).sentinelPort;
             // A new leader has no heartbeats yet, which is no reason to move clients.
             if ((port < 0 || port == listed.port()) && canServe(view, states, listed.node())) {
-                selected.add(port < 0 ? listed : reported(view, states, listed.node()));
+                selected.add(port < 0 ? listed : reported(states, listed.node()));
             }
         }
         for (Member member : view.members()) {
@@ -39,7 +38,7 @@ public final class SentinelSelector {
                     && node.isRegistered(member.incarnation())
                     && node.unconnectedPeers.isKnown()
                     && canServe(view, states, member.id())) {
-                selected.add(reported(view, states, member.id()));
+                selected.add(reported(states, member.id()));
             }
         }
         if (selected.stream().anyMatch(each -> !hasBrokenLink(view, states, each.node()))) {
@@ -54,12 +53,9 @@ public final class SentinelSelector {
                 : List.of(new MetadataRecord.SentinelsChanged(next));
     }
 
-    private static Sentinel reported(View view, NodeStates states, String id) {
+    private static Sentinel reported(NodeStates states, String id) {
         NodeStates.Node node = states.of(id);
-        return new Sentinel(
-                id,
-                node.sentinelPort,
-                view.format() < Formats.REPLICA_PORTS ? 0 : node.replicaPort);
+        return new Sentinel(id, node.sentinelPort, node.replicaPort);
     }
 
     private static boolean canServe(View view, NodeStates states, String node) {

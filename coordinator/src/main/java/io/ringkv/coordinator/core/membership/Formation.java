@@ -5,11 +5,9 @@ import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
-import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
 
 import java.util.List;
@@ -39,7 +37,6 @@ final class Formation {
     private long dueSince = NEVER;
     private long mostArrivals;
     private boolean waits;
-    private boolean waitsForShards;
     private long slotsCheckedEpoch = -1;
     private long nodesCheckedEpoch = -1;
     private boolean hasNodeWithoutSlots;
@@ -76,10 +73,9 @@ final class Formation {
         dueSince = !isDue ? NEVER : arrivals > mostArrivals ? now : Math.min(dueSince, now);
         mostArrivals = Math.max(mostArrivals, arrivals);
         boolean mayWait = isDue && now - dueSince < WAIT_NANOS_MAX;
-        waitsForShards = mayWait && lacksShards(view);
-        waits = waitsForShards || mayWait && (anyNodeIsJoining(view) || isRecovering());
+        waits = mayWait && (lacksShards(view) || anyNodeIsJoining(view) || isRecovering());
         if (isDue && !waits) {
-            propose.accept(() -> isStillDue(view) ? membership.form(slots()) : List.of());
+            propose.accept(() -> isStillDue(view) ? membership.form(config.slots()) : List.of());
         } else if (view.formed()) {
             assignMissingSlots(view);
         }
@@ -87,10 +83,6 @@ final class Formation {
 
     boolean waits() {
         return waits;
-    }
-
-    boolean waitsForShards() {
-        return waitsForShards;
     }
 
     private boolean isDue(long now) {
@@ -123,10 +115,10 @@ final class Formation {
         if (slotsCheckedEpoch == view.epoch()) {
             return;
         }
-        if (slots().without(view.slots()).isEmpty()) {
+        if (config.slots().without(view.slots()).isEmpty()) {
             slotsCheckedEpoch = view.epoch();
         } else {
-            propose.accept(() -> membership.assignMissing(slots()));
+            propose.accept(() -> membership.assignMissing(config.slots()));
         }
     }
 
@@ -136,13 +128,6 @@ final class Formation {
                 .anyMatch(node ->
                         view.shardsOf(node.id()).stream().filter(Member::isUp).count()
                                 < nodeStates.of(node.id()).shards);
-    }
-
-    /** Returns the slots that the cluster has. Members of the first format support only those of database 0. */
-    private SlotSet slots() {
-        return metadata.view().format() > Formats.FIRST
-                ? config.slots()
-                : config.slots().intersection(SlotSet.HASH_SLOTS);
     }
 
     private boolean mayFormAgain() {

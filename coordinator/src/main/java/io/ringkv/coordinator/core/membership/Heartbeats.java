@@ -13,6 +13,7 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.WallClock;
+import io.ringkv.protocol.legacy.OldFormats;
 import io.ringkv.protocol.request.Heartbeat;
 import io.ringkv.protocol.view.Member;
 
@@ -81,7 +82,7 @@ public final class Heartbeats {
         Reply reply = Reply.ok()
                 .with("epoch", metadata.view().epoch())
                 .with("clock", clock.millis())
-                .with("format", Formats.NEWEST)
+                .with("format", Formats.CURRENT)
                 .with("users", metadata.users().version())
                 .with("moves", target.mode() == Target.Mode.RUNNING ? "running" : "paused")
                 .with("throttle", shareOf(member, target.bytesPerSecond()));
@@ -107,8 +108,8 @@ public final class Heartbeats {
     private void admit(long now, Member member, NodeStates.Node node) {
         if (node.format < metadata.view().format()) {
             node.notAdmittedReason =
-                    "it runs an older version, which does not support the data format of this"
-                            + " cluster; upgrade it";
+                    "it runs an older version, which does not support the data format of this cluster. "
+                            + OldFormats.ADVICE;
         } else if (node.reachableAtAddress) {
             proposals.propose(() -> membership.up(member.id()));
         } else if (!node.pingInFlight) {

@@ -6,7 +6,6 @@ import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.access.Users;
@@ -100,20 +99,17 @@ public final class LeaderMaintenance {
         }
     }
 
-    /** A strict cluster has its setting before any node registers, so that no request is served without it. Older members cannot join it. */
+    /** The cluster has its setting before any node registers, so that no request is served without it. */
     private List<MetadataRecord> createIfNew() {
         if (metadata.created()) {
             return List.of();
         }
         MetadataRecord created = new MetadataRecord.ClusterCreated(
                 config.clusterId(), config.clusterName(), config.replicas(), config.virtualNodes());
-        if (config.crossSlot() == CrossSlot.RELAXED) {
-            return List.of(created);
-        }
 
         return List.of(
                 created,
-                new MetadataRecord.FormatRaised(Formats.NEWEST),
+                new MetadataRecord.FormatRaised(Formats.CURRENT),
                 new MetadataRecord.UsersChanged(Users.NONE.with(Settings.NONE.with(
                         Setting.CROSS_SLOT, config.crossSlot().toString()))),
                 new MetadataRecord.TargetSet(Target.NONE
@@ -173,11 +169,6 @@ public final class LeaderMaintenance {
     /** Whether late nodes are about to get their slots by a formation, which is faster than moves. */
     public boolean waitsToForm() {
         return formation.waits();
-    }
-
-    /** Whether a new cluster has its nodes, and waits for their further shards, which need the newest format. */
-    public boolean waitsForShards() {
-        return formation.waitsForShards();
     }
 
     private boolean anySuspectStore() {

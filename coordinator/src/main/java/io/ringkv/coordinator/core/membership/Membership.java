@@ -10,7 +10,6 @@ import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.coordinator.core.placement.InitialPlacement;
 import io.ringkv.hashing.Shards;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -128,9 +127,7 @@ public final class Membership {
                             + " and only if that is lost, start the coordinator in an empty one with --rebuild");
         }
         boolean isFirstShard = Shards.indexOf(id) == 0;
-        if (!isFirstShard
-                && (view.format() < Formats.SHARDS
-                        || !isCurrentProcess(view, id, request.incarnation()))) {
+        if (!isFirstShard && !isCurrentProcess(view, id, request.incarnation())) {
             return Reply.error(
                     ErrorCode.STARTING,
                     id + " waits until the first shard of its process is admitted");
@@ -294,8 +291,7 @@ public final class Membership {
     }
 
     /**
-     * Assigns slots that a formed cluster does not have yet. Those of databases 1–15 follow once every member supports
-     * them.
+     * Assigns slots that a formed cluster does not have yet. The data of format 1 lacks those of databases 1–15.
      */
     List<MetadataRecord> assignMissing(SlotSet slots) {
         View view = metadata.view();
@@ -364,12 +360,10 @@ public final class Membership {
     }
 
     /**
-     * Coordinators of the first format cannot read the port. The update is delayed for a suspect store, because a new
+     * The update is delayed for a suspect store, because a new
      * registration record would withdraw the decision to count that store anyway.
      */
     private boolean hasOtherClusterPort(Member member, NodeStates.Node node) {
-        return metadata.view().format() > Formats.FIRST
-                && !member.suspect()
-                && member.clusterPort() != node.clusterPort;
+        return !member.suspect() && member.clusterPort() != node.clusterPort;
     }
 }

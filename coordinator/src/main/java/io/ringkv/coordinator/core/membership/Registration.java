@@ -87,7 +87,7 @@ public final class Registration {
                     reply.with("epoch", metadata.view().epoch())
                             // The node may lead slots before its first heartbeat is answered.
                             .with("clock", clock.millis())
-                            .with("format", Formats.NEWEST));
+                            .with("format", Formats.CURRENT));
         });
     }
 

@@ -1,7 +1,5 @@
 package io.ringkv.coordinator.core.metadata;
 
-import io.ringkv.protocol.Formats;
-
 import org.jspecify.annotations.Nullable;
 
 import java.util.Locale;
@@ -10,15 +8,14 @@ import java.util.Locale;
  * Whether database 0 belongs with the transaction log, and why.
  *
  * @param reversals how often the policy has spread it again since an operator changed the mode
- * @param isByCapacity false in an upgraded cluster, where {@code auto} keeps the thresholds of version 0.4.0 until it is set again
  */
-public record Colocation(State state, int reversals, boolean isByCapacity) {
-    public static final Colocation OFF = new Colocation(State.OFF, 0, false);
-    public static final Colocation ON = new Colocation(State.ON, 0, false);
-    public static final Colocation AUTO = new Colocation(State.UNDECIDED, 0, true);
+public record Colocation(State state, int reversals) {
+    public static final Colocation OFF = new Colocation(State.OFF, 0);
+    public static final Colocation ON = new Colocation(State.ON, 0);
+    public static final Colocation AUTO = new Colocation(State.UNDECIDED, 0);
 
     /** Like {@link #AUTO}, but database 0 starts colocated, and only its size spreads it. */
-    public static final Colocation PREFERRED = new Colocation(State.STRICT, 0, true);
+    public static final Colocation PREFERRED = new Colocation(State.STRICT, 0);
 
     /** The last decision: the first two are an operator's, and the others belong to {@code auto}.
      * The metadata log stores these names. */
@@ -34,6 +31,7 @@ public record Colocation(State state, int reversals, boolean isByCapacity) {
         SATURATED(false, "other requests saturated its primary"),
         TOO_LARGE(false, "it needed 80 % of the capacity of one of its nodes"),
         DISPLACED(false, TOO_LARGE.reason),
+        /** Only in the logs of release 0.4.0. */
         OUTGROWN(false, "the cluster got more nodes than replicas");
 
         private final boolean isColocated;
@@ -70,11 +68,11 @@ public record Colocation(State state, int reversals, boolean isByCapacity) {
 
     /** Applies a decision of the policy. */
     public Colocation withState(State next) {
-        return new Colocation(next, next.isColocated ? reversals : reversals + 1, isByCapacity);
+        return new Colocation(next, next.isColocated ? reversals : reversals + 1);
     }
 
     /** Applies an operator's setting. Returns null if there is no such mode. */
-    public @Nullable Colocation withMode(String mode, int format) {
+    public @Nullable Colocation withMode(String mode) {
         return switch (mode.toLowerCase(Locale.ROOT)) {
             case "auto" ->
                 new Colocation(
@@ -83,8 +81,7 @@ public record Colocation(State state, int reversals, boolean isByCapacity) {
                             case ON -> State.KEPT;
                             default -> state;
                         },
-                        reversals,
-                        format >= Formats.STORE_CAPACITY);
+                        reversals);
             case "on" -> ON;
             case "off" -> OFF;
             default -> null;

@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.core.metadata;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.access.Users;
+import io.ringkv.protocol.legacy.OldFormats;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.ConsistencyGroup;
 import io.ringkv.protocol.view.Coordinator;
@@ -40,7 +40,7 @@ public final class Metadata implements MetadataRecord.Handler {
     private final Map<String, Member> members = new TreeMap<>();
     private final SlotMap<SlotState> slots = new SlotMap<>();
     private Target target = Target.NONE;
-    private int format = Formats.FIRST;
+    private int format = OldFormats.FIRST;
     private List<Sentinel> sentinels = List.of();
     private ConsistencyGroup consistencyGroup = ConsistencyGroup.NONE;
     private Users users = Users.NONE;

@@ -3,6 +3,7 @@ package io.ringkv.coordinator.core.metadata;
 import io.ringkv.coordinator.port.MetadataLog;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.legacy.OldFormats;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,11 +32,17 @@ public final class Proposals {
     private final Metadata metadata;
     private final MetadataLog log;
     private final EpochJump epochJump;
+    private final Supplier<Reply> refusalInOldFormat;
     private final Deque<Proposal> queue = new ArrayDeque<>();
     private @Nullable Appended appended;
     private boolean leading;
 
-    public Proposals(Metadata metadata, MetadataLog log, EpochJump epochJump) {
+    public Proposals(
+            Metadata metadata,
+            MetadataLog log,
+            EpochJump epochJump,
+            Supplier<Reply> refusalInOldFormat) {
+        this.refusalInOldFormat = refusalInOldFormat;
         this.epochJump = epochJump;
         this.metadata = metadata;
         this.log = log;
@@ -92,6 +99,11 @@ public final class Proposals {
             Decision decision = proposal.handler.get();
             if (decision.records().isEmpty() && !proposal.isAlwaysAppended) {
                 proposal.onReply.accept(decision.reply());
+            } else if (OldFormats.isTooOld(metadata.view())
+                    && decision.records().stream()
+                            .noneMatch(MetadataRecord.FormatRaised.class::isInstance)) {
+                // Coordinators of an old release may still read this log.
+                proposal.onReply.accept(refusalInOldFormat.get());
             } else {
                 LogEntry entry =
                         new LogEntry(metadata.version(), epochJump.addTo(decision.records()));

@@ -158,13 +158,9 @@ public record Target(
             text.append(" =").append(member.zone());
         }
         leaving.forEach((id, kind) -> text.append(" -").append(id).append(' ').append(kind));
-        // Coordinators before format 4 cannot read the word with &, and before format 5 that with
-        // %.
+
         if (!colocation.equals(Colocation.OFF)) {
-            text.append(colocation.isByCapacity() ? " %" : " &")
-                    .append(colocation.state())
-                    .append(' ')
-                    .append(colocation.reversals());
+            text.append(" %").append(colocation.state()).append(' ').append(colocation.reversals());
         }
         return (primaryRegion.isEmpty() ? text : text.append(" @").append(primaryRegion))
                 .toString();
@@ -192,10 +188,8 @@ public record Target(
             } else if (word.startsWith("@")) {
                 primaryRegion = word.substring(1);
             } else if (word.startsWith("&") || word.startsWith("%")) {
-                colocation = new Colocation(
-                        Colocation.State.valueOf(word.substring(1)),
-                        line.number(),
-                        word.startsWith("%"));
+                colocation =
+                        new Colocation(Colocation.State.valueOf(word.substring(1)), line.number());
             } else {
                 throw line.malformed();
             }

@@ -106,11 +106,7 @@ public final class Colocator {
         return metadata.users().settings().isStrict();
     }
 
-    /** A node that joins is noticed at once, before any data moves to the wrong place. */
     private Colocation.@Nullable State reasonToSpread(boolean isDue) {
-        if (size.hasTooManyNodes()) {
-            return Colocation.State.OUTGROWN;
-        }
         if (!isDue || !size.isTooLarge()) {
             return null;
         }

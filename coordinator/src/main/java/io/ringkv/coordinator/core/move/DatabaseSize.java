@@ -37,20 +37,9 @@ final class DatabaseSize {
     /** Returns why it should not be colocated; null if it fits. */
     @Nullable
     String obstacle() {
-        if (isByCapacity()) {
-            return !isFullyReplicated() && exceeds(FITS_BELOW, any -> true)
-                    ? "it would need more than half of a node's disk, maxmemory or index"
-                    : null;
-        }
-        if (!isFullyReplicated()) {
-            return "the cluster has more nodes than replicas";
-        }
-        return copiesLittle() ? null : "colocation would copy 1 GiB or more";
-    }
-
-    /** Whether the thresholds of version 0.4.0 end a colocation. */
-    boolean hasTooManyNodes() {
-        return !isByCapacity() && !isFullyReplicated();
+        return !isFullyReplicated() && exceeds(FITS_BELOW, any -> true)
+                ? "it would need more than half of a node's disk, maxmemory or index"
+                : null;
     }
 
     /** Spreading frees no space if every node holds every slot. */
@@ -75,11 +64,6 @@ final class DatabaseSize {
                                 nodeStates.slotBytes(view))
                         .bytes()
                 < COPY_BYTES_MAX;
-    }
-
-    private boolean isByCapacity() {
-        return metadata.target().colocation().isByCapacity()
-                || metadata.users().settings().isStrict();
     }
 
     boolean isFullyReplicated() {

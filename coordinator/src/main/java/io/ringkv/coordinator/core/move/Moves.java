@@ -12,7 +12,6 @@ import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.coordinator.core.placement.PlacedSlots;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.ColocatedSlots;
@@ -80,7 +79,6 @@ public final class Moves {
         View view = metadata.view();
         Assignment log = view.assignment(Slots.TRANSACTION_LOG);
         return log != null
-                && view.format() >= Formats.CONSISTENCY_GROUPS
                 && view.group().isOpen() != metadata.target().colocation().isColocated()
                 && ColocatedSlots.isComplete(view)
                 && !PrimarySelector.lacksPrimary(view, log)

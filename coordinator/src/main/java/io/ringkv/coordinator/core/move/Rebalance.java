@@ -12,7 +12,6 @@ import io.ringkv.coordinator.core.placement.Plan;
 import io.ringkv.coordinator.core.placement.PlanOverride;
 import io.ringkv.hashing.Locations;
 import io.ringkv.hashing.RingMember;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -73,14 +72,9 @@ public final class Rebalance {
         }
         String mode = request.option(Option.COLOCATE);
         if (mode != null) {
-            Colocation colocation =
-                    target.colocation().withMode(mode, metadata.view().format());
+            Colocation colocation = target.colocation().withMode(mode);
             if (colocation == null) {
                 return Decision.refused("--colocate accepts auto, on and off, not " + mode);
-            }
-            if (metadata.view().format() < Formats.COLOCATION) {
-                return Decision.refused(
-                        "colocation needs all members to be upgraded; kv doctor lists their versions");
             }
             target = target.withColocation(colocation);
         }
@@ -114,9 +108,6 @@ public final class Rebalance {
     }
 
     private @Nullable String regionProblem(String region) {
-        if (metadata.view().format() < Formats.REGIONS) {
-            return "a primary region needs all members to be upgraded; kv doctor lists their versions";
-        }
         return hasRegion(region) || region.equals(NO_REGION)
                 ? null
                 : "no node is in the region " + region

@@ -4,7 +4,6 @@ import io.ringkv.coordinator.core.connection.ConnectionOwner;
 import io.ringkv.coordinator.core.connection.CoordinatorHello;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.port.LogGroup;
-import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -97,9 +96,6 @@ public final class EnforcedUsers implements ConnectionOwner {
         byte[] block = reply.block();
         if (block != null) {
             enforce(Users.decode(block));
-        } else if (reply.isError(ErrorCode.UNKNOWN_COMMAND)) {
-            // A leader of version 0.1.0, which has no users.
-            enforce(Users.NONE);
         }
         metadataChanged(false);
     }

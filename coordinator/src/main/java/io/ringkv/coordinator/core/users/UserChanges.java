@@ -2,7 +2,6 @@ package io.ringkv.coordinator.core.users;
 
 import io.ringkv.coordinator.core.group.FormatUpgrade;
 import io.ringkv.coordinator.core.liveness.NodeStates;
-import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
@@ -23,7 +22,6 @@ import io.ringkv.protocol.access.upgrade.ImpliedRules;
 import io.ringkv.protocol.index.IndexChange;
 import io.ringkv.protocol.view.Member;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -31,10 +29,6 @@ import java.util.stream.IntStream;
 
 /** Changes the users, the function libraries, the search indexes and the settings at the leader. The reply waits until the nodes enforce the change, see {@link UserPropagation}. */
 public final class UserChanges {
-    /** Earlier formats do not support users. */
-    private static final int FORMAT = 2;
-
-    private static final int FORMAT_OF_LIBRARIES = 3;
 
     private final Metadata metadata;
     private final NodeStates nodeStates;
@@ -42,16 +36,12 @@ public final class UserChanges {
     private final FormatUpgrade formatUpgrade;
     private final UserPropagation propagation;
 
-    private final Colocation initialColocation;
-
     public UserChanges(
             Metadata metadata,
             NodeStates nodeStates,
             Proposals proposals,
             FormatUpgrade formatUpgrade,
-            UserPropagation propagation,
-            Colocation initialColocation) {
-        this.initialColocation = initialColocation;
+            UserPropagation propagation) {
 
         this.metadata = metadata;
         this.nodeStates = nodeStates;
@@ -61,15 +51,13 @@ public final class UserChanges {
     }
 
     public void change(long now, Request request, Consumer<Reply> onReply) {
-        proposals.submit(
-                () -> metadata.view().format() < FORMAT ? upgradePending("users") : decide(request),
-                reply -> {
-                    if (reply.isOk()) {
-                        propagation.awaitUsers(now, reply.longField("users", 0), reply, onReply);
-                    } else {
-                        onReply.accept(reply);
-                    }
-                });
+        proposals.submit(() -> decide(request), reply -> {
+            if (reply.isOk()) {
+                propagation.awaitUsers(now, reply.longField("users", 0), reply, onReply);
+            } else {
+                onReply.accept(reply);
+            }
+        });
     }
 
     /** Serves {@code LIBRARIES}, {@code INDEXES} and {@code SET_CONFIG}. */
@@ -94,16 +82,10 @@ public final class UserChanges {
     }
 
     private Decision decideLibraries(Request request) {
-        if (metadata.view().format() < FORMAT_OF_LIBRARIES) {
-            return upgradePending("functions");
-        }
         return decide(users -> users.with(LibraryChange.apply(users.libraries(), request)));
     }
 
     private Decision decideIndexes(Request request) {
-        if (metadata.view().format() < Formats.SEARCH) {
-            return upgradePending("search indexes");
-        }
         return decide(users ->
                 users.with(IndexChange.of(request).applyTo(users.indexes(), users.version() + 1)));
     }
@@ -124,26 +106,14 @@ public final class UserChanges {
         try {
             Users next = withSetting(metadata.users(), request);
             requireCapacity(next.settings());
-            // A new cluster gets the newest format only when it forms, which is too late for a
-            // load.
-            List<MetadataRecord> records = new ArrayList<>(
-                    startsLoad(next.settings()) && metadata.created()
-                            ? formatUpgrade.upgradeRecords(true, initialColocation)
-                            : List.of());
-            if (records.isEmpty() && metadata.view().format() < next.settings().format()) {
-                return upgradePending("this setting");
-            }
-            for (MetadataRecord record : records) {
-                if (record instanceof MetadataRecord.UsersChanged upgraded) {
-                    next = withSetting(upgraded.users(), request);
-                }
+            requireEmptyForLoad(next.settings());
+            if (metadata.view().format() < next.settings().format()) {
+                return upgradePending();
             }
             Reply done = Reply.ok().with("users", next.version());
-            if (next.version() == metadata.users().version()) {
-                return Decision.replyOnly(done);
-            }
-            records.add(new MetadataRecord.UsersChanged(next));
-            return new Decision(records, done);
+            return next.version() == metadata.users().version()
+                    ? Decision.replyOnly(done)
+                    : new Decision(List.of(new MetadataRecord.UsersChanged(next)), done);
         } catch (IllegalArgumentException e) {
             return Decision.refused(e.getMessage() + "; nothing was changed");
         }
@@ -157,10 +127,10 @@ public final class UserChanges {
      * A load may flush the cluster, so only one server can start one, and only if nothing was ever written. Writes are known
      * only from heartbeats, so that server also counts the keys once all nodes refuse clients.
      */
-    private boolean startsLoad(Settings next) {
+    private void requireEmptyForLoad(Settings next) {
         Settings current = metadata.users().settings();
         if (!next.isLoading() || next.loadingServer().equals(current.loadingServer())) {
-            return false;
+            return;
         }
         if (current.isLoading()) {
             throw new IllegalArgumentException(
@@ -172,7 +142,6 @@ public final class UserChanges {
                 || !metadata.users().indexes().all().isEmpty()) {
             throw new IllegalArgumentException("the cluster has been written to");
         }
-        return true;
     }
 
     /** A node that joins later with a lower capacity does not keep other settings from changing. */
@@ -191,12 +160,11 @@ public final class UserChanges {
         }
     }
 
-    private Decision upgradePending(String feature) {
+    private Decision upgradePending() {
         List<String> older = formatUpgrade.outdatedMembers();
         return Decision.replyOnly(Reply.error(
                 ErrorCode.UNAVAILABLE,
-                "there can be " + feature
-                        + " once every member runs this version; nothing was changed. "
+                "this setting can be changed once every member runs this version; nothing was changed. "
                         + (older.isEmpty()
                                 ? "Try again soon"
                                 : "Not known to be upgraded: " + String.join(", ", older))));
@@ -241,10 +209,6 @@ public final class UserChanges {
     }
 
     private Decision changed(Users users, Reply reply) {
-        if (users.all().stream()
-                .anyMatch(user -> user.format() > metadata.view().format())) {
-            return upgradePending("selectors, and rules about databases and newer commands,");
-        }
         if (metadata.users().hasUserAdmin() && !users.hasUserAdmin()) {
             return Decision.refused(
                     "nobody could change users any more, so nothing was changed. First make"

@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.coordinator.core.ScriptedCoordinator;
-import io.ringkv.coordinator.core.metadata.Colocation;
-import io.ringkv.coordinator.core.metadata.LogEntry;
+import io.ringkv.coordinator.core.legacy.FullStopUpgrade;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.protocol.Formats;
@@ -20,6 +19,7 @@ import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,11 +29,20 @@ import java.util.Optional;
 
 /** A new format is enabled only once every member supports it. */
 class FormatUpgradeTest {
-    private final ScriptedCoordinator coordinator = ScriptedCoordinator.ofThree();
+    private final ScriptedCoordinator coordinator =
+            ScriptedCoordinator.leading(Cluster.formed(3, 3, Formats.PREVIOUS));
+
+    @BeforeEach
+    void nodesOfThePreviousReleaseRegister() {
+        for (int i = 1; i <= 3; i++) {
+            coordinator.register(i, "n" + i, i, Formats.PREVIOUS);
+        }
+        coordinator.seconds(6);
+    }
 
     private void upgradeNode(int node) {
         Request beat = ScriptedCoordinator.heartbeat("n" + node, node).toBuilder()
-                .option(Option.FORMAT, Formats.NEWEST)
+                .option(Option.FORMAT, Formats.CURRENT)
                 .option(Option.CLUSTER_PORT, 15_000 + node)
                 .build();
         coordinator.setHeartbeat(node, beat);
@@ -49,10 +58,10 @@ class FormatUpgradeTest {
         assertThat(status()).contains("not known to be upgraded: n1, n2, n3");
         upgradeNode(1);
         upgradeNode(3);
-        assertThat(coordinator.view().format()).isEqualTo(Formats.FIRST);
+        assertThat(coordinator.view().format()).isEqualTo(Formats.PREVIOUS);
         assertThat(status()).contains("not known to be upgraded: n2");
         upgradeNode(2);
-        assertThat(coordinator.view().format()).isEqualTo(Formats.NEWEST);
+        assertThat(coordinator.view().format()).isEqualTo(Formats.CURRENT);
         assertThat(status()).doesNotContain("not known to be upgraded");
     }
 
@@ -60,20 +69,23 @@ class FormatUpgradeTest {
     @CsvSource({"STRICT, strict, STRICT", "RELAXED, strict, RELAXED", "STRICT, relaxed, RELAXED"})
     void the_upgrade_stores_strict_unless_any_coordinator_is_relaxed(
             CrossSlot own, String ofOther, CrossSlot stored) {
-        Cluster cluster = Cluster.formed(1, 1);
-        cluster.apply(List.of(
-                new MetadataRecord.FormatRaised(5),
-                new MetadataRecord.CoordinatorsChanged(List.of(
-                        new Coordinator("c1", "h1", 5000), new Coordinator("c2", "h2", 5000)))));
-        cluster.nodeStates.of("n1").format = Formats.NEWEST;
+        Cluster cluster = Cluster.formed(1, 1, Formats.PREVIOUS);
+        cluster.apply(List.of(new MetadataRecord.CoordinatorsChanged(
+                List.of(new Coordinator("c1", "h1", 5000), new Coordinator("c2", "h2", 5000)))));
+        cluster.nodeStates.of("n1").format = Formats.CURRENT;
         FormatUpgrade upgrade = new FormatUpgrade(
-                new ScriptedNetwork(), cluster.metadata, cluster.nodeStates, () -> "c1", own);
+                new ScriptedNetwork(),
+                cluster.metadata,
+                cluster.nodeStates,
+                new FullStopUpgrade(cluster.metadata),
+                () -> "c1",
+                own);
         assertThat(cluster.metadata.users().settings().crossSlot()).isEqualTo(CrossSlot.RELAXED);
 
         upgrade.tickAsLeader(0);
         upgrade.reply(
-                0, Reply.ok().with("format", Formats.NEWEST).with("default-cross-slot", ofOther));
-        cluster.apply(upgrade.upgradeRecords(false, Colocation.AUTO));
+                0, Reply.ok().with("format", Formats.CURRENT).with("default-cross-slot", ofOther));
+        cluster.apply(upgrade.upgradeRecords(0));
 
         assertThat(cluster.metadata.users().settings().values())
                 .containsEntry(Setting.CROSS_SLOT, stored.toString());
@@ -86,7 +98,7 @@ class FormatUpgradeTest {
         assertThat(coordinator.member("n2").state()).isEqualTo(MemberState.DOWN);
         upgradeNode(1);
         upgradeNode(3);
-        assertThat(coordinator.view().format()).isEqualTo(Formats.FIRST);
+        assertThat(coordinator.view().format()).isEqualTo(Formats.PREVIOUS);
     }
 
     @Test
@@ -98,17 +110,17 @@ class FormatUpgradeTest {
         upgradeNode(1);
         upgradeNode(2);
         upgradeNode(3);
-        assertThat(coordinator.view().format()).isEqualTo(Formats.FIRST);
+        assertThat(coordinator.view().format()).isEqualTo(Formats.PREVIOUS);
         assertThat(status()).contains("not known to be upgraded: c2");
         coordinator.setHelloReply(
-                "h2:5000", Optional.of(Reply.ok().with("format", Formats.NEWEST)));
+                "h2:5000", Optional.of(Reply.ok().with("format", Formats.CURRENT)));
         coordinator.seconds(3);
-        assertThat(coordinator.view().format()).isEqualTo(Formats.NEWEST);
+        assertThat(coordinator.view().format()).isEqualTo(Formats.CURRENT);
     }
 
     @Test
     void coordinators_of_this_version_are_queried_without_a_pause() {
-        Optional<Reply> newest = Optional.of(Reply.ok().with("format", Formats.NEWEST));
+        Optional<Reply> newest = Optional.of(Reply.ok().with("format", Formats.CURRENT));
         coordinator.log.group = new LogGroup("c1", "c1", ScriptedCoordinator.THREE, List.of());
         coordinator.setHelloReply("h2:5000", newest);
         coordinator.setHelloReply("h3:5000", newest);
@@ -117,32 +129,29 @@ class FormatUpgradeTest {
         upgradeNode(3);
         coordinator.seconds(0.1);
 
-        assertThat(coordinator.view().format()).isEqualTo(Formats.NEWEST);
+        assertThat(coordinator.view().format()).isEqualTo(Formats.CURRENT);
     }
 
     @Test
-    void an_older_node_is_not_admitted_after_the_upgrade() {
+    void an_older_node_is_refused_after_the_upgrade() {
         upgradeNode(1);
         upgradeNode(2);
         upgradeNode(3);
-        assertThat(coordinator.register(4, "n4", 4).isOk()).isTrue();
-        coordinator.seconds(3);
-        assertThat(coordinator.member("n4").state()).isEqualTo(MemberState.JOINING);
-        assertThat(status()).contains("it runs an older version");
+
+        assertThat(coordinator.hello(4, "n4", Formats.PREVIOUS).text())
+                .contains("data format 6", "Start it with the release");
+        assertThat(coordinator.register(5, "n4", 4, Formats.PREVIOUS).isOk()).isFalse();
+        assertThat(coordinator.view().member("n4")).isNull();
     }
 
     @Test
-    void a_rule_that_an_older_member_cannot_read_waits_for_the_upgrade() {
-        Request set = Request.builder(Verb.SET_USER)
-                .argument("app")
-                .argument("-debug")
-                .build();
-        LogEntry last = coordinator.log.newest();
-        coordinator.log.append(
-                new LogEntry(last.basedOn() + 1, List.of(new MetadataRecord.FormatRaised(2)))
-                        .encode());
-        coordinator.seconds(0.1);
-        assertThat(coordinator.send(9, set).text()).contains("newer commands", "n1");
+    void a_node_of_an_earlier_release_is_not_admitted_before_the_upgrade() {
+        assertThat(coordinator.register(4, "n4", 4, Formats.PREVIOUS - 1).isOk())
+                .isTrue();
+        coordinator.seconds(3);
+
+        assertThat(coordinator.member("n4").state()).isEqualTo(MemberState.JOINING);
+        assertThat(status()).contains("it runs an older version", "0.5.0 first");
     }
 
     @Test
@@ -153,15 +162,14 @@ class FormatUpgradeTest {
         byte[] snapshot = coordinator.core.snapshot();
         ScriptedCoordinator other = ScriptedCoordinator.ofThree();
         other.core.restored(other.now(), snapshot);
-        assertThat(other.view().format()).isEqualTo(Formats.NEWEST);
+        assertThat(other.view().format()).isEqualTo(Formats.CURRENT);
     }
 
     @Test
-    void ports_for_cluster_clients_are_kept_once_every_member_can_read_them() {
+    void ports_for_cluster_clients_are_kept() {
         upgradeNode(1);
         upgradeNode(2);
-        coordinator.seconds(1);
-        assertThat(coordinator.member("n1").clusterPort()).isZero();
+
         upgradeNode(3);
         coordinator.seconds(1);
         assertThat(coordinator.view().members())
@@ -177,27 +185,5 @@ class FormatUpgradeTest {
         coordinator.seconds(4);
         assertThat(coordinator.register(4, "n1", 8).isOk()).isTrue();
         assertThat(coordinator.member("n1").clusterPort()).isEqualTo(15_001);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"1, false, auto", "1, true, off", "3, false, off", "3, true, off"})
-    void only_a_new_cluster_colocates_by_default(int format, boolean hasData, String mode) {
-        Cluster cluster = Cluster.formed(1, 1);
-        cluster.apply(List.of(new MetadataRecord.FormatRaised(format)));
-        if (hasData) {
-            cluster.apply(List.of(new MetadataRecord.WritesSeen()));
-        }
-        cluster.nodeStates.of("n1").format = Formats.NEWEST;
-        FormatUpgrade upgrade = new FormatUpgrade(
-                new ScriptedNetwork(),
-                cluster.metadata,
-                cluster.nodeStates,
-                () -> "c1",
-                CrossSlot.STRICT);
-        upgrade.tickAsLeader(0);
-
-        cluster.apply(upgrade.upgradeRecords(false, Colocation.AUTO));
-
-        assertThat(cluster.metadata.target().colocation().mode()).isEqualTo(mode);
     }
 }

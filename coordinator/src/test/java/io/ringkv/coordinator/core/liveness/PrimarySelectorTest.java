@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
@@ -55,11 +54,9 @@ class PrimarySelectorTest {
 
     @Test
     void colocated_slots_all_go_to_the_voter_that_lags_least() {
-        cluster.apply(List.of(
-                new MetadataRecord.FormatRaised(Formats.COLOCATION),
-                new MetadataRecord.SlotsAssigned(
-                        List.of(new MetadataRecord.SlotsAssigned.ReplicaSetSlots(
-                                cluster.assignment(slot).voters(), "n1", SlotSet.ALL)))));
+        cluster.apply(List.of(new MetadataRecord.SlotsAssigned(
+                List.of(new MetadataRecord.SlotsAssigned.ReplicaSetSlots(
+                        cluster.assignment(slot).voters(), "n1", SlotSet.ALL)))));
         cluster.nodeStates.of("n2").laggingSlots = SlotSet.parse("0-9");
         cluster.nodeStates.of("n3").laggingSlots = SlotSet.parse("10");
 

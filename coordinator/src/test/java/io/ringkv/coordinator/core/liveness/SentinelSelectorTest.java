@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.Sentinel;
 
@@ -19,10 +18,9 @@ class SentinelSelectorTest {
     private final Cluster cluster = Cluster.formed(3, 3);
 
     @BeforeEach
-    void nodesAreListedOnceTheFormatAllowsIt() {
+    void nodesAreListed() {
         List.of("n1", "n2", "n3").forEach(id -> state(id).sentinelPort = 26_379);
-        assertThat(select()).isEmpty();
-        cluster.apply(List.of(new MetadataRecord.FormatRaised(Formats.SENTINELS)));
+
         assertThat(select()).containsExactly("n1", "n2", "n3");
     }
 
@@ -100,12 +98,8 @@ class SentinelSelectorTest {
     }
 
     @Test
-    void a_replica_port_waits_for_its_format_and_does_not_move_the_name() {
+    void a_replica_port_does_not_move_the_name() {
         state("n1").replicaPort = 6380;
-        select();
-        assertThat(cluster.view().sentinels().get(0)).hasToString("n1:26379");
-
-        cluster.apply(List.of(new MetadataRecord.FormatRaised(Formats.REPLICA_PORTS)));
 
         assertThat(select()).containsExactly("n1", "n2", "n3");
         assertThat(Sentinel.parse(cluster.view().sentinels().get(0).toString()))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.coordinator.core.ScriptedCoordinator;
 import io.ringkv.coordinator.core.ScriptedLog;
+import io.ringkv.coordinator.core.legacy.FullStopUpgrade;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.liveness.Probing;
 import io.ringkv.coordinator.core.liveness.UnconnectedPeers;
@@ -31,7 +32,11 @@ class HeartbeatsTest {
     private final Cluster cluster = Cluster.formed(3, 3);
     private final ScriptedNetwork network = new ScriptedNetwork();
     private final ScriptedLog log = new ScriptedLog();
-    private final Proposals proposals = new Proposals(cluster.metadata, log, new EpochJump(0));
+    private final Proposals proposals = new Proposals(
+            cluster.metadata,
+            log,
+            new EpochJump(0),
+            new FullStopUpgrade(cluster.metadata)::refusal);
     private final Probing probing = new Probing(network, "", View::none);
     private final Heartbeats heartbeats = new Heartbeats(
             network,

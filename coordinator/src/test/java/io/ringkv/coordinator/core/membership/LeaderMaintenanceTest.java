@@ -70,29 +70,25 @@ class LeaderMaintenanceTest {
     @Test
     void an_empty_log_becomes_a_cluster_and_the_proposal_is_repeated_until_it_commits() {
         MetadataRecord record = new MetadataRecord.ClusterCreated(Cluster.ID, "prod", 3, 20);
-        assertThat(tick(0)).containsExactly(record);
-        assertThat(tick(0.05)).containsExactly(record);
+        assertThat(tick(0))
+                .startsWith(record, new MetadataRecord.FormatRaised(Formats.CURRENT))
+                .isEqualTo(tick(0.05));
         cluster.apply(tick(0.1));
         assertThat(tick(0.15)).isEmpty();
         assertThat(cluster.view().clusterName()).isEqualTo("prod");
     }
 
     @Test
-    void the_slots_of_databases_1_to_15_are_assigned_once_every_member_supports_them() {
+    void a_cluster_of_format_1_gets_the_slots_of_databases_1_to_15() {
         createCluster();
         join(1, "n1", "n2", "n3");
-        cluster.apply(tick(1));
-        assertThat(cluster.view().slots()).isEqualTo(SlotSet.HASH_SLOTS);
+        cluster.apply(cluster.membership.form(SlotSet.HASH_SLOTS));
         cluster.apply(List.of(new MetadataRecord.WritesSeen()));
-        assertThat(tick(2)).isEmpty();
 
-        cluster.apply(List.of(new MetadataRecord.FormatRaised(Formats.NEWEST)));
-        SlotSet before = cluster.slotsWhere(
-                assignment -> assignment.term() == cluster.view().epoch());
         assertThat(tick(3)).isEqualTo(tick(3.1)).isNotEmpty();
         cluster.apply(tick(3.2));
+
         assertThat(cluster.view().slots()).isEqualTo(SlotSet.ALL);
-        assertThat(before).isEqualTo(SlotSet.NONE);
         assertThat(cluster.slotsWhere(
                         assignment -> assignment.term() == cluster.view().epoch()))
                 .isEqualTo(SlotSet.ALL.without(SlotSet.HASH_SLOTS));
@@ -313,8 +309,7 @@ class LeaderMaintenanceTest {
         cluster.apply(tick(79.9));
         assertThat(cluster.slotsWhere(Assignment::forced).isEmpty()).isTrue();
         cluster.apply(tick(80));
-        assertThat(cluster.slotsWhere(Assignment::forced).size())
-                .isEqualTo(SlotSet.HASH_SLOTS.size());
+        assertThat(cluster.slotsWhere(Assignment::forced).size()).isEqualTo(SlotSet.ALL.size());
     }
 
     @Test
@@ -396,8 +391,7 @@ class LeaderMaintenanceTest {
         cluster.apply(tick(10));
         List<MetadataRecord> accepted = tick(70);
         cluster.apply(accepted.isEmpty() ? tick(71) : accepted);
-        assertThat(cluster.slotsWhere(Assignment::forced).size())
-                .isEqualTo(SlotSet.HASH_SLOTS.size());
+        assertThat(cluster.slotsWhere(Assignment::forced).size()).isEqualTo(SlotSet.ALL.size());
         assertThat(cluster.primariesOf("n1").isEmpty()).isTrue();
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
@@ -40,7 +39,7 @@ class MembershipTest {
 
     @Test
     void one_view_records_the_cluster_ports_of_all_new_nodes() {
-        cluster.apply(List.of(new MetadataRecord.FormatRaised(Formats.NEWEST)));
+
         cluster.nodeStates.of("n1").clusterPort = 7001;
         cluster.nodeStates.of("n2").clusterPort = 7002;
         cluster.apply(membership.onHeartbeat("n1"));

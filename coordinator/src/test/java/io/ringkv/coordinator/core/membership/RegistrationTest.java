@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.coordinator.core.ScriptedCoordinator;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -77,6 +78,7 @@ class RegistrationTest {
         coordinator.core.accepted(coordinator.now(), 10);
         Request hello = Request.builder(Verb.HELLO)
                 .option(Option.ROLE, "node")
+                .option(Option.CLIENT, "ringkv/" + Formats.CURRENT)
                 .argument("1")
                 .build();
         coordinator.core.request(coordinator.now(), 10, 0, hello);

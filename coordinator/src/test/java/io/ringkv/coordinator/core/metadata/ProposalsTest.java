@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.coordinator.core.ScriptedLog;
+import io.ringkv.coordinator.core.legacy.FullStopUpgrade;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.MemberState;
@@ -17,7 +18,11 @@ import java.util.List;
 class ProposalsTest {
     private final Cluster cluster = Cluster.formed(3, 3);
     private final ScriptedLog log = new ScriptedLog();
-    private final Proposals proposals = new Proposals(cluster.metadata, log, new EpochJump(0));
+    private final Proposals proposals = new Proposals(
+            cluster.metadata,
+            log,
+            new EpochJump(0),
+            new FullStopUpgrade(cluster.metadata)::refusal);
     private final List<Reply> replies = new ArrayList<>();
 
     @BeforeEach

@@ -63,7 +63,7 @@ class RecordCodecTest {
                         Target.Mode.PAUSED,
                         50_000_000,
                         "eu",
-                        new Colocation(Colocation.State.SATURATED, 2, true))),
+                        new Colocation(Colocation.State.SATURATED, 2))),
                 new MetadataRecord.TermsActive(List.of(
                         new SlotTerms.Entry(4, some),
                         new SlotTerms.Entry(9, SlotSet.parse("16383")))),

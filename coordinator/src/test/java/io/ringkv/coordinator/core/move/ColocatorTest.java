@@ -8,7 +8,6 @@ import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.hashing.Shards;
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.NodeCapacity;
 import io.ringkv.protocol.view.ShardLoad;
@@ -18,8 +17,6 @@ import io.ringkv.protocol.view.SlotSizes;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
@@ -34,7 +31,7 @@ class ColocatorTest {
 
     @BeforeEach
     void form() {
-        cluster.apply(List.of(new MetadataRecord.FormatRaised(Formats.COLOCATION)));
+
         cluster.join("n1");
         cluster.register(Cluster.registration(manager, 1, "d2").build(), false);
         cluster.apply(cluster.membership.up(manager));
@@ -58,17 +55,6 @@ class ColocatorTest {
             }
         }
         return colocator.note();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"1073741823, moving to one primary", "1073741824, would copy 1 GiB"})
-    void an_upgraded_cluster_copies_less_than_a_gibibyte(long bytes, String note) {
-        set(cluster.metadata
-                .target()
-                .withColocation(new Colocation(Colocation.State.UNDECIDED, 0, false)));
-        colocator.metadataChanged();
-        cluster.nodeStates.of("n1").sizes = SlotSizes.decode(SlotSizes.encode(new long[] {bytes}));
-        assertThat(noteAfterAMinute()).contains(note);
     }
 
     private void report(long gibibytes, boolean evicts) {
@@ -105,19 +91,6 @@ class ColocatorTest {
     void a_database_that_every_node_holds_is_colocated_at_any_size() {
         report(9, false);
         assertThat(noteAfterAMinute()).contains("moving to one primary");
-    }
-
-    @Test
-    void an_upgraded_cluster_spreads_for_a_further_node() {
-        set(cluster.metadata
-                .target()
-                .withColocation(new Colocation(Colocation.State.DOMINATED, 0, false)));
-        colocator.metadataChanged();
-        cluster.join("n2");
-        cluster.apply(cluster.membership.form(SlotSet.ALL));
-
-        assertThat(noteAfterAMinute())
-                .contains("stays spread, because the cluster has more nodes than replicas");
     }
 
     @Test

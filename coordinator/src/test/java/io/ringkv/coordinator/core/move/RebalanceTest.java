@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.Decision;
-import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.placement.PlacedSlots;
 import io.ringkv.coordinator.core.placement.PlacementSummary;
 import io.ringkv.hashing.RingMember;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -167,9 +165,8 @@ class RebalanceTest {
     }
 
     @Test
-    void colocation_needs_its_format_a_known_mode_and_plan_or_start() {
-        assertThat(colocate("on", "START").reply().toString()).contains("upgraded");
-        cluster.apply(List.of(new MetadataRecord.FormatRaised(Formats.COLOCATION)));
+    void colocation_needs_a_known_mode_and_plan_or_start() {
+
         assertThat(colocate("yes", "START").reply().toString()).contains("auto, on and off");
         assertThat(colocate("on", "PAUSE").reply().toString()).contains("PLAN and START");
         assertThat(colocate("on", "PLAN").reply().longField("copies", 0)).isPositive();

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -49,11 +48,10 @@ public final class CommandRelay {
                     .filter(Member::isUp)
                     .limit(ATTEMPTS_MAX)
                     .toList();
-            if (nodes.isEmpty() || view.format() < Formats.CONSOLE) {
+            if (nodes.isEmpty()) {
                 return CompletableFuture.completedFuture(Reply.error(
                         ErrorCode.UNAVAILABLE,
-                        (nodes.isEmpty() ? "no node is up" : "some servers are not upgraded yet")
-                                + "; nothing was applied. See kv status"));
+                        "no node is up; nothing was applied. See kv status"));
             }
             return send(view.clusterId(), nodes, request);
         });

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
@@ -144,9 +143,7 @@ class CommandRelayTest {
         ServerTls tls = ServerTls.open(null, "");
         MemberClient client = new MemberClient("", tls);
         resources.addAll(List.of(client, tls));
-        return new CommandRelay(server(view.withFormat(Formats.CONSOLE)), client)
-                .runAs(request)
-                .join();
+        return new CommandRelay(server(view), client).runAs(request).join();
     }
 
     @Test

@@ -8,11 +8,9 @@ import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.bloom.BloomFilter;
 import io.ringkv.redis.collection.bloom.BloomFilter.Layer;
-import io.ringkv.redis.collection.bloom.ClassicHeader;
 import io.ringkv.redis.collection.bloom.FilterChunk;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
@@ -247,10 +245,6 @@ public final class BloomCommands {
         if (!BloomFilter.isHeader(header)) {
             throw new RespException(
                     "ERR received bad data: this is not the first chunk of BF.SCANDUMP from RingKV, or from RedisBloom 2.2 or later");
-        }
-        if (keys.format() < Formats.CLASSIC_FILTERS && ClassicHeader.decode(header) != null) {
-            throw new RespException(
-                    "ERR this filter needs a cluster whose members are all upgraded; nothing was applied");
         }
         BloomFilter.loadHeader(keys.replace(key, ValueType.BLOOM), header);
     }

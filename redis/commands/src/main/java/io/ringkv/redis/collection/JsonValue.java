@@ -1,6 +1,5 @@
 package io.ringkv.redis.collection;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.ValueType;
@@ -96,15 +95,12 @@ public final class JsonValue {
     /**
      * Returns what the key's row holds for a new document. Its pages, if any, are written to the buffer.
      *
-     * @param format that of the cluster
      * @param isEdited whether only a part of the text is new
      */
-    public static StoredValue encode(PageBuffer pages, byte[] text, int format, boolean isEdited) {
+    public static StoredValue encode(PageBuffer pages, byte[] text, boolean isEdited) {
         JsonText whole = new JsonText(text);
         int flatPagesMax = isEdited ? EDITED_FLAT_PAGES_MAX : WHOLE_FLAT_PAGES_MAX;
-        return format >= Formats.PAGED_DOCUMENTS
-                        && text.length > flatPagesMax * pages.pageBytes()
-                        && whole.isContainer()
+        return text.length > flatPagesMax * pages.pageBytes() && whole.isContainer()
                 ? new JsonValue(pages, whole).encode()
                 : new StoredValue(ValueType.JSON, text, false);
     }

@@ -1,6 +1,5 @@
 package io.ringkv.redis.collection;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.Head;
@@ -39,8 +38,7 @@ public final class SortedSetValue {
     private final HashIndex byMember;
 
     public SortedSetValue(Head head) {
-        byScore = head.tree(0)
-                .pagedAbove(head.format() >= Formats.LONG_SORTED_SET_HEADS ? SMALL_PAGES_MAX : 1);
+        byScore = head.tree(0).pagedAbove(SMALL_PAGES_MAX);
         byMember = new HashIndex(head.tree(1));
     }
 
@@ -95,7 +93,6 @@ public final class SortedSetValue {
         indexIfPaged();
     }
 
-    /** Even a removal can split the root, on a transaction manager that has not yet learned of the newer format. */
     private void indexIfPaged() {
         if (isIndexed() || !byScore.isPaged()) {
             return;

@@ -7,10 +7,8 @@ import io.ringkv.protocol.value.Extent;
 
 /**
  * How long a string may be, and from which length on it is stored in pages.
- *
- * @param mayPage whether the cluster's format has paged strings
  */
-public record StringLimits(Limits protocol, int pageBytes, boolean mayPage) {
+public record StringLimits(Limits protocol, int pageBytes) {
     /** A value that is written whole is usually read whole, for which one row is fastest. */
     private static final int WHOLE_FLAT_PAGES_MAX = 1_024;
 
@@ -20,7 +18,7 @@ public record StringLimits(Limits protocol, int pageBytes, boolean mayPage) {
     public static final int HYPERLOGLOG_MAGIC = 'H' << 24 | 'Y' << 16 | 'L' << 8 | 'L';
 
     public int lengthMax() {
-        return mayPage ? protocol.stringBytesMax() : protocol.valueBytesMax();
+        return protocol.stringBytesMax();
     }
 
     /** Whether a string is paged when it is written whole. A sparse one then takes no more space than where it was copied from. */
@@ -46,6 +44,6 @@ public record StringLimits(Limits protocol, int pageBytes, boolean mayPage) {
 
     /** Whether a string of this length is paged when a part of it is written. */
     public boolean pagesEdited(long length) {
-        return mayPage && length > (long) EDITED_FLAT_PAGES_MAX * pageBytes;
+        return length > (long) EDITED_FLAT_PAGES_MAX * pageBytes;
     }
 }

@@ -1,7 +1,6 @@
 package io.ringkv.redis.command;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
@@ -29,14 +28,9 @@ public final class Args implements Invocation {
     private final List<byte[]> words;
     private final List<byte[]> keys;
     private final long size;
-    private final int format;
 
     public Args(Command command, List<byte[]> words) {
-        this(command, words, command.format());
-    }
 
-    private Args(Command command, List<byte[]> words, int format) {
-        this.format = format;
         this.command = command;
         this.words = words;
         this.keys = command.keysIn(words);
@@ -70,11 +64,9 @@ public final class Args implements Invocation {
         return name().equals("select") ? databaseAt(1).firstNotIn(Databases.NONE) : -1;
     }
 
-    /** Returns a command without keys as a part of a batch, which needs a newer format; null if it cannot be one. */
-    public @Nullable Args asKeylessPart() {
-        return KeylessCommands.includes(command)
-                ? new Args(command, words, Formats.ORDERED_TRANSACTIONS)
-                : null;
+    /** Whether this is a command without keys that can be a part of a batch. */
+    public boolean canJoinBatch() {
+        return KeylessCommands.includes(command);
     }
 
     public Command command() {
@@ -304,11 +296,6 @@ public final class Args implements Invocation {
     @Override
     public long size() {
         return size;
-    }
-
-    @Override
-    public int format() {
-        return format;
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.ringkv.redis.command;
 
 import io.ringkv.protocol.access.AclCommand;
-import io.ringkv.protocol.access.AclNames;
 import io.ringkv.protocol.access.Databases;
 import io.ringkv.redis.call.KeyPositions;
 import io.ringkv.redis.wire.RespWriter;
@@ -23,7 +22,6 @@ public final class Command {
     private final Set<Flag> flags;
     private final List<KeySpec> keySpecs;
     private final AclCommand acl;
-    private final int format;
     private final String event;
     private final List<Command> subcommands;
 
@@ -39,7 +37,7 @@ public final class Command {
         }
         this.keySpecs = List.copyOf(declared.keySpecs);
         this.acl = new AclCommand(name, categories(), has(Flag.UNRESTRICTED));
-        this.format = AclNames.formatToRun(name);
+
         this.event = declared.event == null ? name.replace('|', '-') : declared.event;
         List<Declaration> children = new ArrayList<>(declared.subcommands);
         if (!children.isEmpty()) {
@@ -223,10 +221,6 @@ public final class Command {
 
     public AclCommand acl() {
         return acl;
-    }
-
-    int format() {
-        return format;
     }
 
     public List<Command> subcommands() {

@@ -476,9 +476,9 @@ public final class Keyspace {
         return row == null ? null : new JsonValue(pages(key), row);
     }
 
-    /** See {@link JsonValue#encode(PageBuffer, byte[], int, boolean)}. */
+    /** See {@link JsonValue#encode(PageBuffer, byte[], boolean)}. */
     public StoredValue encodeJson(byte[] key, byte[] text, boolean isEdited) {
-        return JsonValue.encode(pages(key), text, format(), isEdited);
+        return JsonValue.encode(pages(key), text, isEdited);
     }
 
     /** Replaces whatever the key holds by a JSON document. */

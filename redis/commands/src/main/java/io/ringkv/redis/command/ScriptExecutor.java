@@ -145,10 +145,6 @@ public final class ScriptExecutor {
                         || waitsForReplicas(command))) {
             throw new RespException("ERR This Redis command is not allowed from script");
         }
-        if (command.format() > keys.format()) {
-            throw new RespException(
-                    "ERR " + command + " needs a cluster whose members are all upgraded");
-        }
         Args args = new Args(command, words);
         authorize(args);
         if (refusesGrowth && command.has(Flag.DENYOOM)) {

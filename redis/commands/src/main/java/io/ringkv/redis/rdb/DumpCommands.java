@@ -3,9 +3,7 @@ package io.ringkv.redis.rdb;
 import static io.ringkv.redis.command.Declaration.read;
 import static io.ringkv.redis.command.Declaration.write;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.StreamId;
 import io.ringkv.redis.collection.StringLimits;
@@ -49,17 +47,15 @@ public final class DumpCommands {
 
     private static final String BAD_FORMAT = "ERR Bad data format";
 
-    /** Finds the format that a value needs, and whether it is empty. No server stores an empty collection, except a stream. */
+    /** Finds whether a value is empty. No server stores an empty collection, except a stream. */
     private static final class Inspection implements ValueSink {
         private boolean isEmpty = true;
-        private int format = Formats.COLLECTIONS;
         private boolean isDocument;
         private byte[] document = {};
 
         @Override
         public void begin(ValueType type) {
             isDocument = type == ValueType.JSON;
-            format = isDocument ? Formats.REDIS_8_VALUES : format;
         }
 
         @Override
@@ -76,7 +72,6 @@ public final class DumpCommands {
         @Override
         public void field(byte[] name, byte[] value, long deadlineMs) {
             isEmpty = false;
-            format = deadlineMs == Row.NEVER ? format : Formats.REDIS_8_VALUES;
         }
 
         @Override
@@ -92,7 +87,6 @@ public final class DumpCommands {
         @Override
         public void filterHeader(ClassicHeader header) {
             isEmpty = false;
-            format = Formats.CLASSIC_FILTERS;
         }
     }
 
@@ -149,10 +143,6 @@ public final class DumpCommands {
         parse(args.bytes(3), keys, value);
         if (value.isEmpty) {
             throw new RespException(BAD_FORMAT);
-        }
-        if (value.format > keys.format()) {
-            throw new RespException(
-                    "ERR this value needs a cluster whose members are all upgraded; nothing was applied");
         }
         if (expiryMs != Keyspace.NO_EXPIRY && expiryMs <= keys.nowMs()) {
             keys.delete(key);

@@ -149,7 +149,7 @@ record Discovery(String self, List<String> names, View view, Member master, bool
     private String info() {
         StringJoiner lines = new StringJoiner("\r\n", "", "\r\n");
         lines.add("# Server")
-                .add("redis_version:" + new ServerState(0).redisVersion())
+                .add("redis_version:" + ServerState.REDIS_VERSION)
                 .add("redis_mode:sentinel");
         lines.add("").add("# Sentinel").add("sentinel_masters:" + names.size());
         for (int i = 0; i < names.size(); i++) {

@@ -180,10 +180,7 @@ public final class ConfigCommands {
         Request.Builder request = Request.builder(Verb.SET_CONFIG);
         changes.forEach((setting, value) -> {
             request.argument(setting.toString());
-            // Older coordinators cannot read an empty argument, and a name alone means the same.
-            if (!value.isEmpty() || changes.size() > 1) {
-                request.argument(value);
-            }
+            request.argument(value);
         });
         call.send(request, ReplyHandlers.OK);
     }

@@ -27,6 +27,7 @@ import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.session.SessionHandler;
 import io.ringkv.redis.state.RedisModule;
+import io.ringkv.redis.state.ServerState;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -152,7 +153,7 @@ public final class ConnectionCommands {
         out.bulk("server");
         out.bulk("redis");
         out.bulk("version");
-        out.bulk(client.server().redisVersion());
+        out.bulk(ServerState.REDIS_VERSION);
         out.bulk("proto");
         out.integer(useResp3 ? 3 : 2);
         out.bulk("id");
@@ -162,7 +163,7 @@ public final class ConnectionCommands {
         out.bulk("role");
         out.bulk(client.hasReplicaRole() ? "replica" : "master");
         out.bulk("modules");
-        RedisModule.write(client.usesSentinel() ? List.of() : client.server().modules(), out);
+        RedisModule.write(client.usesSentinel() ? List.of() : RedisModule.ALL, out);
     }
 
     static String checkedName(String name) throws RespException {

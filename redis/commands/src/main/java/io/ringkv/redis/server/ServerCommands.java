@@ -72,8 +72,8 @@ public final class ServerCommands {
                             session(
                                             "LIST",
                                             2,
-                                            call -> call.reply(out -> RedisModule.write(
-                                                    call.client().server().modules(), out)))
+                                            call -> call.reply(
+                                                    out -> RedisModule.write(RedisModule.ALL, out)))
                                     .flags(ADMIN, NOSCRIPT)
                                     .summary(
                                             "Lists JSON and Bloom filters under the names of Redis' modules."))

@@ -1,6 +1,5 @@
 package io.ringkv.redis.session;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -13,7 +12,6 @@ import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -115,10 +113,7 @@ public final class Call {
     public Request asTransaction() {
         Request.Builder batch = Request.builder(Verb.BATCH)
                 .option(Option.EACH)
-                .parts(List.of(
-                        Exec.ANCHOR,
-                        DataCommands.inClientProtocol(
-                                Objects.requireNonNull(args.asKeylessPart()), client().resp3())));
+                .parts(List.of(Exec.ANCHOR, DataCommands.inClientProtocol(args, client().resp3())));
         return (client().database() == 0 ? batch.option(Option.CROSS_SLOT) : batch).build();
     }
 
@@ -134,7 +129,7 @@ public final class Call {
         if (client.isInServer() && tracking != null && tracking.coversCommand()) {
             request.option(Option.READ_KEYS);
         }
-        if (client.isInServer() && client.server().format() >= Formats.CLIENT_CONTROL) {
+        if (client.isInServer()) {
             request.option(Option.CHECK_OOM)
                     .option(Option.REPORT, ScriptReport.scope(client.monitor()));
         }

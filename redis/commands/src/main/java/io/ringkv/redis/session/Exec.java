@@ -98,7 +98,7 @@ final class Exec implements ReplyHandler {
 
     private boolean batchPending;
 
-    private boolean hasKeylessParts;
+    private final boolean hasKeylessParts;
     private long replyBytes;
 
     /** @param watches the requests that check the watched keys */
@@ -140,22 +140,21 @@ final class Exec implements ReplyHandler {
         return request.verb().isData() && request.hasKey();
     }
 
-    /** Decides when each request without a reply is sent. */
+    /** Decides when each request is sent. */
     private void plan() {
         List<Boolean> isScript = steps.stream()
                 .map(ofPart -> !ofPart.isEmpty() && ofPart.get(0).request.verb() == Verb.EVAL)
                 .toList();
         int firstScript = isScript.indexOf(true);
         int lastScript = isScript.lastIndexOf(true);
-        inBatch.clear();
-        afterBatch.clear();
+
         inBatch.addAll(anchor == null ? watches : List.of(anchor));
         for (int i = 0; i < parts.size(); i++) {
             for (Step step : steps.get(i)) {
                 step.part = i;
                 if (hasKeylessParts && parts.get(i).keyless() != null || isOnKeys(step.request)) {
                     inBatch.add(step);
-                } else if (step.reply == null) {
+                } else {
                     boolean isFirst = setsNotifications(step.request)
                             ? i < lastPartWith(Exec::writesKeys) && mayChangeSettingFirst()
                             : i < lastScript && goesFirst(step.request, i < firstScript);
@@ -265,7 +264,7 @@ final class Exec implements ReplyHandler {
                 .anyMatch(request -> request.verb() == Verb.DELETE_ALL)) {
             throw new RespException(
                     "EXECABORT Transaction discarded: FLUSHDB and FLUSHALL beside commands on keys need"
-                            + " the main port, and a cluster whose members are all upgraded");
+                            + " the main port");
         }
         Request atomic = in(
                 database,
@@ -286,7 +285,7 @@ final class Exec implements ReplyHandler {
                         .parse(List.of(
                                 "select".getBytes(StandardCharsets.US_ASCII),
                                 WholeNumber.text(database)));
-                batch.add(Request.call(Objects.requireNonNull(select.asKeylessPart())));
+                batch.add(Request.call(select));
             }
             step.index = batch.size();
             batch.add(step.request);
@@ -305,33 +304,6 @@ final class Exec implements ReplyHandler {
                         || request.has(Option.DB)
                 ? request
                 : request.toBuilder().option(Option.DB, database).build();
-    }
-
-    /** A node refuses keyless parts until the cluster has format 4. One without a view leaves that to the older primary. */
-    private boolean refusesKeylessParts(Reply reply) {
-        return hasKeylessParts
-                && anchor == null
-                && (reply.isError(ErrorCode.STARTING)
-                        || reply.isError(ErrorCode.CROSS_SLOT)
-                        || reply.isError(ErrorCode.COMMAND_FAILED));
-    }
-
-    /** Returns true if the reply has been written instead. */
-    private boolean resendWithoutKeylessParts(RespWriter out) {
-        hasKeylessParts = false;
-        for (int i = 0; i < parts.size(); i++) {
-            if (parts.get(i).keyless() != null) {
-                steps.set(i, stepsOf(parts.get(i)));
-            }
-        }
-        plan();
-        try {
-            firstRequests().forEach(session::enqueue);
-            return false;
-        } catch (RespException e) {
-            out.error(e.error());
-            return true;
-        }
     }
 
     private static boolean isKeylessScript(Request request) {
@@ -357,8 +329,7 @@ final class Exec implements ReplyHandler {
     public boolean accept(Reply reply, RespWriter out) {
         if (!beforeBatch.isEmpty()) {
             storeReply(beforeBatch.remove(), reply);
-        } else if (batchPending && refusesKeylessParts(reply)) {
-            return resendWithoutKeylessParts(out);
+
         } else if (batchPending) {
             batchPending = false;
             if (reply.isError()) {

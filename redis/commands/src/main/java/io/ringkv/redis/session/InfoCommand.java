@@ -10,6 +10,7 @@ import io.ringkv.protocol.view.Member;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.state.AclLog;
 import io.ringkv.redis.state.NodeReport;
+import io.ringkv.redis.state.RedisModule;
 import io.ringkv.redis.state.ServerState;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
@@ -157,15 +158,14 @@ public final class InfoCommand {
                         .forEach((code, count) -> field("errorstat_" + code, "count=" + count));
             case "cluster" -> field("cluster_enabled", client.clusterMode() ? 1 : 0);
             case "keyspace" -> keyspace();
-            case "modules" ->
-                client.server().modules().forEach(module -> field("module", module.infoLine()));
+            case "modules" -> RedisModule.ALL.forEach(module -> field("module", module.infoLine()));
             default -> throw new IllegalArgumentException(section);
         }
     }
 
     private void server() {
         long uptime = Long.parseLong("0" + node.text("uptime").replace("s", ""));
-        field("redis_version", client.server().redisVersion());
+        field("redis_version", ServerState.REDIS_VERSION);
         field("redis_mode", client.clusterMode() ? "cluster" : "standalone");
         field("ringkv_version", node.text("version"));
         field("os", node.text("os"));

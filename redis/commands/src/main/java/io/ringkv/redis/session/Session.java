@@ -277,19 +277,17 @@ public final class Session {
         dispatch(args);
         execParts = null;
         Exec.Part part = parts.get(0);
-        Args keyless = client.batchesKeylessCommands() && !part.requests().isEmpty()
-                ? args.asKeylessPart()
-                : null;
+
         // For a cluster client, KEYS and its like cover only the slots of this node.
-        boolean joinsBatch =
-                keyless != null && (!client.clusterMode() || args.command().has(Flag.PUBSUB));
+        boolean joinsBatch = client.batchesKeylessCommands()
+                && !part.requests().isEmpty()
+                && args.canJoinBatch()
+                && (!client.clusterMode() || args.command().has(Flag.PUBSUB));
         return new Exec.Part(
                 part.requests(),
                 part.handler(),
                 client.database(),
-                keyless != null && joinsBatch
-                        ? DataCommands.inClientProtocol(keyless, client.resp3())
-                        : null);
+                joinsBatch ? DataCommands.inClientProtocol(args, client.resp3()) : null);
     }
 
     boolean isPreparingExec() {

@@ -1,6 +1,5 @@
 package io.ringkv.redis.state;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -9,26 +8,20 @@ import java.util.stream.Stream;
 
 /** A module of Redis 8 that is built in. Programs look for its name before they use its commands. */
 public enum RedisModule {
-    BLOOM("bf", "bf.", Formats.REDIS_8_VALUES),
-    JSON("ReJSON", "json.", Formats.REDIS_8_VALUES),
-    SEARCH("search", "ft.", Formats.SEARCH);
+    BLOOM("bf", "bf."),
+    JSON("ReJSON", "json."),
+    SEARCH("search", "ft.");
+
+    public static final List<RedisModule> ALL = List.of(values());
 
     private static final int VERSION = 80_400;
 
     private final String title;
     private final String commandPrefix;
-    private final int format;
 
-    RedisModule(String title, String commandPrefix, int format) {
-        this.format = format;
+    RedisModule(String title, String commandPrefix) {
         this.title = title;
         this.commandPrefix = commandPrefix;
-    }
-
-    static List<RedisModule> availableIn(int clusterFormat) {
-        return Stream.of(values())
-                .filter(module -> module.format <= clusterFormat)
-                .toList();
     }
 
     /** Whether the module with this name, in any case, has the command. */

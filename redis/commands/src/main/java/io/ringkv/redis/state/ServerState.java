@@ -18,6 +18,9 @@ import java.util.function.Supplier;
 
 /** What the connections of one server process share besides the data. Thread-safe. */
 public final class ServerState {
+    /** The newest Redis version whose data commands are all available. Clients choose their commands by it. */
+    public static final String REDIS_VERSION = "8.4.0";
+
     private static final int ERROR_CODES_MAX = 128;
 
     private final Map<String, Long> errors = new TreeMap<>();
@@ -32,7 +35,7 @@ public final class ServerState {
     private volatile boolean isStrict;
     private volatile boolean isLoading;
     private volatile Map<String, String> startParameters = Collections.emptySortedMap();
-    private volatile int format = Formats.NEWEST;
+    private volatile int format = Formats.CURRENT;
     private volatile Supplier<View> views = View::none;
     private volatile Supplier<List<LiveCopy>> copies = List::of;
     private long slowLogIds;
@@ -91,11 +94,6 @@ public final class ServerState {
         return (savedAtMs > 0 ? savedAtMs : startedAtMs) / 1000;
     }
 
-    /** Returns the modules of Redis whose commands are available. */
-    public List<RedisModule> modules() {
-        return RedisModule.availableIn(format);
-    }
-
     public void useViews(Supplier<View> current) {
         views = current;
     }
@@ -143,11 +141,6 @@ public final class ServerState {
 
     public synchronized Map<String, Long> errors() {
         return new TreeMap<>(errors);
-    }
-
-    /** Returns the newest Redis version whose data commands are all available. Clients choose their commands by it. */
-    public String redisVersion() {
-        return format < Formats.REDIS_8_VALUES ? "7.2.0" : "8.4.0";
     }
 
     public synchronized long nextSlowLogId() {

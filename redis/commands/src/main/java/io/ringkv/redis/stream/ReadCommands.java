@@ -5,7 +5,6 @@ import static io.ringkv.redis.command.Declaration.write;
 import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.ByteString;
 import io.ringkv.redis.collection.ConsumerGroup;
@@ -161,7 +160,7 @@ public final class ReadCommands {
     }
 
     private void run(Keyspace keys, RespWriter out) throws RespException {
-        if (claimIdleMs >= 0 && keys.format() >= Formats.DELIVERY_INDEX) {
+        if (claimIdleMs >= 0) {
             extendDeliveryIndexes(keys);
         }
         List<Source> sources = new ArrayList<>();

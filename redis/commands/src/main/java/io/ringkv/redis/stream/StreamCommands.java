@@ -9,7 +9,6 @@ import static io.ringkv.redis.command.KeySpec.Access.METADATA;
 import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;
@@ -200,9 +199,7 @@ public final class StreamCommands {
         StreamId maxDeleted = StreamId.MIN;
         boolean isForced = false;
         for (int i = 3; i < args.count(); i += 2) {
-            if (i == args.count() - 1
-                    && args.is(i, "force", 0)
-                    && keys.format() >= Formats.FORCED_STREAM_IDS) {
+            if (i == args.count() - 1 && args.is(i, "force", 0)) {
                 isForced = true;
             } else if (args.is(i, "entriesadded", 1)) {
                 args.integer(i + 1);

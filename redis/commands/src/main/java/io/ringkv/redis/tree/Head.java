@@ -54,11 +54,6 @@ public final class Head {
         return roots(stored).get(0).count();
     }
 
-    /** See {@link PageReader#format}. */
-    public int format() {
-        return pages.format();
-    }
-
     /** Whether the head has this tree. It may be empty. */
     public boolean hasTree(int number) {
         return number < trees.size();

@@ -59,10 +59,6 @@ public final class PageBuffer {
         return reader.pageBytes();
     }
 
-    int format() {
-        return reader.format();
-    }
-
     /** See {@link PageReader#spend}. */
     public void spend(long steps) {
         reader.spend(steps);

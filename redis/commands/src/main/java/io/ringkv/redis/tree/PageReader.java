@@ -56,6 +56,6 @@ public interface PageReader {
 
     /** Returns the format that the cluster has enabled. */
     default int format() {
-        return Formats.NEWEST;
+        return Formats.CURRENT;
     }
 }

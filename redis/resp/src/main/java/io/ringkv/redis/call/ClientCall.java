@@ -3,7 +3,6 @@ package io.ringkv.redis.call;
 import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.AclNames;
 import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.redis.wire.RespException;
 
@@ -93,11 +92,6 @@ public final class ClientCall implements Invocation {
     @Override
     public long size() {
         return size;
-    }
-
-    @Override
-    public int format() {
-        return AclNames.formatToRun(name());
     }
 
     @Override

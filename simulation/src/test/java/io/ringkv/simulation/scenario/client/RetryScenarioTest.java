@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.simulation.cluster.SimCluster;
@@ -213,26 +212,5 @@ class RetryScenarioTest {
         awaitReplies(client, 3);
 
         assertThat(client.received()).containsExactly("1", "2", "3");
-    }
-
-    @Test
-    void a_node_that_stops_before_it_has_a_view_returns_forwarded_requests() {
-        fixture.cluster().coordinators().kill();
-        fixture.cluster().kill(fixture.primary);
-        fixture.cluster().startNode(fixture.primary, StoreHealth.INTACT);
-        script.seconds(1);
-        Request forwarded = Request.builder(Verb.GET)
-                .option(Option.FORWARDED)
-                .option(Option.EPOCH, 1)
-                .argument(KEY)
-                .build();
-        // This request waits for a view, and so keeps the node from exiting at once.
-        Script.Connection connection = script.connect(fixture.primary);
-        connection.send(forwarded);
-        script.seconds(0.1);
-        fixture.cluster().stop(fixture.primary);
-        script.seconds(0.5);
-
-        assertThat(script.call(fixture.primary, forwarded).errorCode()).isEqualTo("NOT_PRIMARY");
     }
 }

@@ -3,8 +3,6 @@ package io.ringkv.simulation.scenario.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -14,7 +12,6 @@ import io.ringkv.simulation.scenario.Script;
 import io.ringkv.simulation.world.SimHost;
 
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.util.Objects;
@@ -28,12 +25,6 @@ class SaveScenarioTest {
     private final Script script = new Script(Script.fewSlots(Rules.ALL));
     private final SimHost node = script.cluster().nodes().get(0);
     private final SimHost other = script.cluster().nodes().get(1);
-
-    @BeforeEach
-    void awaitNewestFormat() {
-        script.waitFor(
-                "the newest format", () -> script.cluster().view().format() == Formats.NEWEST);
-    }
 
     private void report(long answered, long savedAtMs, String error) {
         Request outcome = Settings.NONE.backups().outcome(answered, savedAtMs, savedAtMs, error);
@@ -84,13 +75,5 @@ class SaveScenarioTest {
         script.seconds(40);
         assertThat(Objects.requireNonNull(reply.get()).text())
                 .contains("cannot reach a coordinator");
-    }
-
-    @Test
-    void a_destination_is_needed_while_the_runner_may_be_an_older_node() {
-        Script older = new Script(Script.fewSlots(Rules.ALL), 4);
-        Reply refused = older.call(older.cluster().nodes().get(0), RUN);
-        assertThat(refused.isError(ErrorCode.BAD_ARGUMENT)).isTrue();
-        assertThat(refused.text()).contains("kv backup schedule");
     }
 }

@@ -3,6 +3,7 @@ package io.ringkv.simulation.scenario.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.port.StoreHealth;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -252,6 +253,7 @@ class ShardScenarioTest extends Scenario {
         Script.Connection second = script.connect(coordinator);
         second.send(Request.builder(Verb.HELLO)
                 .option(Option.ROLE, "node")
+                .option(Option.CLIENT, "ringkv/" + Formats.CURRENT)
                 .argument("1")
                 .build());
         second.send(Request.builder(Verb.REGISTER_NODE)

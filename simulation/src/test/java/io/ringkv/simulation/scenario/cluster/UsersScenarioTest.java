@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -16,22 +15,13 @@ import io.ringkv.simulation.scenario.Script;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every node enforces the ACL users, whichever servers are down. */
 class UsersScenarioTest {
     private final Script script = new Script(Script.fewSlots(Rules.ALL).coordinators(3));
     private final SimHost node = script.cluster().nodes().get(0);
     private final SimHost other = script.cluster().nodes().get(1);
-
-    @BeforeEach
-    void awaitNewestFormat() {
-        script.waitFor(
-                "the newest format", () -> script.cluster().view().format() == Formats.NEWEST);
-    }
 
     @AfterEach
     void noInvariantIsBroken() {
@@ -170,19 +160,5 @@ class UsersScenarioTest {
         coordinators.member(follower).loseDisk();
         coordinators.start(follower);
         assertNeverServesAnonymously(follower, Request.of(Verb.LIST_USERS));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"(~a +get)", "-@cuckoo"})
-    void a_rule_that_some_members_cannot_read_waits_for_their_upgrade(String rule) {
-        Script older = new Script(Script.fewSlots(Rules.ALL), 4);
-        SimHost first = older.cluster().nodes().get(0);
-        Request change =
-                Request.builder(Verb.SET_USER).argument("app").argument(rule).build();
-        assertThat(older.call(first, change).text())
-                .contains("once every member runs this version");
-        older.upgrade();
-        older.waitFor("the upgrade", () -> older.cluster().view().format() == Formats.NEWEST);
-        assertThat(older.call(first, change).isOk()).isTrue();
     }
 }

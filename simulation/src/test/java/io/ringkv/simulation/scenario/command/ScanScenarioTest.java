@@ -3,8 +3,6 @@ package io.ringkv.simulation.scenario.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.node.core.storage.rows.ScanCursor;
-import io.ringkv.protocol.Formats;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;
 import io.ringkv.simulation.world.SimHost;
@@ -103,10 +101,8 @@ class ScanScenarioTest {
     }
 
     @Test
-    void a_rounded_cursor_of_an_older_node_is_refused() {
-        long old = ScanCursor.of(12_000, new byte[1], Formats.SHORT_CURSORS - 1, 1);
-
-        assertThat(call(0, 0, List.of("SCAN " + (long) (double) old))).startsWith("ERR no SCAN");
+    void a_cursor_that_no_scan_can_return_is_refused() {
+        assertThat(call(0, 0, List.of("SCAN " + (1L << 60)))).startsWith("ERR no SCAN");
     }
 
     @Test

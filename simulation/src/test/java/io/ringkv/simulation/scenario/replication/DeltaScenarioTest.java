@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreHealth;
-import io.ringkv.protocol.Formats;
 import io.ringkv.simulation.cluster.PageAudit;
 import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.world.SimHost;
@@ -30,8 +29,7 @@ class DeltaScenarioTest extends Scenario {
 
     @BeforeEach
     void aHotHash() {
-        script.waitFor(
-                "the newest format", () -> script.cluster().view().format() == Formats.NEWEST);
+
         script.redis(primary, "HSET " + KEY + " " + FIELD + " 0 other 0");
         increment(20);
     }

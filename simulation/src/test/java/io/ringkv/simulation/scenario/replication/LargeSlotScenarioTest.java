@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreHealth;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.simulation.scenario.Scenario;
@@ -38,8 +37,7 @@ class LargeSlotScenarioTest extends Scenario {
 
     @BeforeEach
     void manyKeysInOneSlot() {
-        script.waitFor(
-                "the newest format", () -> script.cluster().view().format() == Formats.NEWEST);
+
         writeUntil("all keys", () -> writes == KEYS);
         script.seconds(0.1);
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreHealth;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -52,8 +51,7 @@ class LogTailScenarioTest extends Scenario {
 
     @BeforeEach
     void manyKeysInOneSlot() {
-        script.waitFor(
-                "the newest format", () -> script.cluster().view().format() == Formats.NEWEST);
+
         write(KEYS, i -> putOf(key(i)));
         awaitSync();
     }

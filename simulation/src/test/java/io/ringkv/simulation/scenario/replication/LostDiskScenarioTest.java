@@ -206,7 +206,11 @@ class LostDiskScenarioTest extends Scenario {
                 .restore(copy);
         script.cluster().coordinators().setEpochSkip(restoredEpochSkip);
         script.cluster().coordinators().start();
+        // With the newer view of its peer, the node would refuse the coordinator and exit.
+        script.cut(behind, next);
         script.cluster().startNode(behind, StoreHealth.INTACT);
+        script.seconds(2);
+        script.heal(behind, next);
         return next;
     }
 

@@ -3,9 +3,6 @@ package io.ringkv.simulation.scenario.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;
 import io.ringkv.simulation.scenario.rules.TransactionSchedules;
@@ -140,22 +137,6 @@ class BusyTransactionScenarioTest {
         script.seconds(63);
 
         assertThat(client.received()).singleElement().asString().contains("did not finish in time");
-    }
-
-    @Test
-    void a_client_cannot_set_the_options_of_nodes_on_a_batch_or_its_parts() {
-        Request.Builder part = Request.builder(Verb.CALL)
-                .option(Option.CROSS_SLOT)
-                .argument("GET")
-                .argument(a);
-        Request.Builder batch = Request.builder(Verb.BATCH);
-        for (Request request : List.of(
-                batch.parts(List.of(part.option(Option.WAITER, 1).build())).build(),
-                batch.parts(List.of(part.without(Option.WAITER).build()))
-                        .option(Option.QUEUE_TIMEOUT, "1h")
-                        .build())) {
-            assertThat(script.call(manager, request).text()).contains("are for nodes");
-        }
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.config;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.memory.Purpose;
@@ -164,9 +163,8 @@ public record NodeBounds(
         return Math.max(Limits.OPERATION_BYTES_MAX, limits.messagesBytesMax() - (1 << 20));
     }
 
-    /** @param format that of the cluster */
-    public StringLimits strings(int format) {
-        return new StringLimits(limits, pageBytes, format >= Formats.PAGED_STRINGS);
+    public StringLimits strings() {
+        return new StringLimits(limits, pageBytes);
     }
 
     /** Returns the largest value that a command handles on the event loop, outside the memory budget. */

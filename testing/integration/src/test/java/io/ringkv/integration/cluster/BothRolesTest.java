@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.InjectedFaults;
-import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.Tool;
 import io.ringkv.integration.harness.Wire;
@@ -107,9 +106,7 @@ class BothRolesTest {
     }
 
     private static boolean isHealthy(String status, int nodes) {
-        return status.contains("health=HEALTHY")
-                && status.contains("nodes=" + nodes + " ")
-                && !status.contains(RealCluster.UPGRADE_PENDING);
+        return status.contains("health=HEALTHY") && status.contains("nodes=" + nodes + " ");
     }
 
     private static String servedReply(RealServer server, String line) throws IOException {

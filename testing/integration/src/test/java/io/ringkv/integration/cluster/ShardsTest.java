@@ -173,7 +173,7 @@ class ShardsTest {
         // Each shard has several pages.
         writeKeys("v".repeat(50_000));
         String released =
-                Release.V0_2_0.install(cluster.dir().resolve("released")).toString();
+                Release.V0_5_0.install(cluster.dir().resolve("released")).toString();
         String server = "--server=" + node.address();
 
         Tool.Result nodes = Tool.run(cluster.dir(), "", released, server, "nodes", "--output=raw")

@@ -210,8 +210,6 @@ class MessagesTest extends SharedClusterTestBase {
                             "* 2 job",
                             "OK count=2");
             assertThat(typist.call("BLPOP typed 0.01").status()).isEqualTo(Status.NOT_FOUND);
-            assertThat(typist.call("CALL --waiter=0 --resp=2 BLPOP typed 0").errorCode())
-                    .isEqualTo("NOT_AUTHORIZED");
         }
     }
 }

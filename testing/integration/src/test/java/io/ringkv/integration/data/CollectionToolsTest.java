@@ -12,7 +12,6 @@ import io.ringkv.client.ScanOptions;
 import io.ringkv.client.Value;
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.Http;
-import io.ringkv.integration.harness.Release;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.SharedClusterTestBase;
 import io.ringkv.integration.harness.Tool;
@@ -28,9 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -136,20 +133,6 @@ class CollectionToolsTest extends SharedClusterTestBase {
                         .toList());
         keys.call("DEL", "queue");
         assertThat(keys.content()).isEqualTo(expected);
-
-        Tool.Result old = released("backup", "verify", backup);
-        assertThat(old.exitCode()).isNotZero();
-        assertThat(old.err()).contains("cannot read it");
-    }
-
-    private Tool.Result released(String... words) throws IOException {
-        Path kv = dir.resolve("old/bin/kv");
-        if (!Files.exists(kv)) {
-            Release.V0_2_0.install(dir.resolve("old"));
-        }
-        List<String> command = new ArrayList<>(List.of(kv.toString(), "--server=" + address()));
-        command.addAll(List.of(words));
-        return Tool.run(dir, "", Tool.TIMEOUT, command);
     }
 
     @Test
@@ -180,19 +163,6 @@ class CollectionToolsTest extends SharedClusterTestBase {
         keys.call("LPUSH", "long elements", "extra");
         out(kv("", "load", dir + "/all.resp"));
         assertThat(keys.content()).isEqualTo(expected);
-    }
-
-    @Test
-    void released_programs_fail_instead_of_leaving_a_collection_out() throws IOException {
-        keys.call("HSET", "cart", "apples", 3);
-        Tool.Result backup = released("backup", "create", "backups");
-        assertThat(backup.exitCode()).isEqualTo(4);
-        assertThat(backup.err()).contains("this version of kv cannot back up");
-        assertThat(dir.resolve("backups")).isEmptyDirectory();
-        Tool.Result export = released("export");
-        assertThat(export.exitCode()).isEqualTo(4);
-        assertThat(export.err()).contains("cart is a hash");
-        assertThat(export.out()).isEmpty();
     }
 
     @Test

@@ -61,10 +61,7 @@ class RegionLossTest extends FaultTestBase {
                 List.of("KV_REGION=ap")));
         cluster = RealCluster.start(3, 3, Network.options(), network);
         network.separate(REGIONS, ONE_WAY_MILLIS);
-        Await.until(
-                "the new cluster has the newest format",
-                Tool.TIMEOUT,
-                () -> !cluster.status().toString().contains(RealCluster.UPGRADE_PENDING));
+
         assertThat(kv(node(0), "rebalance", "start", "--primary-region=eu", "--output=json"))
                 .contains("\"primary-region\"");
         awaitAllPrimariesInEurope();

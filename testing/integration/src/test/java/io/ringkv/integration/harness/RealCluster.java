@@ -35,9 +35,6 @@ public final class RealCluster implements AutoCloseable {
      */
     private static final Duration HEALTHY_WITHIN = Duration.ofSeconds(240);
 
-    /** Part of the status of a new cluster, until its coordinators have enabled the newest format. */
-    public static final String UPGRADE_PENDING = "not known to be upgraded";
-
     private final Path dir;
     private final List<RealServer> coordinators = new ArrayList<>();
     private final int logPort = Tool.freePort();
@@ -419,10 +416,7 @@ public final class RealCluster implements AutoCloseable {
     }
 
     public void setColocation(String mode) throws IOException {
-        Await.until(
-                "the newest format is enabled",
-                HEALTHY_WITHIN,
-                () -> !status().toString().contains(UPGRADE_PENDING));
+
         try (Wire wire = coordinator().wire()) {
             Reply reply = wire.call("REBALANCE --colocate=" + mode + " START");
             if (!reply.isOk()) {

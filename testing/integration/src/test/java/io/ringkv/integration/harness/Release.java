@@ -14,13 +14,13 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** A released version. Its programs and data files are in {@code released/}, where {@code capture.sh} writes them. */
+/** A released version. Its data files are in {@code released/}, where {@code capture.sh} writes them. So are the programs of the last two. */
 public enum Release {
-    /** Commit 7710fb4, format 1. Only the jars of the servers are included. */
+    /** Commit 7710fb4, format 1. */
     V0_1_0("0.1.0"),
     /** Commit 113d9f27, format 2. */
     V0_2_0("0.2.0"),
-    /** Commit 309fdcc0, format 3. It includes the jar of the embedded server, without its shaded libraries. */
+    /** Commit 309fdcc0, format 3. */
     V0_3_0("0.3.0"),
     /** Commit aa28b9af, format 4. */
     V0_4_0("0.4.0"),

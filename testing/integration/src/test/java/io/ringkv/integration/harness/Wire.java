@@ -2,6 +2,7 @@ package io.ringkv.integration.harness;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Incoming;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
@@ -150,6 +151,7 @@ public final class Wire implements AutoCloseable {
     /** Introduces this connection as that of a server, with the secret that the servers of the tests have generated. */
     public Reply helloAs(String role) throws IOException {
         String secret = Files.readString(sharedSecret());
-        return call("HELLO --role=" + role + " --token=" + secret.strip() + " 1");
+        return call("HELLO --client=ringkv/" + Formats.CURRENT + " --role=" + role + " --token="
+                + secret.strip() + " 1");
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.InjectedFaults;
-import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.SeaweedFs;
 import io.ringkv.integration.harness.Tool;
@@ -403,7 +402,6 @@ class KubernetesTest {
                     String status = wire.call("STATUS").toString();
                     return status.contains("health=HEALTHY")
                             && status.contains("nodes=3 ")
-                            && !status.contains(RealCluster.UPGRADE_PENDING)
                             && "SERVING".equals(wire.call("STATS").field("phase"));
                 }
             });

@@ -9,6 +9,8 @@ import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.model.AccessModifier;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
+import japicmp.model.JApiMethod;
+import japicmp.model.JApiParameter;
 
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.platform.commons.JUnitException;
@@ -39,13 +41,16 @@ import java.util.zip.ZipFile;
 
 /**
  * The Java API of one version: the packages {@code io.ringkv.client} and {@code io.ringkv.embedded}, and the types
- * reachable from their signatures.
+ * reachable from their signatures. The members that expose the text protocol are no part of it, and the manual omits them.
  *
  * @param jars those of RingKV and of its libraries
  */
 record JavaApi(List<Path> jars) {
-    private static final Pattern ROOT =
-            Pattern.compile("io/ringkv/(client|embedded)/[^/-]+\\.class");
+    private static final Pattern ROOT = Pattern.compile(
+            "io/ringkv/(client|embedded)/(?!Health\\.|ProtocolAccess\\.)[^/-]+\\.class");
+
+    private static final Pattern TEXT_PROTOCOL =
+            Pattern.compile("io\\.ringkv\\.protocol\\.(Request|Reply)\\b");
     /** Comparing these jars would only take time. A type that moves into one of them counts as removed. */
     private static final String NOT_API =
             "(?!ringkv-).*|ringkv-(cli|coordinator|storage-node|simulation)-.*";
@@ -97,7 +102,8 @@ record JavaApi(List<Path> jars) {
                 addBreaks(name, type.getSuperclass(), broken);
                 type.getInterfaces().forEach(member -> addBreaks(name, member, broken));
                 type.getConstructors().forEach(member -> addBreaks(name + "()", member, broken));
-                type.getMethods()
+                type.getMethods().stream()
+                        .filter(member -> !exposesTextProtocol(member))
                         .forEach(
                                 member -> addBreaks(name + "." + member.getName(), member, broken));
                 type.getFields()
@@ -106,6 +112,13 @@ record JavaApi(List<Path> jars) {
             }
         }
         return broken;
+    }
+
+    private static boolean exposesTextProtocol(JApiMethod method) {
+        return Stream.concat(
+                        Stream.of(method.getReturnType().getOldReturnType()),
+                        method.getParameters().stream().map(JApiParameter::getType))
+                .anyMatch(TEXT_PROTOCOL.asPredicate());
     }
 
     private static void addBreaks(String name, JApiCompatibility part, List<String> broken) {
@@ -128,6 +141,7 @@ record JavaApi(List<Path> jars) {
                 Class<?> type = Class.forName(pending.remove(), false, loader);
                 if (isVisible(type.getModifiers()) && types.add(type.getName())) {
                     signatures(type)
+                            .filter(TEXT_PROTOCOL.asPredicate().negate())
                             .flatMap(signature -> OWN_TYPE.matcher(signature).results())
                             .map(MatchResult::group)
                             .forEach(pending::add);

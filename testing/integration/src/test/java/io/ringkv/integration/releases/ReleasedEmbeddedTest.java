@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A program that was compiled against the embedded server of a release runs with this build, and finds its data. */
+/** The data of every release opens in the embedded server. A program of the previous one needs no new compilation. */
 @Tag("process")
 class ReleasedEmbeddedTest {
     @TempDir
@@ -34,12 +34,17 @@ class ReleasedEmbeddedTest {
         assertFindsItsData(Release.V0_3_0);
     }
 
-    private void assertFindsItsData(Release release) throws IOException {
+    private JavaApi installed(Release release) throws IOException {
         release.install(home);
+        return JavaApi.installedIn(home);
+    }
+
+    private void assertFindsItsData(Release release) throws IOException {
+        JavaApi library = release == Release.V0_5_0 ? installed(release) : JavaApi.ofThisBuild();
         release.unpack("embedded.zip.gz", home);
 
-        ReleasedProgram program = ReleasedProgram.compile(
-                release, "EmbeddedProgram", JavaApi.installedIn(home), home);
+        ReleasedProgram program =
+                ReleasedProgram.compile(release, "EmbeddedProgram", library, home);
 
         assertThat(program.run(JavaApi.ofThisBuild(), "embedded")).isEqualTo("""
                 runs 2

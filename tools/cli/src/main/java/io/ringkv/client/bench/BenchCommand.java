@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.client.Credentials;
+import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
 import io.ringkv.client.command.cluster.Cluster;
@@ -166,7 +167,7 @@ public final class BenchCommand extends InspectCommand {
     private static byte[] loginRequest(@Nullable Credentials credentials) {
         ByteBuf request = Unpooled.buffer();
         if (credentials != null) {
-            RequestEncoder.encode(credentials.auth(), request);
+            RequestEncoder.encode(ProtocolAccess.login(credentials), request);
         }
         return ByteBufUtil.getBytes(request);
     }

@@ -1,5 +1,6 @@
 package io.ringkv.client.bench;
 
+import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.hashing.Slots;
@@ -28,7 +29,7 @@ public final class Placements {
     public static CompletableFuture<View> view(RingKvClient client, long epoch) {
         Request request =
                 Request.builder(Verb.GET_VIEW).option(Option.IF_NEWER, epoch).build();
-        return client.request(request, TIMEOUT).thenApply(reply -> {
+        return ProtocolAccess.send(client, request, TIMEOUT).thenApply(reply -> {
             byte[] block = reply.block();
             return block == null ? View.none() : ViewCodec.decode(block);
         });

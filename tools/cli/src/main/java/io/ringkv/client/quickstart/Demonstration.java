@@ -1,5 +1,6 @@
 package io.ringkv.client.quickstart;
 
+import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.ReadOptions;
 import io.ringkv.client.Value;
 import io.ringkv.client.WriteOptions;
@@ -79,11 +80,10 @@ final class Demonstration {
     }
 
     private @Nullable ServerProcess primaryOf(String key) throws IOException {
-        Reply reply = LocalCluster.get(localCluster
-                .client()
-                .request(
-                        Request.builder(Verb.GET_NODES_FOR_KEY).argument(key).build(),
-                        LocalCluster.TIMEOUT));
+        Reply reply = LocalCluster.get(ProtocolAccess.send(
+                localCluster.client(),
+                Request.builder(Verb.GET_NODES_FOR_KEY).argument(key).build(),
+                LocalCluster.TIMEOUT));
         String primary = reply.items().isEmpty() ? "" : reply.items().get(0).word(1);
         return servers.stream()
                 .filter(server -> server.name().equals(primary))

@@ -1,6 +1,7 @@
 package io.ringkv.client.quickstart;
 
 import io.ringkv.client.KvException;
+import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -43,14 +44,14 @@ final class LocalCluster implements AutoCloseable {
     /** Returns any server's reply to STATUS, or null if none responds. A node's reply may be stale. */
     @Nullable
     Reply status() {
-        return okOrNull(client.request(Request.of(Verb.STATUS), STATUS_TIMEOUT));
+        return okOrNull(ProtocolAccess.send(client, Request.of(Verb.STATUS), STATUS_TIMEOUT));
     }
 
     /** Returns the STATUS reply of the coordinator in the given server process. */
     @Nullable
     Reply status(ServerProcess server) {
-        return okOrNull(
-                client.request(Request.of(Verb.STATUS), server.coordinator(), STATUS_TIMEOUT));
+        return okOrNull(ProtocolAccess.send(
+                client, Request.of(Verb.STATUS), server.coordinator(), STATUS_TIMEOUT));
     }
 
     /**
@@ -59,8 +60,8 @@ final class LocalCluster implements AutoCloseable {
      */
     List<String> removedNodes(List<ServerProcess> coordinators, Duration timeout) {
         return coordinators.stream()
-                .map(coordinator -> okOrNull(client.request(
-                        Request.of(Verb.LIST_NODES), coordinator.coordinator(), timeout)))
+                .map(coordinator -> okOrNull(ProtocolAccess.send(
+                        client, Request.of(Verb.LIST_NODES), coordinator.coordinator(), timeout)))
                 .filter(Objects::nonNull)
                 .max(Comparator.comparingLong(nodes -> nodes.longField("epoch", 0)))
                 .map(Reply::items)

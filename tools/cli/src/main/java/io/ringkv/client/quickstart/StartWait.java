@@ -1,6 +1,6 @@
 package io.ringkv.client.quickstart;
 
-import io.ringkv.client.Health;
+import io.ringkv.client.core.Health;
 import io.ringkv.protocol.Reply;
 import io.ringkv.runtime.process.Address;
 

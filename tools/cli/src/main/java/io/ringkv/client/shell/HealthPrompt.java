@@ -1,6 +1,6 @@
 package io.ringkv.client.shell;
 
-import io.ringkv.client.Health;
+import io.ringkv.client.core.Health;
 
 import org.jspecify.annotations.Nullable;
 

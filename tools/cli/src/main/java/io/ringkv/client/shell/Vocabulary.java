@@ -28,17 +28,10 @@ public final class Vocabulary {
 
     private static final Set<Option> INTERNAL_OPTIONS = Set.of(
             Option.FORWARDED,
-            Option.ATTEMPT,
-            Option.ID_OF_NODE,
             Option.CROSS_SLOT,
-            Option.STORE_ID,
-            Option.QUEUE_TIMEOUT,
-            Option.FLUSH,
-            Option.PINNED,
             Option.READ_KEYS,
             Option.REPORT,
             Option.CHECK_OOM,
-            Option.WRITER,
             Option.PER_PRIMARY,
             Option.INDEX,
             Option.LAST_COMMIT);

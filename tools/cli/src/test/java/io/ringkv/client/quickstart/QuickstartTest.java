@@ -2,8 +2,8 @@ package io.ringkv.client.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.client.Health;
 import io.ringkv.client.ScriptedServer;
+import io.ringkv.client.core.Health;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.view.MemberState;

@@ -2,7 +2,7 @@ package io.ringkv.client.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.client.Health;
+import io.ringkv.client.core.Health;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;

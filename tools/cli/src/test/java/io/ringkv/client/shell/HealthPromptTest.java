@@ -2,7 +2,7 @@ package io.ringkv.client.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.client.Health;
+import io.ringkv.client.core.Health;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

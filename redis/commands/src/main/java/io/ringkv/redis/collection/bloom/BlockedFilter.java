@@ -64,14 +64,6 @@ final class BlockedFilter implements BloomFilter {
         return stored == null ? null : new BlockedFilter(head, Header.read(stored));
     }
 
-    static BlockedFilter create(Head head, long capacity, double errorRate, int expansion) {
-        BlockedFilter filter =
-                new BlockedFilter(head, new Header(errorRate, expansion, new ArrayList<>()));
-        filter.addLayer(capacity);
-        filter.writeHeader();
-        return filter;
-    }
-
     private void writeHeader() {
         ByteBuffer stored = ByteBuffer.allocate(HEADER_BYTES + layers.size() * BlockedLayer.BYTES);
         stored.putInt(MAGIC).putDouble(errorRate).putInt(expansion);

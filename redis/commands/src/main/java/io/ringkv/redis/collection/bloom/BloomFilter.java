@@ -1,6 +1,5 @@
 package io.ringkv.redis.collection.bloom;
 
-import io.ringkv.protocol.Formats;
 import io.ringkv.redis.tree.Head;
 
 import org.jspecify.annotations.Nullable;
@@ -51,10 +50,7 @@ public sealed interface BloomFilter permits ClassicFilter, BlockedFilter {
     /** @param head an empty one */
     static BloomFilter create(
             Head head, long capacity, double errorRate, int expansion, boolean scales) {
-        return head.format() >= Formats.CLASSIC_FILTERS
-                ? ClassicFilter.create(
-                        head, ClassicHeader.of(capacity, errorRate, expansion, scales))
-                : BlockedFilter.create(head, capacity, errorRate, scales ? expansion : NONSCALING);
+        return ClassicFilter.create(head, ClassicHeader.of(capacity, errorRate, expansion, scales));
     }
 
     /** Whether a filter can be created from this first chunk of a dump. */

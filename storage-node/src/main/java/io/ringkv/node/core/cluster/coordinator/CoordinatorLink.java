@@ -11,6 +11,7 @@ import io.ringkv.node.core.storage.transfer.MoveThrottle;
 import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
@@ -18,6 +19,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.RepeatedLogFilter;
+import io.ringkv.protocol.legacy.OldFormats;
 import io.ringkv.protocol.request.NodeRegistration;
 
 import org.jspecify.annotations.Nullable;
@@ -168,12 +170,31 @@ public final class CoordinatorLink {
     public void connected(long now) {
         lastReceivedAt = now;
         feed.reset();
-        registrationInFlight = !admitted;
         network.request(
                 connection,
                 Peers.hello(config, CoordinatorRedirect.ANY_COORDINATOR).toBuilder()
                         .tag(Peers.HELLO_TAG)
                         .build());
+        if (!OldFormats.isTooOld(views.durableView())) {
+            register();
+        }
+    }
+
+    /** An old coordinator would record the registration, although this node cannot serve in its cluster. */
+    private void registerUnlessTooOld(long now, Reply hello) {
+        if (hello.longField("format", 0) >= Formats.CURRENT) {
+            register();
+        } else {
+            logProblem(
+                    now,
+                    "not registered: the data is too old for a rolling upgrade, and the coordinator runs an older release. "
+                            + OldFormats.ADVICE);
+            drop(now);
+        }
+    }
+
+    private void register() {
+        registrationInFlight = !admitted;
         send(registration().toBuilder(), this::onRegistrationReply);
         send(Request.builder(Verb.SUBSCRIBE_VIEW), this::onViewReply);
     }
@@ -225,6 +246,10 @@ public final class CoordinatorLink {
             onReply.onReply(now, reply);
         } else if (isFatal(reply)) {
             handleRejection(now, reply.text());
+        } else if (Peers.HELLO_TAG.equals(reply.tag())
+                && reply.isOk()
+                && OldFormats.isTooOld(views.durableView())) {
+            registerUnlessTooOld(now, reply);
         }
     }
 
@@ -238,7 +263,7 @@ public final class CoordinatorLink {
             clock.onCoordinatorClock(now, reply.longField("clock", 0));
             registered = true;
             admitted = true;
-            heartbeatContent.onCoordinatorReply(reply);
+
             addresses.leaderFound();
             lastProblem = "";
             logFilter.reset();
@@ -255,7 +280,7 @@ public final class CoordinatorLink {
 
     private void onHeartbeatReply(long now, Reply reply) {
         clock.onCoordinatorClock(now, reply.longField("clock", 0));
-        heartbeatContent.onCoordinatorReply(reply);
+
         if (!reply.isOk()) {
             drop(now);
             return;
@@ -302,6 +327,12 @@ public final class CoordinatorLink {
     private void handleRejectionIfAny(long now, @Nullable String reason) {
         if (reason != null) {
             handleRejection(now, reason);
+        } else if (feed.isTooOld()) {
+            logProblem(
+                    now,
+                    "not registered: the cluster is too old for a rolling upgrade. "
+                            + OldFormats.ADVICE);
+            drop(now);
         }
     }
 

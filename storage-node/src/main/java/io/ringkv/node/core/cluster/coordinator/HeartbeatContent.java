@@ -3,7 +3,6 @@ package io.ringkv.node.core.cluster.coordinator;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.request.Heartbeat;
 import io.ringkv.protocol.view.NodeCapacity;
@@ -36,7 +35,6 @@ public final class HeartbeatContent {
     private LongSupplier users = () -> 0;
     private long reportedWrites;
     private boolean leaving;
-    private long coordinatorFormat;
     private int clientCapacity;
 
     public HeartbeatContent(NodeConfig config, DurableView views, Supplier<Health> health) {
@@ -72,11 +70,6 @@ public final class HeartbeatContent {
         leaving = true;
     }
 
-    /** Learns from a reply to a registration or a heartbeat which options the coordinator accepts. */
-    void onCoordinatorReply(Reply reply) {
-        coordinatorFormat = reply.longField("format", 0);
-    }
-
     boolean hasUnreportedFirstWrite() {
         return reportedWrites == 0 && writes.getAsLong() > 0;
     }
@@ -93,7 +86,7 @@ public final class HeartbeatContent {
                 state.writes,
                 Math.max(0, users.getAsLong()),
                 new Heartbeat.Setup(
-                        Formats.NEWEST,
+                        Formats.CURRENT,
                         config.shards(),
                         config.clusterPort(),
                         config.sentinelPort(),
@@ -108,6 +101,6 @@ public final class HeartbeatContent {
                         state.laggingSlots),
                 state.load,
                 state.capacity);
-        return report.toBuilder(coordinatorFormat);
+        return report.toBuilder();
     }
 }

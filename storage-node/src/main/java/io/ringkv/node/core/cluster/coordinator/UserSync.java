@@ -4,7 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Tags;
@@ -28,6 +27,7 @@ import java.util.function.Consumer;
 public final class UserSync {
     private static final long TIMEOUT_NANOS = 4_000_000_000L;
     private static final int PENDING_MAX = 100;
+    private static final int LINE_BYTES_MAX = 8 << 10;
 
     private record Change(Consumer<Reply> respond, long deadline) {}
 
@@ -87,7 +87,7 @@ public final class UserSync {
             return;
         }
         if (version == Users.NONE.version()) {
-            // Nothing to fetch, and a coordinator of version 0.1.0 does not know GET_USERS.
+            // Nothing to fetch.
             save(Users.NONE);
             return;
         }
@@ -187,10 +187,10 @@ public final class UserSync {
                         + " LIST_USERS, FUNCTION LIST or CONFIG GET, then try again");
     }
 
-    /** An older coordinator would close this node's connection at such a line. RESP clients are not bound by its limit. */
+    /** The coordinator would close this node's connection at such a line. RESP clients are not bound by its limit. */
     private static boolean exceedsLineLimit(Request request) {
         ByteBuf line = Unpooled.buffer();
         RequestEncoder.encode(request.withTag("0".repeat(Tags.CHARS_MAX)), line);
-        return line.readableBytes() > Formats.SHORT_LINE_BYTES_MAX;
+        return line.readableBytes() > LINE_BYTES_MAX;
     }
 }

@@ -2,6 +2,7 @@ package io.ringkv.node.core.cluster.coordinator;
 
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.protocol.Push;
+import io.ringkv.protocol.legacy.OldFormats;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 
@@ -33,6 +34,10 @@ final class ViewFeed {
     @Nullable
     String applyFull(byte @Nullable [] block) {
         return block == null || block.length == 0 ? null : apply(ViewCodec.decode(block));
+    }
+
+    boolean isTooOld() {
+        return OldFormats.isTooOld(newest);
     }
 
     /** Whether the push is a delta against the last view of this connection. */

@@ -5,6 +5,7 @@ import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.shared.SharedEpoch;
+import io.ringkv.protocol.legacy.OldFormats;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
@@ -135,12 +136,12 @@ public final class DurableView {
 
     /**
      * Saves a received view, to be adopted afterwards. Older views are ignored, and so are views from an old copy of
-     * the metadata (rule M4).
+     * the metadata (rule M4). A view of a format that is too old is never adopted, so the node does not serve in it.
      */
     public void offer(View received) {
         if (isOutdated(received)) {
             refusedEpoch = Math.max(refusedEpoch, received.epoch());
-        } else if (received.epoch() > newestEpoch()) {
+        } else if (received.epoch() > newestEpoch() && !OldFormats.isTooOld(received)) {
             pendingSaves.add(received);
             save(received);
         }

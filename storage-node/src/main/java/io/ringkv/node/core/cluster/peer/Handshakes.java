@@ -3,6 +3,7 @@ package io.ringkv.node.core.cluster.peer;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.actor.ClusterSecret;
@@ -111,6 +112,7 @@ public final class Handshakes {
                         .with("node", config.id())
                         .with("incarnation", config.incarnation())
                         .with("data-id", config.dataId())
+                        .with("format", Formats.CURRENT)
                         .with(MessageLimit.FIELD, config.bounds().messageBytes())
                         .with("epoch", views.epoch()));
     }
@@ -140,7 +142,7 @@ public final class Handshakes {
                 .with("line", limits.lineBytesMax())
                 .with("key", limits.keyBytesMax())
                 .with("value", limits.valueBytesMax())
-                .with("string", config.bounds().strings(views.view().format()).lengthMax());
+                .with("string", config.bounds().strings().lengthMax());
     }
 
     private @Nullable Reply refusal(Hello request) {
@@ -158,9 +160,8 @@ public final class Handshakes {
                             + "; correct the address in use, or the one that " + to
                             + " advertises");
         }
-        return new ClusterSecret(config.secret()).admits(request.token())
-                ? rejectDuplicateNode(request)
-                : ClusterSecret.REFUSAL;
+        Reply refusal = request.refusal(new ClusterSecret(config.secret()), views.durableView());
+        return refusal == null ? rejectDuplicateNode(request) : refusal;
     }
 
     /**

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The size of the largest request or reply that the heap of another node allows. */
 public record MessageLimit(String node, long bytes) {
-    /** Nodes of format 3 and older do not report a limit. */
+    /** The limit while no other node is connected. */
     public static final MessageLimit NONE = new MessageLimit("", Long.MAX_VALUE);
 
     /** The field in the reply to a node's {@code HELLO}. */

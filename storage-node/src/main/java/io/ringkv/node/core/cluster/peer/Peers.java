@@ -5,6 +5,7 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.port.Journal;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.RepeatedLogFilter;
@@ -217,7 +218,9 @@ public final class Peers implements DurableView.Listener, StatsSource {
     }
 
     public void onHelloReply(long now, Peer peer, Reply reply) {
-        boolean accepted = reply.isOk() && peer.id().equals(reply.field("node"));
+        boolean accepted = reply.isOk()
+                && peer.id().equals(reply.field("node"))
+                && reply.longField("format", Formats.PREVIOUS) >= views.view().format();
         if (!accepted) {
             String reason = peer.id() + " refuses this node: " + reply.text();
             if (reply.isError() && logFilter.shouldLog(now, reason)) {

@@ -7,7 +7,6 @@ import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -231,7 +230,7 @@ final class MessageLinks {
 
     /** Starts and ends streams as nodes come and go. */
     void update(long now) {
-        if (!views.accepting() || views.view().format() < Formats.MESSAGES) {
+        if (!views.accepting()) {
             return;
         }
         isStarted = true;

@@ -1,7 +1,6 @@
 package io.ringkv.node.core.execution.buffer;
 
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.redis.collection.StringLimits;
@@ -51,7 +50,7 @@ public record OperationLimits(
     }
 
     public StringLimits strings() {
-        return bounds.strings(format);
+        return bounds.strings();
     }
 
     /** This is 256, and less with the tiny pages of tests, so that their small collections take several turns too. */
@@ -61,7 +60,7 @@ public record OperationLimits(
 
     /** Returns the size of the pages that an operation in the background may change in place: about 3 MiB. */
     long overwritableBytes() {
-        return format >= Formats.LARGE_OPERATIONS ? 12L * pagesPerTurn() * pageBytes() : 0;
+        return 12L * pagesPerTurn() * pageBytes();
     }
 
     /** Returns the size to which those pages may grow. */

@@ -45,7 +45,7 @@ public interface OperationStore extends KeyStore {
     @Override
     default long cursorOf(byte[] key) {
         int slot = Slots.of(Slots.databaseOf(slot()), key);
-        return ScanCursor.of(slot, key, format(), ScanCursor.FIRST_PASS);
+        return ScanCursor.of(slot, key, ScanCursor.FIRST_PASS);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.ringkv.node.core.execution.buffer;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.StoredValue;
@@ -77,8 +76,7 @@ public final class RowKeyStore implements OperationStore {
     /** Only a cross-slot transaction writes a flush mark together with other changes. That is slower for a few keys. */
     @Override
     public boolean tryFlush(boolean allDatabases) {
-        if (limits.format() >= Formats.FLUSH_MARKS
-                && rows.position().keys() > limits.bounds().rowsPerTurn()) {
+        if (rows.position().keys() > limits.bounds().rowsPerTurn()) {
             leaveSlot();
         }
         return false;
@@ -182,7 +180,7 @@ public final class RowKeyStore implements OperationStore {
         if (Slots.databaseOf(slot()) == 0) {
             leaveSlot();
             throw new RespException(
-                    "ERR a script that lists or counts the keys of several slots needs the main port, and a cluster whose members are all upgraded");
+                    "ERR a script that lists or counts the keys of several slots needs the main port");
         }
     }
 

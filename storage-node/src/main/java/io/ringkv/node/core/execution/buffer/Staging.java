@@ -21,8 +21,7 @@ public final class Staging {
 
     /** When the rows of keys are {@linkplain DeferredRows deferred}. */
     public enum Deferral {
-        /** An older member could become the primary. */
-        NEVER,
+
         /** Only if they do not fit into one entry. */
         IF_NEEDED,
         /** Also if one entry would delay other requests. */
@@ -72,8 +71,7 @@ public final class Staging {
         boolean isLarge = rows.count() > rows.limits().bounds().rowsPerTurn()
                 || rows.count() > 1 && rows.bytes() > 8L * BYTES_PER_TURN;
         return deferral == Deferral.IF_LARGE && isLarge
-                || deferral != Deferral.NEVER
-                        && !rows.size().fitsIntoEntry(rows.limits().protocol());
+                || !rows.size().fitsIntoEntry(rows.limits().protocol());
     }
 
     /** Whether only the last entry remains. */

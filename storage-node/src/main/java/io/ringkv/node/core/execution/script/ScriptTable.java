@@ -48,7 +48,7 @@ import java.util.function.Consumer;
 public final class ScriptTable implements Peers.Listener {
     private static final String PEER_SUBCOMMAND = "KEEP";
 
-    /** Marks a script of SCRIPT LOAD between nodes. Earlier releases ignore it. */
+    /** Marks a script of SCRIPT LOAD between nodes. */
     private static final String LOADED = "LOADED";
 
     /** Between nodes, resets the variables of a library. */
@@ -110,11 +110,9 @@ public final class ScriptTable implements Peers.Listener {
 
     /**
      * Returns the action with script digests and function names replaced by their sources, where the digests are known.
-     *
-     * @param sharesSources whether a batch is forwarded with each of its sources only once
+     * A batch has each of its sources only once.
      */
-    public Action withSources(long connection, Action action, boolean sharesSources)
-            throws InvalidRequestException {
+    public Action withSources(long connection, Action action) throws InvalidRequestException {
         if (!(action instanceof BatchAction batch)) {
             return action instanceof ScriptAction script
                     ? withSource(connection, script, Collections.emptyMap())
@@ -125,7 +123,7 @@ public final class ScriptTable implements Peers.Listener {
         for (Action part : batch.parts()) {
             if (part instanceof ScriptAction script) {
                 ScriptAction eval = withSource(connection, script, earlier);
-                parts.add(sharesSources ? markRepetition(eval, earlier) : eval);
+                parts.add(markRepetition(eval, earlier));
             } else {
                 parts.add(part);
             }

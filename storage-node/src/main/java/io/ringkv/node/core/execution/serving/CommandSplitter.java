@@ -12,7 +12,6 @@ import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
-import io.ringkv.node.core.request.upgrade.OlderPeers;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
@@ -43,7 +42,6 @@ final class CommandSplitter {
 
     private final String self;
     private final DurableView views;
-    private final OlderPeers olderPeers;
     private final Peers peers;
     private final HeldSlots held;
     private final Forwarder forwarder;
@@ -68,7 +66,6 @@ final class CommandSplitter {
         this.self = self;
         this.commits = commits;
         this.views = cluster.views();
-        this.olderPeers = new OlderPeers(views);
         this.peers = cluster.peers();
         this.held = held;
         this.forwarder = forwarder;
@@ -239,13 +236,12 @@ final class CommandSplitter {
 
     private boolean canSendTo(Assignment assignment, Args command) {
         if (!assignment.primary().equals(self)) {
-            return peers.servingPrimaryOf(assignment) != null
-                    && olderPeers.supportPerPrimary(command);
+            return peers.servingPrimaryOf(assignment) != null;
         }
         // Without replicas, single slots bypass the reply cache, which is faster for an MSET.
         boolean gains = assignment.voters().size() > 1
                 || command.command().merge() == Declaration.Merge.SUM;
-        return !command.writes() || gains && olderPeers.supportPerPrimary(command);
+        return !command.writes() || gains;
     }
 
     private Reply outcomeOfRead(

@@ -6,18 +6,15 @@ import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.request.forward.FrameSender;
 import io.ringkv.node.core.request.model.DataRequest;
-import io.ringkv.node.core.request.model.Deduplication;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
-import io.ringkv.node.core.request.pending.OwnRequestIds;
 import io.ringkv.node.core.request.pending.RequestNumbers;
 import io.ringkv.node.core.request.pending.RetryState;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.node.core.request.retry.ReplyCache;
-import io.ringkv.node.core.request.upgrade.OlderPeers;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
@@ -44,11 +41,9 @@ final class Forwarder {
 
     private final Rules rules;
     private final DurableView views;
-    private final OlderPeers olderPeers;
     private final OperationReplies replies;
     private final FrameSender frames;
     private final RequestNumbers numbers;
-    private final OwnRequestIds ownIds;
     private final @Nullable Forwards[] bySlot = new Forwards[SlotSet.SLOTS];
 
     /** The slots whose requests have all returned, some of them to be retried. */
@@ -71,15 +66,12 @@ final class Forwarder {
             DurableView views,
             OperationReplies replies,
             FrameSender frames,
-            RequestNumbers numbers,
-            OwnRequestIds ownIds) {
+            RequestNumbers numbers) {
         this.rules = rules;
         this.views = views;
-        this.olderPeers = new OlderPeers(views);
         this.replies = replies;
         this.frames = frames;
         this.numbers = numbers;
-        this.ownIds = ownIds;
     }
 
     /** Returns the number of requests that were sent to other nodes. */
@@ -119,8 +111,8 @@ final class Forwarder {
         transactions.put(operation.slot(), Objects.requireNonNull(operation.retry()));
     }
 
-    void send(long now, Operation received, Assignment assignment, Peer primary) {
-        Operation operation = needsStoredId(received) ? withStoredId(now, received) : received;
+    void send(long now, Operation operation, Assignment assignment, Peer primary) {
+
         send(now, operation, assignment, primary, forwardsOf(operation, assignment.term()));
     }
 
@@ -169,8 +161,7 @@ final class Forwarder {
 
     /** Clients that know the placement retry by themselves, and so do the attempts of blocked clients. */
     private boolean reliesOnThisNode(Operation operation) {
-        return olderPeers.supportReplyCache()
-                && operation.connection() != OperationReplies.LOCAL
+        return operation.connection() != OperationReplies.LOCAL
                 && !operation.request().route().knowsPlacement();
     }
 
@@ -184,24 +175,9 @@ final class Forwarder {
                         && !request.readsChunk();
     }
 
-    /** Pipelined writes get no stored id, since only the last one could be repeated in order. */
-    private boolean needsStoredId(Operation operation) {
-        return olderPeers.needStoredId(operation.request()) && !followsOthers(operation);
-    }
-
     private boolean followsOthers(Operation operation) {
         Forwards forwards = inFlightOf(operation.slot());
         return forwards != null && forwards.hasRequestsOf(operation.connection());
-    }
-
-    private Operation withStoredId(long now, Operation operation) {
-        RetryState state = ownIds.next(now, operation.slot());
-        Deduplication id = state.deduplication();
-        return operation
-                .with(state)
-                .with(operation
-                        .request()
-                        .with(operation.action().isBuffered() ? id.ofNode(false) : id));
     }
 
     /** Whether waiting requests can be sent now, instead of at the next tick or view. */

@@ -13,7 +13,6 @@ import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.RetryState;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Assignment;
@@ -296,7 +295,6 @@ final class OrderedRequests {
     private boolean mayBatch(Pipeline pipeline) {
         return pipeline.inFlight() == 0
                 && !pipeline.lacksManager
-                && views.view().format() >= Formats.CONSISTENCY_GROUPS
                 && !views.hasConsistencyGroup()
                 && isReachable(views.view().assignment(Slots.TRANSACTION_LOG))
                 && network.isRedisClient(pipeline.connection);

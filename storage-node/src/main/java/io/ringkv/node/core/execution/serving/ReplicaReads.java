@@ -9,7 +9,6 @@ import io.ringkv.node.core.request.forward.FrameSender;
 import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
-import io.ringkv.node.core.request.upgrade.OlderPeers;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
@@ -33,7 +32,6 @@ final class ReplicaReads {
     private final LocalSlots storage;
     private final LocalReads localReads;
     private final DurableView views;
-    private final OlderPeers olderPeers;
     private final Peers peers;
     private final FrameSender frames;
     private final OperationReplies replies;
@@ -56,7 +54,6 @@ final class ReplicaReads {
         this.storage = storage;
         this.localReads = localReads;
         this.views = cluster.views();
-        this.olderPeers = new OlderPeers(views);
         this.peers = cluster.peers();
         this.frames = cluster.frames();
         this.replies = replies;
@@ -101,9 +98,7 @@ final class ReplicaReads {
             }
         }
 
-        Member replica = olderPeers.supportRegions()
-                ? views.view().nearerReplica(assignment, config.zone())
-                : null;
+        Member replica = views.view().nearerReplica(assignment, config.zone());
         return replica == null ? null : peers.get(replica.id());
     }
 

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.execution.serving;
 
-import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.execution.script.ScriptTable;
@@ -14,11 +13,9 @@ import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
-import io.ringkv.node.core.request.upgrade.OlderPeers;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.redis.session.PerPrimaryRequests;
 
@@ -42,8 +39,6 @@ final class RequestAdmission {
     private static final Route SPLIT_WRITE = Route.DEFAULT.with(Route.Scope.PER_PRIMARY);
 
     private final NodeConfig config;
-    private final DurableView views;
-    private final OlderPeers olderPeers;
     private final OperationReplies replies;
     private final ScriptTable scriptTable;
     private final Redirects redirects;
@@ -51,13 +46,10 @@ final class RequestAdmission {
 
     RequestAdmission(
             NodeConfig config,
-            DurableView views,
             OperationReplies replies,
             ScriptTable scriptTable,
             Redirects redirects) {
         this.config = config;
-        this.views = views;
-        this.olderPeers = new OlderPeers(views);
         this.replies = replies;
         this.scriptTable = scriptTable;
         this.redirects = redirects;
@@ -75,8 +67,7 @@ final class RequestAdmission {
         DataRequest request;
         try {
             request = received.action().hasScript()
-                    ? received.with(scriptTable.withSources(
-                            connection, received.action(), olderPeers.supportPinnedScripts()))
+                    ? received.with(scriptTable.withSources(connection, received.action()))
                     : received;
         } catch (InvalidRequestException e) {
             replies.send(connection, sequence, e.reply());
@@ -148,15 +139,10 @@ final class RequestAdmission {
                 : operation.with(request.with(Route.Scope.CROSS_SLOT));
     }
 
-    private @Nullable Reply refusalOf(DataRequest request) {
-        if (PageKeys.isReserved(request.action().key()) || namesReservedKey(request.action())) {
-            return RESERVED_KEY;
-        }
-        // Older members get a split write slot by slot, and those requests are checked.
-        boolean isSplitWrite = request.isPerPrimary() && request.action().writes();
-        return isSplitWrite || olderPeers.support(request)
-                ? null
-                : OperationReplies.UNSUPPORTED_FORMAT;
+    private static @Nullable Reply refusalOf(DataRequest request) {
+        return PageKeys.isReserved(request.action().key()) || namesReservedKey(request.action())
+                ? RESERVED_KEY
+                : null;
     }
 
     private static boolean maySplit(DataRequest request, @Nullable Forwarded forwarded) {
@@ -173,16 +159,9 @@ final class RequestAdmission {
                 : !request.route().reportsLastCommit();
     }
 
-    /** Returns the error for a request that needs a newer format than the cluster has enabled; otherwise null. */
-    @Nullable
-    Reply formatError(Request request) {
-        return olderPeers.support(request) ? null : OperationReplies.UNSUPPORTED_FORMAT;
-    }
-
     /** A client that follows redirects expects each node to serve only its own slots. */
-    private boolean allowsCrossSlot(Operation operation) {
-        return !operation.followsRedirection()
-                && (!views.accepting() || olderPeers.supportTransactions());
+    private static boolean allowsCrossSlot(Operation operation) {
+        return !operation.followsRedirection();
     }
 
     /** The executor checks the keys of Redis commands. */

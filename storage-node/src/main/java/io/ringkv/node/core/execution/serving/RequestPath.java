@@ -17,10 +17,7 @@ import io.ringkv.node.core.request.pending.RequestNumbers;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.redis.session.LastCommits;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -65,8 +62,7 @@ public final class RequestPath implements StatsSource {
         load = new LoadMeter(ports.network()::cpuNanos);
         ownIds = new OwnRequestIds(cluster.clock(), ports.random(), config.timing());
         numbers = new RequestNumbers(ports.random(), peers, cluster.frames(), cache);
-        forwarder =
-                new Forwarder(config.rules(), views, replies, cluster.frames(), numbers, ownIds);
+        forwarder = new Forwarder(config.rules(), views, replies, cluster.frames(), numbers);
         gate = new AttemptGate(config.rules(), cluster.handshakes(), cache, replies);
         reads = new ReadConfirmation(
                 peers, handshakes, replies, cache, config, views::epoch, held::restart);
@@ -94,7 +90,7 @@ public final class RequestPath implements StatsSource {
                 ports,
                 config.bounds());
         redirects = new Redirects(config, views, replies);
-        admission = new RequestAdmission(config, views, replies, scripts, redirects);
+        admission = new RequestAdmission(config, replies, scripts, redirects);
         localReads = new LocalReads(
                 config,
                 storage.rows(),
@@ -187,11 +183,6 @@ public final class RequestPath implements StatsSource {
                 gate.returnAsTransaction(operation, attempt);
             }
         });
-    }
-
-    /** Returns the error for a request that needs a newer format than the cluster has enabled; otherwise null. */
-    public @Nullable Reply formatError(Request request) {
-        return admission.formatError(request);
     }
 
     /** Rejects every request from now on, without executing it, because this node is about to stop. */

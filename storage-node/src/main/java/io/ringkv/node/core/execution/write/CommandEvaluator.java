@@ -19,9 +19,7 @@ import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.request.pending.Operation;
-import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
@@ -86,12 +84,6 @@ public final class CommandEvaluator {
         Decision staged(Action action) {
             if (isRefused() || !action.writes()) {
                 return this;
-            }
-            if (rows.limits().format() < Formats.LARGE_OPERATIONS) {
-                return rows.size().fitsIntoEntry(rows.limits().protocol())
-                        ? new Decision(
-                                rows, reply, chunks, Staging.of(rows, Staging.Deferral.NEVER))
-                        : new Decision(rows, OperationReplies.UNSUPPORTED_FORMAT);
             }
             // Deferred rows are copied into pages.
             rows.limits().memory().require(rows.count() > 1 ? rows.bytes() : 0);

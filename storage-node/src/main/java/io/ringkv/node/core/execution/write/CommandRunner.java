@@ -17,7 +17,6 @@ import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
-import io.ringkv.node.core.request.upgrade.OlderPeers;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
@@ -44,7 +43,6 @@ public final class CommandRunner {
     private final Committer committer;
     private final Audience audience;
     private final DurableView views;
-    private final OlderPeers olderPeers;
     private final OperationReplies replies;
     private final ClusterClock clock;
     private final NodeBounds bounds;
@@ -77,7 +75,6 @@ public final class CommandRunner {
         this.committer = committer;
         this.audience = audience;
         this.views = views;
-        this.olderPeers = new OlderPeers(views);
         this.replies = replies;
         this.clock = clock;
         this.bounds = bounds;
@@ -207,7 +204,7 @@ public final class CommandRunner {
     }
 
     boolean mayLeaveSlot(Operation operation) {
-        return olderPeers.supportTransactions() && !operation.followsRedirection();
+        return !operation.followsRedirection();
     }
 
     public void admitWaitersWith(WaiterGate gate) {
@@ -219,7 +216,7 @@ public final class CommandRunner {
     }
 
     StringLimits stringLimits() {
-        return bounds.strings(views.view().format());
+        return bounds.strings();
     }
 
     CommandEngine engine() {

@@ -91,9 +91,7 @@ public final class Committer {
 
     /** Whether any writes would be admitted as one group. Notifications are derived from the rows that each one replaces. */
     boolean admitsGroup(long now, PrimaryRole role) {
-        return messages.keyEvents().isEmpty()
-                && log.acceptsCollections()
-                && admission.admitsAnyWrite(now, role);
+        return messages.keyEvents().isEmpty() && admission.admitsAnyWrite(now, role);
     }
 
     /** Whether a group may store the result of this write, after as many others. */
@@ -183,7 +181,7 @@ public final class Committer {
             entry.addNote(write.key(), ownRow);
         }
         if (ownRow != null || entry.records().get(0).storedId() != null) {
-            releaseAcknowledgedIds(entry);
+            entry.releaseAcknowledgedIds();
         }
         replyOnCommit(entry, write, version, change.replyWithVersion(version));
         log.append(entry, writerOf(write));
@@ -198,16 +196,9 @@ public final class Committer {
             Operation write, PrimaryRole role, @Nullable RequestId id, Version version) {
         return id != null
                         && RequestIds.acknowledgesPromptly(write.request(), id)
-                        && log.acceptsIdsBesideDeletes()
                         && admission.hasSpaceForIdOfDelete(role)
                 ? new StoredRequestId(id, version, RequestResult.DELETED)
                 : null;
-    }
-
-    private void releaseAcknowledgedIds(LogEntry entryOfVerb) {
-        if (log.acceptsIdsBesideDeletes()) {
-            entryOfVerb.releaseAcknowledgedIds();
-        }
     }
 
     /**
@@ -310,7 +301,7 @@ public final class Committer {
             }
             LogEntry entry = log.newEntry(role);
             entry.addResult(write.key(), id, result, null);
-            releaseAcknowledgedIds(entry);
+            entry.releaseAcknowledgedIds();
             replyOnCommit(entry, write, role.newest(), reply.apply(found));
             log.append(entry);
         }
@@ -357,7 +348,6 @@ public final class Committer {
                         && decision.staging() == null
                         && admission.refuseIfScriptNeedsSpace(write, role, rows::needsSpace)
                 || writesOthers && refuseIfCannotStore(write, decision.others())
-                || refuseIfFormatTooOld(write, written, publishes)
                 || publishes && messages.refuseIfCannotHold(write, rows.messages())) {
             return;
         }
@@ -544,27 +534,13 @@ public final class Committer {
 
     /** Appends the next pages of a large operation. Returns false if the operation was refused instead. */
     boolean stage(Operation write, PrimaryRole role, Staging staging) {
-        if (refuseIfFormatTooOld(write, List.of(), true)
-                || admission.refuseIfNoSpace(write, role)
+        if (admission.refuseIfNoSpace(write, role)
                 || admission.refuseIfScriptNeedsSpace(write, role, staging::needsSpace)
                 || admission.refuseIfReserveIsLow(write)) {
             return false;
         }
         log.appendPages(role, staging.next());
         return true;
-    }
-
-    /** A script can use commands and keys that are newer than the request that carries it. */
-    private boolean refuseIfFormatTooOld(
-            Operation write, List<OperationRows.Written> written, boolean hasPagesOrMessages) {
-        boolean isTooOld = !log.acceptsKeys(written)
-                || !log.acceptsCollections()
-                        && (hasPagesOrMessages
-                                || written.stream().anyMatch(each -> each.row().holdsCollection()));
-        if (isTooOld) {
-            replies.complete(write, OperationReplies.UNSUPPORTED_FORMAT);
-        }
-        return isTooOld;
     }
 
     private static long writerOf(Operation write) {

@@ -35,7 +35,6 @@ final class LogEntry implements ReplyCache.Replicated {
 
     private final PrimaryRole role;
     private final RequestIds requestIds;
-    private final boolean carriesReplacedBytes;
     private final List<ReplicatedRecord> records = new ArrayList<>(2);
     private final List<CachedReply> replies = new ArrayList<>(0);
 
@@ -48,11 +47,9 @@ final class LogEntry implements ReplyCache.Replicated {
     /** The indexes of the records that keep an expiry; null if there are none. */
     private @Nullable BitSet keptExpiries;
 
-    /** @param carriesReplacedBytes false while a member of format 1 could not read the length of a replaced row */
-    LogEntry(PrimaryRole role, RequestIds requestIds, boolean carriesReplacedBytes) {
+    LogEntry(PrimaryRole role, RequestIds requestIds) {
         this.role = role;
         this.requestIds = requestIds;
-        this.carriesReplacedBytes = carriesReplacedBytes;
     }
 
     PrimaryRole role() {
@@ -182,8 +179,6 @@ final class LogEntry implements ReplyCache.Replicated {
                 key.bytes(),
                 row,
                 storedId,
-                previous != null && carriesReplacedBytes
-                        ? previous.length()
-                        : ReplicatedRecord.UNKNOWN_LENGTH));
+                previous != null ? previous.length() : ReplicatedRecord.UNKNOWN_LENGTH));
     }
 }

@@ -1,8 +1,6 @@
 package io.ringkv.node.core.execution.write;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.node.core.cluster.peer.DurableView;
-import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.PageWrite;
 import io.ringkv.node.core.replication.primary.GroupRole;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -13,7 +11,6 @@ import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.AppliedRecord;
 import io.ringkv.node.core.storage.slot.KeyLists;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.record.CachedReply;
 import io.ringkv.protocol.record.PageKeys;
@@ -30,10 +27,6 @@ import java.util.function.ObjLongConsumer;
 
 /** Appends records to their slot's log: applies them to this node's rows, and streams them to the followers. */
 public final class SlotLog {
-    /**
-     * From this format on, records carry the length of the row that they replace, and drop acknowledged request ids.
-     */
-    private static final int EXTENDED_RECORDS_FORMAT = 2;
 
     private static final int PREFETCHED_WRITES = 32;
 
@@ -51,7 +44,6 @@ public final class SlotLog {
 
     private final Rows rows;
     private final KeyLists keyLists;
-    private final DurableView views;
     private final RequestIds requestIds;
     private final RoleTable roles;
     private final EntrySender sender;
@@ -76,12 +68,10 @@ public final class SlotLog {
             Rows rows,
             KeyLists keyLists,
             RoleTable roles,
-            DurableView views,
             RequestIds requestIds,
             long backlogBytesMax) {
         this.rows = rows;
         this.keyLists = keyLists;
-        this.views = views;
         this.requestIds = requestIds;
         this.roles = roles;
         this.sender = new EntrySender(backlogBytesMax);
@@ -119,7 +109,7 @@ public final class SlotLog {
     }
 
     LogEntry newEntry(PrimaryRole role) {
-        return new LogEntry(role, requestIds, views.view().format() >= EXTENDED_RECORDS_FORMAT);
+        return new LogEntry(role, requestIds);
     }
 
     /**
@@ -158,7 +148,7 @@ public final class SlotLog {
             ReplicatedRecord record = withAcknowledgedIdsDropped(role, key, records.get(i));
             record = i < last ? record.joinedToNext() : record.withReplies(entry.replies());
             bytes += record.wireBytes();
-            if (record.replacesLive() && views.view().format() >= Formats.DELTAS) {
+            if (record.replacesLive()) {
                 record = record.withDelta(rows.deltaTo(role.slotNumber(), key, record.row()));
             }
             apply(role, key, record, entry.keepsExpiry(i), writer);
@@ -236,22 +226,6 @@ public final class SlotLog {
         return keySetChanges[database];
     }
 
-    /** Whether every member of the cluster can store collections. */
-    boolean acceptsCollections() {
-        return views.view().format() >= Formats.COLLECTIONS;
-    }
-
-    boolean acceptsIdsBesideDeletes() {
-        return views.view().format() >= Formats.IDS_BESIDE_DELETES;
-    }
-
-    boolean acceptsKeys(List<OperationRows.Written> written) {
-        int format = views.view().format();
-        return format >= Formats.LONG_KEYS
-                || written.stream()
-                        .allMatch(each -> Formats.allowsKey(format, each.key().bytes()));
-    }
-
     private void apply(
             PrimaryRole role, Key key, ReplicatedRecord record, boolean keepsExpiry, long writer) {
         long keysBefore = role.slot().counts().keys();
@@ -286,15 +260,14 @@ public final class SlotLog {
     /** Returns the record, extended to drop the request ids of its key that their clients have acknowledged. */
     private ReplicatedRecord withAcknowledgedIdsDropped(
             PrimaryRole role, Key key, ReplicatedRecord record) {
-        List<StoredRequestId> acknowledgedIds = !role.hasStoredIds()
-                        || record.row().isWatermark()
-                        || views.view().format() < EXTENDED_RECORDS_FORMAT
-                ? List.of()
-                : role.storedIds()
-                        .takeAcknowledged(
-                                key,
-                                requestIds::isAcknowledged,
-                                id -> rows.findRequestId(role.slotNumber(), key, id));
+        List<StoredRequestId> acknowledgedIds =
+                !role.hasStoredIds() || record.row().isWatermark()
+                        ? List.of()
+                        : role.storedIds()
+                                .takeAcknowledged(
+                                        key,
+                                        requestIds::isAcknowledged,
+                                        id -> rows.findRequestId(role.slotNumber(), key, id));
         if (record.storedId() != null) {
             role.storedIds().add(key, record.storedId());
         }

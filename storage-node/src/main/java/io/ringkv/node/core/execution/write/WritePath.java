@@ -67,7 +67,7 @@ public final class WritePath {
                 ports.memory().budget());
         messages = new UncommittedMessages(broker, replies, ports.memory());
         keyLists = new KeyLists(rows, totals, views::epoch, ports.memory());
-        log = new SlotLog(rows, keyLists, roles, views, requestIds, bounds.peerBacklogBytes());
+        log = new SlotLog(rows, keyLists, roles, requestIds, bounds.peerBacklogBytes());
         internal = new InternalWrites(rows, log, messages, clock);
         deferred = new DeferredWrites(rows, log, internal, bounds);
         committer = new Committer(

@@ -27,7 +27,7 @@ public final class Writes {
     private final CommandRunner commands;
     private final OperationReplies replies;
     private final ClusterClock clock;
-    private @Nullable StringLimits strings;
+    private final StringLimits strings;
 
     Writes(
             Rows rows,
@@ -40,6 +40,7 @@ public final class Writes {
         this.committer = committer;
         this.internal = internal;
         this.commands = commands;
+        this.strings = commands.stringLimits();
         this.replies = replies;
         this.clock = clock;
     }
@@ -77,16 +78,8 @@ public final class Writes {
 
     /** With a request id, the reply to a conflict has no value. */
     private boolean needsPages(VerbAction verb, @Nullable Row previous, @Nullable RequestId id) {
-        return Change.needsPages(verb, previous, strings())
+        return Change.needsPages(verb, previous, strings)
                 && (id == null || verb.options().condition().holds(previous));
-    }
-
-    /** The limits change only once, when the cluster's format gets paged strings. */
-    private StringLimits strings() {
-        if (strings == null || !strings.mayPage()) {
-            strings = commands.stringLimits();
-        }
-        return strings;
     }
 
     private void evaluateVerb(
@@ -109,7 +102,7 @@ public final class Writes {
         Row live = previous == null || previous.isTombstone() ? null : previous;
         long nowMs =
                 verb.options().hasTtl() || committer.sendsNotifications() ? clock.millis(now) : 0;
-        Change change = Change.of(verb, live, nowMs, strings());
+        Change change = Change.of(verb, live, nowMs, strings);
         if (change.effect() == Change.Effect.NOTHING) {
             RequestResult result = verb.verb() == Verb.DELETE
                     ? RequestResult.NOTHING_TO_DELETE

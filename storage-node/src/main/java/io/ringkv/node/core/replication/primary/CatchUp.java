@@ -37,8 +37,6 @@ import java.util.Map;
 public final class CatchUp implements StatsSource {
     private static final long RETRY_NANOS = 100_000_000L;
 
-    private static final int CONTINUED_TRANSFERS_FORMAT = 3;
-
     private final SlotTable slots;
     private final RoleTable roles;
     private final DurableView views;
@@ -131,7 +129,7 @@ public final class CatchUp implements StatsSource {
         boolean hasPrefix = common.version().sequence() == report.position();
         SyncedRange scannable = hasPrefix && common.isScannable() ? synced : null;
         follower.syncedRange(scannable);
-        if (!differences.isEnabled() || common.version().isNone()) {
+        if (common.version().isNone()) {
             startScan(follower, report, scannable);
         } else if (hasPrefix) {
             startTransfer(follower, report, synced, differences.since(slot, common));
@@ -157,15 +155,8 @@ public final class CatchUp implements StatsSource {
             @Nullable SyncedRange synced,
             @Nullable ChangedKeys differing) {
         follower.markQueried();
-        boolean mayContinue = views.view().format() >= CONTINUED_TRANSFERS_FORMAT;
         transfers.add(new SlotTransfer(
-                follower,
-                report.syncedTerm(),
-                reader,
-                replyCacheSync,
-                synced,
-                differing,
-                mayContinue));
+                follower, report.syncedTerm(), reader, replyCacheSync, synced, differing));
     }
 
     /**
@@ -248,7 +239,7 @@ public final class CatchUp implements StatsSource {
         peer.flush();
         long position = peer.nextPosition();
         notified.forEach(follower -> follower.inSyncFrom(position));
-        replyCacheSync.sendBeforeSync();
+        replyCacheSync.sendPending();
         byte[] block = SlotReport.encode(bumped);
         peer.streamMessage(
                 Request.builder(Verb.SYNC_SLOT).value(block),

@@ -134,7 +134,7 @@ public final class GroupFollower {
             send(GroupSync.BEGIN.request(group.term(), group.recovered()), this::reported);
         } else if (state == State.CATCHING_UP && slotsInSync == slots.size()) {
             state = State.ENDING;
-            replies.sendBeforeSync();
+            replies.sendPending();
             send(GroupSync.END.request(group.term(), group.state().position()), reply -> {
                 state = State.COMPLETE;
                 slots.forEach(Follower::countMatch);

@@ -1,51 +1,32 @@
 package io.ringkv.node.core.replication.primary;
 
-import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.node.core.storage.slot.Slot;
-import io.ringkv.protocol.Formats;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** Sends the cached replies of a slot to each follower that has got in sync. From there on, it gets them with the records. */
 public final class ReplyCacheSync {
 
     private final RoleTable roles;
-    private final DurableView views;
     private final ReplyCache cache;
-    private boolean wasEnabled;
 
-    public ReplyCacheSync(RoleTable roles, DurableView views, ReplyCache cache) {
+    public ReplyCacheSync(RoleTable roles, ReplyCache cache) {
         this.roles = roles;
-        this.views = views;
         this.cache = cache;
     }
 
     /**
-     * Call this just before the message that brings followers in sync. If the replies came later and this node failed in
+     * Call this also just before the message that brings followers in sync. If the replies came later and this node failed in
      * between, the next primary would recover a state without its replies.
      */
-    void sendBeforeSync() {
-        if (views.view().format() >= Formats.REPLIES_BEFORE_SYNC) {
-            sendPending();
-        }
-    }
-
     public void sendPending() {
         List<Follower> followers = roles.newlySynced();
-        boolean isEnabled = views.view().format() >= Formats.REPLY_CACHE;
-        if (isEnabled && !wasEnabled) {
-            roles.slots()
-                    .forEach(slot -> followers.addAll(
-                            Objects.requireNonNull(roles.of(slot)).followers()));
-        }
-        wasEnabled = isEnabled;
-        if (isEnabled && !followers.isEmpty()) {
+        if (!followers.isEmpty()) {
             send(followers);
         }
         followers.clear();

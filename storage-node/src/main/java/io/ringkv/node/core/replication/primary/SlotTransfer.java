@@ -30,7 +30,6 @@ final class SlotTransfer {
     private final long syncedTerm;
     private final @Nullable SyncedRange synced;
     private final @Nullable ChangedKeys differing;
-    private final boolean mayContinue;
     private byte @Nullable [] after;
     private @Nullable ChunkReader chunkReader;
     private boolean isStaged;
@@ -41,7 +40,6 @@ final class SlotTransfer {
      * @param syncedTerm the last term in which the follower was in sync
      * @param synced the range that the follower already has; null to send everything
      * @param differing the keys to send, which this object closes; null to find them by a scan
-     * @param mayContinue whether the follower knows {@link StagedTransfers#CONTINUED_MODE}
      */
     SlotTransfer(
             Follower follower,
@@ -49,10 +47,8 @@ final class SlotTransfer {
             TransferReader reader,
             ReplyCacheSync replyCacheSync,
             @Nullable SyncedRange synced,
-            @Nullable ChangedKeys differing,
-            boolean mayContinue) {
+            @Nullable ChangedKeys differing) {
         this.differing = differing;
-        this.mayContinue = mayContinue;
         this.syncedTerm = syncedTerm;
         this.follower = follower;
         this.reader = reader;
@@ -102,9 +98,7 @@ final class SlotTransfer {
         if (after != null) {
             return reader.begin(slot, after, tail);
         }
-        return mayContinue
-                ? reader.beginSingleChunk(slot, tail)
-                : reader.beginSingleChunkForFormat2(slot, tail);
+        return reader.beginSingleChunk(slot, tail);
     }
 
     boolean isChunkReady() {
@@ -144,14 +138,12 @@ final class SlotTransfer {
                 .value(block);
         isStaged = isStaged && !(chunk.first() && chunk.last());
         if (isStaged) {
-            request.option(
-                    Option.MODE,
-                    mayContinue ? StagedTransfers.CONTINUED_MODE : StagedTransfers.MODE);
+            request.option(Option.MODE, StagedTransfers.MODE);
         }
         sent = chunk.last();
-        if (sent && !(isStaged && mayContinue)) {
+        if (sent && !isStaged) {
             follower.inSyncFrom(peer.nextPosition());
-            replyCacheSync.sendBeforeSync();
+            replyCacheSync.sendPending();
         }
         peer.streamMessage(
                 request, block.length, new SentChunk(this, role.lastSequence(), chunk.through()));

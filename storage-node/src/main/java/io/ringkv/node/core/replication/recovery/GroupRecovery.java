@@ -116,7 +116,7 @@ final class GroupRecovery {
             hasReplayed = true;
             replayFrom(peers.of(source.voter().node()), source.report().reached());
         } else if (source != null) {
-            recoverFrom(source.voter(), source.report().reached(), view.format());
+            recoverFrom(source.voter(), source.report().reached());
         } else if (promises.areAll(assignment, view)) {
             journal.event(
                     "the last complete replica of database 0 is lost, so its slots are recovered separately; commands that were not acknowledged may be applied in part");
@@ -164,7 +164,7 @@ final class GroupRecovery {
         slots.recheck();
     }
 
-    private void recoverFrom(Disk source, Version position, int format) {
+    private void recoverFrom(Disk source, Version position) {
         phase = Phase.FETCHING;
         group.awaitsReplica(false);
         group.recovered(position);
@@ -172,7 +172,7 @@ final class GroupRecovery {
         for (PrimaryRole role : group.roles()) {
             role.phase(PrimaryRole.Phase.FETCHING);
             states.add(RecoveredState.of(
-                    source, reportOf(role, source), role.promises(), config.disk(), format));
+                    source, reportOf(role, source), role.promises(), config.disk()));
         }
         if (source.equals(config.disk())) {
             fetch(states);

@@ -2,7 +2,6 @@ package io.ringkv.node.core.replication.recovery;
 
 import io.ringkv.node.core.replication.primary.Promises;
 import io.ringkv.node.core.storage.slot.SlotReport;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Disk;
 
@@ -27,8 +26,7 @@ record RecoveredState(
         @Nullable Disk conflicting,
         @Nullable Version commonVersion) {
     /** @param byTerm false if rule T2 is switched off, so that only positions count */
-    static RecoveredState among(
-            Promises promises, Disk self, int slot, boolean byTerm, int format) {
+    static RecoveredState among(Promises promises, Disk self, int slot, boolean byTerm) {
         SlotReport own = promises.of(self);
         Disk source = self;
         SlotReport best = own == null ? new SlotReport(slot, -1, -1, true, false, 0) : own;
@@ -40,12 +38,11 @@ record RecoveredState(
         }
         return source.equals(self)
                 ? new RecoveredState(self, best, findConflicting(promises, best), null)
-                : new RecoveredState(source, best, null, commonVersion(own, best, format));
+                : new RecoveredState(source, best, null, commonVersion(own, best));
     }
 
     /** Returns the state of a given replica, which may be behind this node in this slot (rule S5). */
-    static RecoveredState of(
-            Disk source, SlotReport report, Promises promises, Disk self, int format) {
+    static RecoveredState of(Disk source, SlotReport report, Promises promises, Disk self) {
         SlotReport own = promises.of(self);
         if (source.equals(self)
                 || own != null && !own.transferring() && own.reached().equals(report.reached())) {
@@ -54,7 +51,7 @@ record RecoveredState(
         }
         boolean isBehind = own != null && isAhead(report, own, true);
         return new RecoveredState(
-                source, report, null, isBehind ? commonVersion(own, report, format) : null);
+                source, report, null, isBehind ? commonVersion(own, report) : null);
     }
 
     private static boolean isAhead(SlotReport report, SlotReport best, boolean byTerm) {
@@ -85,13 +82,11 @@ record RecoveredState(
     }
 
     /** A source with a log tail checks a position of an earlier term itself, and sends all keys if it does not know it. */
-    private static @Nullable Version commonVersion(
-            @Nullable SlotReport own, SlotReport best, int format) {
+    private static @Nullable Version commonVersion(@Nullable SlotReport own, SlotReport best) {
         if (own == null || own.transferring()) {
             return null;
         }
-        boolean isUsable = own.syncedTerm() == best.syncedTerm()
-                || own.syncedTerm() > 0 && format >= Formats.LOG_TAILS;
+        boolean isUsable = own.syncedTerm() == best.syncedTerm() || own.syncedTerm() > 0;
         return isUsable ? new Version(own.syncedTerm(), own.position()) : null;
     }
 }

@@ -185,8 +185,7 @@ public final class TermRecovery implements StatsSource {
                             role.promises(),
                             self,
                             role.slotNumber(),
-                            config.rules().isEnabled(Rule.T2),
-                            view.format()));
+                            config.rules().isEnabled(Rule.T2)));
         }
     }
 

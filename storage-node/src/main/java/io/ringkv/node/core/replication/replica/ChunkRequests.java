@@ -129,7 +129,7 @@ public final class ChunkRequests {
     /** Returns null if the log tail is of no use for this fetch. */
     private @Nullable ChangedKeys changedKeys(Fetch fetch) {
         Version reached = fetch.newerThan;
-        if (reached == null || reached.isNone() || !differences.isEnabled()) {
+        if (reached == null || reached.isNone()) {
             return null;
         }
         CommonPosition common = reached.term() == fetch.slot.syncedTerm()

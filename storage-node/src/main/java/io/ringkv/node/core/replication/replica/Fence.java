@@ -21,11 +21,6 @@ public final class Fence {
         this.rules = rules;
     }
 
-    /** Returns the format of the adopted view. The primary may already have a newer one. */
-    int format() {
-        return views.view().format();
-    }
-
     /** Whether a message comes from the slot's primary, in the slot's term, and on that node's newest connection. */
     boolean isCurrent(InboundPeer from, int slot, long term) {
         Assignment assignment = views.accepting() ? views.view().assignment(slot) : null;

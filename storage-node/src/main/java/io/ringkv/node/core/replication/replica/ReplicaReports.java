@@ -11,7 +11,6 @@ import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -152,7 +151,7 @@ public final class ReplicaReports {
                     leases.mustHoldBackPromises()
                             ? List.of()
                             : SlotTerms.decode(pending.request().requiredValue()),
-                    views.view().format() >= Formats.REPLY_CACHE);
+                    true);
         }
     }
 

@@ -20,7 +20,6 @@ import io.ringkv.node.core.storage.transfer.TransferChunk;
 import io.ringkv.node.core.storage.transfer.TransferInstaller;
 import io.ringkv.node.core.storage.transfer.TransferWriter;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -259,13 +258,9 @@ public final class ReplicaStream implements StatsSource {
             return record;
         }
         Row base = rows.findBase(record.slot(), new Key(record.slot(), record.key()));
-        ReplicatedRecord resolved = base != null && base.version().equals(record.previous())
+        return base != null && base.version().equals(record.previous())
                 ? record.resolve(base)
                 : null;
-        // Until this node has saved the new format, an older release may open its store.
-        return resolved == null || fence.format() >= Formats.DELTAS
-                ? resolved
-                : resolved.withDelta(null);
     }
 
     private void apply(Slot slot, ReplicatedRecord record) {
@@ -395,10 +390,8 @@ public final class ReplicaStream implements StatsSource {
             return false;
         }
         group.changing(slot.number());
-        boolean isContinued = StagedTransfers.CONTINUED_MODE.equals(mode);
-        if (isContinued
-                || StagedTransfers.MODE.equals(mode)
-                || !chunk.first() && staged.awaitsChunks(slot)) {
+        boolean isContinued = StagedTransfers.MODE.equals(mode);
+        if (isContinued || !chunk.first() && staged.awaitsChunks(slot)) {
             return stage(slot, term, chunk, isContinued);
         }
         if (chunk.first()) {

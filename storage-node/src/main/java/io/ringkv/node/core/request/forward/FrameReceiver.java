@@ -5,7 +5,6 @@ import io.ringkv.node.core.request.codec.ReplyFrame;
 import io.ringkv.node.core.request.codec.RequestFrame;
 import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Forwarded;
-import io.ringkv.node.core.request.upgrade.Format4Frames;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Network;
@@ -53,9 +52,7 @@ public final class FrameReceiver {
     /** Takes a {@code FORWARD} request of a peer. Throws IllegalArgumentException or IndexOutOfBoundsException if it is malformed. */
     public void receive(
             long now, long connection, long sequence, Request forward, Executor executor) {
-        RequestFrame frame = Format4Frames.isFormatOf(forward)
-                ? Format4Frames.read(forward)
-                : RequestFrame.of(forward, permissions);
+        RequestFrame frame = RequestFrame.of(forward, permissions);
         outboxes.computeIfAbsent(connection, any -> new Outbox()).frames.add(sequence);
         long id = frame.firstId();
         for (RequestFrame.Entry entry : frame.entries()) {
@@ -85,14 +82,6 @@ public final class FrameReceiver {
 
     public void endTurn() {
         outboxes.forEach(this::flush);
-    }
-
-    /** Sends the replies for a connection now, so that a reply in the text protocol cannot overtake them. */
-    public void flush(long connection) {
-        Outbox outbox = outboxes.get(connection);
-        if (outbox != null) {
-            flush(connection, outbox);
-        }
     }
 
     private void flush(long connection, Outbox outbox) {

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.request.forward;
 
-import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.request.codec.ReplyFrame;
@@ -11,7 +10,6 @@ import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.node.core.request.retry.BinaryReplies;
-import io.ringkv.node.core.request.upgrade.OlderPeers;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 
@@ -29,12 +27,10 @@ public final class FrameSender implements Peers.Listener {
     private static final int LONG_REQUEST_WEIGHT = 32;
 
     private final Peers peers;
-    private final OlderPeers olderPeers;
     private final Map<String, Channel> channels = new LinkedHashMap<>();
 
-    public FrameSender(Peers peers, DurableView views) {
+    public FrameSender(Peers peers) {
         this.peers = peers;
-        this.olderPeers = new OlderPeers(views);
     }
 
     /** Sends a request to a peer that is ready. Other messages to that peer may overtake it, until the next {@link #flush}. */
@@ -45,16 +41,9 @@ public final class FrameSender implements Peers.Listener {
             channel = new Channel(primary);
             channels.put(primary.id(), channel);
         }
-        DataRequest sent = request.action().hasScript() && olderPeers.supportPinnedScripts()
-                ? channel.withoutPinnedSources(request)
-                : request;
-        if (olderPeers.needText(sent)) {
-            // The request must not overtake the frame.
-            channel.flush();
-            olderPeers.sendAsText(primary, sent, header, handler);
-        } else {
-            channel.add(sent, header, handler);
-        }
+        DataRequest sent =
+                request.action().hasScript() ? channel.withoutPinnedSources(request) : request;
+        channel.add(sent, header, handler);
     }
 
     public void flush() {
@@ -92,7 +81,7 @@ public final class FrameSender implements Peers.Listener {
     }
 
     /** The forwarded requests on the current connection to one peer. */
-    private final class Channel {
+    private static final class Channel {
         final PendingHandlers inFlight = new PendingHandlers();
         final BinaryReplies codec = new BinaryReplies();
         private final Peer peer;
@@ -101,7 +90,7 @@ public final class FrameSender implements Peers.Listener {
         // The next frame
         private List<RequestFrame.Entry> entries = new ArrayList<>();
         private long epoch = -1;
-        private int format;
+
         private long bytes;
         private int weight;
 
@@ -122,7 +111,6 @@ public final class FrameSender implements Peers.Listener {
             if (header.epoch() != epoch) {
                 flush();
                 epoch = header.epoch();
-                format = olderPeers.format();
             }
             Action action = request.action();
             long size = RequestFrame.sizeOf(action);
@@ -143,7 +131,7 @@ public final class FrameSender implements Peers.Listener {
             }
             long firstId = inFlight.nextId() - entries.size();
             peer.sendRequest(
-                    OlderPeers.forward(new RequestFrame(firstId, entries, bytes), format),
+                    new RequestFrame(firstId, entries, bytes).toRequest(),
                     new FrameReply(this, firstId, inFlight.nextId()));
             entries = new ArrayList<>(entries.size());
             bytes = 0;

@@ -9,9 +9,7 @@ import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.BatchAction;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.retry.Attempt;
-import io.ringkv.node.core.request.upgrade.TextRequests;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.memory.MemoryAccount;
@@ -33,15 +31,10 @@ import java.util.function.Supplier;
  * counted. The reply to a client with an old epoch also carries the current epoch.
  */
 public final class OperationReplies {
-    public static final Reply UNSUPPORTED_FORMAT = Reply.error(
-            ErrorCode.STARTING,
-            "some members of this cluster run an older version, or have just started, and do not support this"
-                    + " request; nothing was applied. kv status names them. Try again once all are"
-                    + " upgraded");
 
     public static final Reply CROSS_SLOT = Reply.error(
             ErrorCode.CROSS_SLOT,
-            "keys of several slots need the main port, and a cluster whose members are all upgraded; nothing was"
+            "keys of several slots need the main port; nothing was"
                     + " applied. Give them a common {tag}, such as {user:1}name and {user:1}mail");
 
     /** The field that marks the reply of a cross-slot transaction. */
@@ -251,14 +244,12 @@ public final class OperationReplies {
         Reply withEpoch = operation.epoch() < epoch ? result.with("epoch", epoch) : result;
         traces.replied(operation, withEpoch);
         Forwarded header = operation.forwarded();
-        if (header != null && !FrameReceiver.isFramed(operation.sequence())) {
-            frames.flush(operation.connection());
-        } else if (header != null && isWorthLogging(operation)) {
+        if (header != null && isWorthLogging(operation)) {
 
             network.recordForwarded(
                     operation.connection(),
                     operation.arrivedAt(),
-                    () -> TextRequests.of(operation.request(), header, Formats.NEWEST),
+                    () -> TextRequests.of(operation.request(), header),
                     reply);
         }
         Consumer<Reply> onReply = operation.onReply();

@@ -8,7 +8,6 @@ import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.BatchAction;
 import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.model.DataRequest;
-import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
@@ -69,10 +68,8 @@ public final class StoredReply {
     /** Returns the stored reply; null if it belongs to other Redis commands than those of this request. */
     static @Nullable Reply forRetry(Action retry, StoredRequestId stored) {
         Reply reply = decode(stored);
-        // During an upgrade, the retry of a command may arrive as a script.
-        boolean matches = reply.tag() == null
-                || retry instanceof ScriptAction
-                || reply.tag().equals(fingerprint(retry));
+
+        boolean matches = reply.tag() == null || reply.tag().equals(fingerprint(retry));
         return matches ? reply.withTag(null) : null;
     }
 

@@ -50,7 +50,6 @@ public final class Backups {
 
     private final Network network;
     private final DurableView views;
-    private final RequestPath requests;
     private final ClusterClock clock;
     private final RandomGenerator random;
     private final Supplier<Users> users;
@@ -77,7 +76,6 @@ public final class Backups {
             SnapshotListener listener) {
         this.network = network;
         this.views = views;
-        this.requests = requests;
         this.clock = clock;
         this.random = random;
         this.users = users;
@@ -89,10 +87,7 @@ public final class Backups {
     }
 
     public void request(long now, long connection, long sequence, Request request) {
-        Reply formatError = requests.formatError(request);
-        if (formatError != null) {
-            network.sendReply(connection, sequence, formatError);
-        } else if (request.has(Option.FORWARDED)) {
+        if (request.has(Option.FORWARDED)) {
             participant.request(
                     now, request, reply -> network.sendReply(connection, sequence, reply));
         } else if (request.argument(0).toUpperCase(Locale.ROOT).equals("BEGIN")) {

@@ -1,7 +1,6 @@
 package io.ringkv.node.core.service.backup;
 
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -64,9 +63,7 @@ final class NodeSnapshots {
         }
         open.usedAt = now;
         open.readerConnection = connection;
-        return open.snapshot.read(
-                request.longOption(Option.POS, 0),
-                request.longOption(Option.FORMAT, 0) >= Formats.COLLECTIONS);
+        return open.snapshot.read(request.longOption(Option.POS, 0), request.has(Option.FORMAT));
     }
 
     void release(String id) {

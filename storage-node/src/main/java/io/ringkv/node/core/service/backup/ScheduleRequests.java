@@ -5,7 +5,6 @@ import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -49,7 +48,7 @@ public final class ScheduleRequests implements StatsSource {
     /** When the settings here were last known to be those of the coordinators. */
     private long inTouchAt;
 
-    /** The last backup that was reported here. Before format 4, the settings cannot hold it. */
+    /** The last backup that was reported here. The settings may not have it yet. */
     private long savedAtMs;
 
     public ScheduleRequests(
@@ -117,7 +116,7 @@ public final class ScheduleRequests implements StatsSource {
             return;
         }
         savedAtMs = Math.min(nowMs, Long.parseLong(atMs));
-        if (views.view().format() < Formats.SETTINGS || savedAtMs <= schedule().savedAtMs()) {
+        if (savedAtMs <= schedule().savedAtMs()) {
             respond.accept(Reply.ok());
         } else {
             shared.change(
@@ -132,13 +131,6 @@ public final class ScheduleRequests implements StatsSource {
 
     /** @param onRequested takes the number of a request that only a backup which starts from now on can answer */
     private void start(Consumer<Reply> onError, LongConsumer onRequested) {
-        if (schedule().destination() == null && views.view().format() < Formats.LOCAL_BACKUPS) {
-            onError.accept(
-                    Reply.error(
-                            ErrorCode.BAD_ARGUMENT,
-                            "backups need a destination until every member runs this version; nothing was started. Set one with: kv backup schedule"));
-            return;
-        }
         // Another node may have taken the next number for a backup that is running already.
         // Repeating the last number changes nothing, but brings the settings here up to date.
         ask(schedule().requested(), onError, () -> {

@@ -14,11 +14,9 @@ import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.OwnRequestIds;
-import io.ringkv.node.core.request.upgrade.OlderPeers;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
@@ -69,7 +67,6 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     private final Reservation memory;
     private final Network network;
     private final DurableView views;
-    private final OlderPeers olderPeers;
     private final Peers peers;
     private final DataRequests data;
     private final WaitQueues localQueues;
@@ -108,7 +105,6 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
         this.network = ports.network();
         this.memory = ports.memory().reservation(Purpose.BLOCKED_CLIENTS);
         this.views = views;
-        this.olderPeers = new OlderPeers(views);
         this.peers = peers;
         this.data = data;
         this.localQueues = localQueues;
@@ -143,7 +139,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
                     command,
                     route,
                     memory,
-                    olderPeers.supportOrderedTransactions() ? commits : null,
+                    commits,
                     isStrict,
                     views.hasConsistencyGroup());
         } catch (RespException e) {
@@ -317,7 +313,7 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
         localQueues.cancel(OperationReplies.LOCAL, id);
         Assignment assignment = views.view().assignment(slot);
         Peer primary = assignment == null ? null : peers.get(assignment.primary());
-        if (primary != null && primary.ready() && views.view().format() >= Formats.MESSAGES) {
+        if (primary != null && primary.ready()) {
             primary.sendOneWay(cancelRequest(id));
         }
     }

@@ -94,7 +94,7 @@ final class Waiter extends RetryQueue.Entry<Waiter> {
     private final Blocking blocking;
     private final List<byte[]> found = new ArrayList<>(1);
     private final Reservation memory;
-    private final @Nullable LastCommits commits;
+    private final LastCommits commits;
     private final boolean isStrict;
     private @Nullable RoundCheck check;
 
@@ -125,7 +125,6 @@ final class Waiter extends RetryQueue.Entry<Waiter> {
 
     /**
      * @param memory takes what one slot has returned, while the others are tried
-     * @param commits null if some primaries cannot check the conditions of attempts yet
      */
     Waiter(
             long id,
@@ -135,7 +134,7 @@ final class Waiter extends RetryQueue.Entry<Waiter> {
             CommandAction command,
             Route route,
             Reservation memory,
-            @Nullable LastCommits commits,
+            LastCommits commits,
             boolean isStrict,
             boolean hasGroup)
             throws RespException {
@@ -176,8 +175,7 @@ final class Waiter extends RetryQueue.Entry<Waiter> {
         Part all = parts.remove(0);
         isInGroup = false;
         // A transaction at level all needs every node.
-        boolean isChecked =
-                commits != null && (isStrict || !args.writes() || route.level() != Level.ALL);
+        boolean isChecked = isStrict || !args.writes() || route.level() != Level.ALL;
         for (int i = 0; i < args.keys().size(); i++) {
             parts.add(new Part(
                     slotOfKey(i), blocking.forKey(all.args, i), !isChecked && all.skipsQueue));
@@ -186,9 +184,7 @@ final class Waiter extends RetryQueue.Entry<Waiter> {
         parts.get(0).isQueued = all.isQueued;
         if (isChecked) {
             check = new RoundCheck(
-                    Objects.requireNonNull(commits),
-                    parts.stream().mapToInt(part -> part.slot).toArray(),
-                    directKeys());
+                    commits, parts.stream().mapToInt(part -> part.slot).toArray(), directKeys());
             whole = all.skipsQueue ? new Part(all.slot, args, true) : null;
         }
     }

@@ -18,7 +18,6 @@ import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.service.blocking.BlockedClients;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
@@ -115,9 +114,7 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
     /** Names the client in its write, if it has chosen {@code NOLOOP}. */
     DataRequest withWriter(long connection, DataRequest request) {
         Long writer = writers.isEmpty() ? null : writers.get(connection);
-        return writer != null
-                        && request.action().writes()
-                        && views.view().format() >= Formats.CLIENT_CONTROL
+        return writer != null && request.action().writes()
                 ? request.with(request.origin().withWriter(writer))
                 : request;
     }
@@ -138,8 +135,7 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
     void track(long connection, int database, List<byte[]> names) {
         Map<String, List<byte[]>> byPrimary = new TreeMap<>();
         for (byte[] name : names) {
-            if (Formats.allowsKey(views.view().format(), name)
-                    && addReader(connection, keyOf(database, name))) {
+            if (addReader(connection, keyOf(database, name))) {
                 byPrimary
                         .computeIfAbsent(primaryOf(database, name), any -> new ArrayList<>())
                         .add(name);
@@ -233,7 +229,7 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
             List<ReadKeys.Read> reads,
             boolean isCrossSlot) {
         long connection = operation.connection();
-        if (!isTracking(connection) || views.view().format() < Formats.ORDERED_TRANSACTIONS) {
+        if (!isTracking(connection)) {
             return;
         }
         if (reads.isEmpty()) {
@@ -349,12 +345,11 @@ public final class ClientCaches implements Peers.Listener, StatsSource {
      * depends on it: the primaries invalidate the flushed keys by name.
      */
     void announceFlush() {
-        if (views.view().format() >= Formats.FLUSH_NOTICES) {
-            Request notice = trackRequest(0, RespArray.encode(List.of()))
-                    .option(Option.FLUSH)
-                    .build();
-            peers.all().stream().filter(Peer::ready).forEach(peer -> peer.sendOneWay(notice));
-        }
+
+        Request notice = trackRequest(0, RespArray.encode(List.of()))
+                .option(Option.FLUSH)
+                .build();
+        peers.all().stream().filter(Peer::ready).forEach(peer -> peer.sendOneWay(notice));
         flushed();
     }
 

@@ -3,13 +3,11 @@ package io.ringkv.node.core.service.clients;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.service.blocking.BlockedClients;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -40,19 +38,13 @@ final class ClientDirectory {
 
     private final NodeConfig config;
     private final Network network;
-    private final DurableView views;
     private final Peers peers;
     private final BlockedClients blocked;
 
-    ClientDirectory(
-            NodeConfig config,
-            Network network,
-            DurableView views,
-            Peers peers,
-            BlockedClients blocked) {
+    ClientDirectory(NodeConfig config, Network network, Peers peers, BlockedClients blocked) {
+
         this.config = config;
         this.network = network;
-        this.views = views;
         this.peers = peers;
         this.blocked = blocked;
     }
@@ -62,8 +54,7 @@ final class ClientDirectory {
         ClientInfo caller = network.client(connection);
         long callerId = caller == null ? 0 : caller.id();
         Args args = Args.of(request);
-        boolean onlyThisNode =
-                request.has(Option.FORWARDED) || views.view().format() < Formats.MESSAGES;
+        boolean onlyThisNode = request.has(Option.FORWARDED);
         List<Peer> others = peers.all().stream()
                 .filter(peer -> peer.ready() && (!onlyThisNode || config.isOfThisNode(peer.id())))
                 .toList();

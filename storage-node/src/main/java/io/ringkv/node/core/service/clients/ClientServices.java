@@ -110,7 +110,7 @@ public final class ClientServices implements StatsSource {
         this.caches = new ClientCaches(config, ports, views, peers, trackedKeys);
         this.fences = new InvalidationFences(peers, caches);
         this.pubSub = new PubSubRequests(config, broker, network);
-        this.directory = new ClientDirectory(config, network, views, peers, blocked);
+        this.directory = new ClientDirectory(config, network, peers, blocked);
         replies.sendLocalRepliesTo(blocked::onReply);
         replies.filterScriptReplies(caches::trackScripts);
         replies.onBatchExecuted(this::executed);
@@ -163,9 +163,9 @@ public final class ClientServices implements StatsSource {
     }
 
     /** Whether {@link #call} executes a data request, instead of a primary. */
-    public static boolean serves(Request request, boolean isFromOlderNode) {
+    public static boolean serves(Request request) {
         return request.invocation() instanceof Args args
-                && (!args.command().isData() || args.blocks() && !isFromOlderNode);
+                && (!args.command().isData() || args.blocks());
     }
 
     /** See {@link ClientCaches#withWriter}. */
@@ -192,10 +192,7 @@ public final class ClientServices implements StatsSource {
                 respond.accept(Reply.ok());
             }
             default -> {
-                Reply formatError = requests.formatError(call);
-                if (formatError != null) {
-                    respond.accept(formatError);
-                } else if (ClientDirectory.changesPause(args)) {
+                if (ClientDirectory.changesPause(args)) {
                     directory.request(connection, call, respond);
                 } else if (args.blocks()) {
                     blocked.add(

@@ -7,7 +7,6 @@ import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.service.backup.Backups;
 import io.ringkv.node.core.service.scan.Primaries;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -96,12 +95,6 @@ public final class LiveCopies {
 
     private void follow(long now, long connection, Request request, Consumer<Reply> onReply) {
         String targetName = request.argument(1);
-        if (views.view().format() < Formats.LIVE_COPIES) {
-            onReply.accept(Reply.error(
-                    ErrorCode.UNSUPPORTED,
-                    "a live copy needs every member to run this version; see: kv status"));
-            return;
-        }
         RdbTarget target = RdbTarget.parseAny(targetName);
         if (target == null) {
             onReply.accept(Reply.error(

@@ -63,7 +63,6 @@ public final class Subscriptions {
 
     private final Network network;
     private final DurableView views;
-    private final RequestPath requests;
     private final RandomGenerator random;
     private final PrimaryFeeds primaryFeeds;
     private final Primaries primaries;
@@ -80,7 +79,6 @@ public final class Subscriptions {
             RequestPath requests) {
         this.network = ports.network();
         this.views = views;
-        this.requests = requests;
         this.random = ports.random();
         primaryFeeds =
                 new PrimaryFeeds(config, ports.memory(), views, roles, roleTable, rows, requests);
@@ -88,14 +86,14 @@ public final class Subscriptions {
     }
 
     public void request(long now, long connection, long sequence, Request request) {
-        Reply refusal = requests.formatError(request);
+        Reply refusal;
         try {
-            if (refusal == null && request.has(Option.FORWARDED)) {
+            if (request.has(Option.FORWARDED)) {
                 primaryFeeds.request(
                         now, request, reply -> network.sendReply(connection, sequence, reply));
                 return;
             }
-            refusal = refusal == null ? refusal(connection, request) : refusal;
+            refusal = refusal(connection, request);
             if (refusal == null) {
                 begin(now, connection, sequence, request);
                 return;

@@ -38,7 +38,7 @@ final class CursorNumbers {
         int end = cursor.indexOf(KeyText.NUMERIC_CURSOR_PREFIX, 1);
         try {
             long number = Long.parseLong(cursor, 1, end < 0 ? cursor.length() : end, 10);
-            if (ScanCursor.isValid(number, request.database())) {
+            if (ScanCursor.isValid(number)) {
                 return number;
             }
         } catch (NumberFormatException e) {
@@ -63,8 +63,8 @@ final class CursorNumbers {
         return end < 0 ? null : KeyText.parse(cursor.substring(end + 1));
     }
 
-    long numberOf(int database, byte[] key, int format, int pass) {
-        long number = ScanCursor.of(Slots.of(database, key), key, format, pass);
+    long numberOf(int database, byte[] key, int pass) {
+        long number = ScanCursor.of(Slots.of(database, key), key, pass);
         byte[] replaced = keys.put(number, key);
         bytes += key.length + (replaced == null ? ENTRY_BYTES : -replaced.length);
         for (Iterator<byte[]> oldest = keys.values().iterator();

@@ -8,7 +8,6 @@ import io.ringkv.node.core.request.model.Origin;
 import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.model.Timeout;
 import io.ringkv.node.core.request.model.VerbAction;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.request.ScanRequest;
 
@@ -39,9 +38,8 @@ public final class Flushes {
                         && COMMANDS.contains(command.args().name()));
     }
 
-    public static boolean needsTransaction(ScanRequest request, int format) {
+    public static boolean needsTransaction(ScanRequest request) {
         return isFlush(request)
-                && format >= Formats.FLUSH_MARKS
                 && (request.database() == 0 || request.scope().allDatabases())
                 && !request.scope().onlyThisNode();
     }

@@ -8,7 +8,6 @@ import io.ringkv.node.core.replication.recovery.PrimaryRoles;
 import io.ringkv.node.core.storage.rows.ScanCursor;
 import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.request.ScanRequest;
@@ -154,7 +153,7 @@ final class LocalScanHandler {
         SlotTotals.Database selected = query.onlySlot() < 0
                 ? totals.ofDatabase(query.database())
                 : totals.ofSlot(query.onlySlot());
-        if (query.isFlush() && views.view().format() >= Formats.FLUSH_MARKS) {
+        if (query.isFlush()) {
             return new PartialScan(
                     List.of(),
                     null,

@@ -51,10 +51,6 @@ public final class Primaries {
         return views.epoch();
     }
 
-    int format() {
-        return views.view().format();
-    }
-
     /** Returns the nodes in the order of their ids; none while the cluster has not formed. */
     public List<String> all() {
         View view = views.view();

@@ -16,7 +16,6 @@ import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.KeyLists;
 import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Network;
@@ -47,7 +46,6 @@ public final class Scans {
     private final NodeConfig config;
     private final Reservation memory;
     private final Network network;
-    private final RequestPath requests;
     private final RandomGenerator random;
     private final MultiSlotReadBarrier readBarrier;
     private final SyncWaits syncWaits;
@@ -73,7 +71,6 @@ public final class Scans {
             RequestPath requests,
             ClusterClock clock) {
         this.config = config;
-        this.requests = requests;
         this.random = ports.random();
         this.network = ports.network();
         this.memory = ports.memory().reservation(Purpose.SCANS);
@@ -118,13 +115,7 @@ public final class Scans {
     }
 
     private void start(long now, long connection, ScanRequest request, Consumer<Reply> respond) {
-        Reply formatError = primaries.format() >= Formats.TYPED_FRAMES
-                ? null
-                : requests.formatError(request.toBuilder().build());
-        if (formatError != null) {
-            respond.accept(formatError);
-            return;
-        }
+
         try {
             if (request.header().isForwarded()) {
                 local.request(now, request, respond);

@@ -1,7 +1,6 @@
 package io.ringkv.node.core.service.scan;
 
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
@@ -55,10 +54,7 @@ final class ScatterGatherCount extends ScatterGatherRequest {
 
     @Override
     ScanRequest subRequest(ScanRequest part, int nodes) {
-        return (part.output().keyOnly() || part.output().noKey())
-                        && primaries.format() < Formats.PARTIAL_SAMPLES
-                ? part.with(ScanRequest.Output.SAMPLE)
-                : part;
+        return part;
     }
 
     @Override

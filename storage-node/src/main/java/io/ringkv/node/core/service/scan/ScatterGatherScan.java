@@ -4,7 +4,6 @@ import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.storage.rows.ScanCursor;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.keys.KeyText;
@@ -57,9 +56,6 @@ final class ScatterGatherScan extends ScatterGatherRequest {
     /** Leaves out the rounds that long keys have cut short. */
     private int rounds;
 
-    /** Whether the current round runs in a cluster that is too old for collections, and for {@code --type}. */
-    private boolean hasOnlyStrings;
-
     /**
      * A primary deletes before its replicas confirm, so a sub-request that fails or times out may have deleted keys.
      */
@@ -99,9 +95,8 @@ final class ScatterGatherScan extends ScatterGatherRequest {
     List<String> targets() {
         if (unresolvedCursor != 0) {
             // The shard that issued the cursor knows its key even after a purge.
-            boolean asksAll = resumeKey == null
-                    && ScanCursor.isShort(unresolvedCursor)
-                    && !request.scope().onlyThisNode();
+            boolean asksAll = resumeKey == null && !request.scope().onlyThisNode();
+
             return asksAll
                     ? primaries.all()
                     : primaries.of(ScanCursor.slotOf(unresolvedCursor, request.database()));
@@ -114,9 +109,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
 
     @Override
     ScanRequest subRequest(ScanRequest forwarded, int nodes) {
-        hasOnlyStrings = primaries.format() < Formats.COLLECTIONS;
-        ScanRequest part =
-                hasOnlyStrings ? forwarded.with(forwarded.filter().withoutType()) : forwarded;
+        ScanRequest part = forwarded;
         if (unresolvedCursor != 0) {
             byte[] lastScannedKey = resumeKey;
             return lastScannedKey == null
@@ -145,9 +138,6 @@ final class ScatterGatherScan extends ScatterGatherRequest {
     Reply merge(List<Reply> replies) {
         if (unresolvedCursor != 0) {
             return resolveCursor(replies);
-        }
-        if (hasOnlyStrings && query.type() != null && query.type() != ValueType.STRING) {
-            return page(null);
         }
         progressed = true;
         List<PartialScan> parts = new ArrayList<>(replies.size());
@@ -221,9 +211,7 @@ final class ScatterGatherScan extends ScatterGatherRequest {
         }
         long keys = Math.min(limit + SPARE_KEYS, LocalScanHandler.LIMIT_MAX);
         int longestKey = Limits.DEFAULT.keyBytesMax();
-        return primaries.format() >= Formats.SHORT_SCAN_PARTS
-                ? LocalKeyReader.keyBytesMax(keys) + longestKey
-                : Math.min(PAGE_BYTES_MAX, keys * longestKey);
+        return LocalKeyReader.keyBytesMax(keys) + longestKey;
     }
 
     private Comparator<byte[]> inOrder() {
@@ -287,8 +275,8 @@ final class ScatterGatherScan extends ScatterGatherRequest {
                 "cursor",
                 CursorNumbers.hasNumericCursor(request)
                         ? KeyText.NUMERIC_CURSOR_PREFIX
-                                + Long.toString(cursorNumbers.numberOf(
-                                        request.database(), end, primaries.format(), pass))
+                                + Long.toString(
+                                        cursorNumbers.numberOf(request.database(), end, pass))
                         : KeyText.of(end));
     }
 

@@ -122,12 +122,7 @@ public final class Searches implements StatsSource {
     private void create(Request call, UserSync users, Consumer<Reply> respond)
             throws RespException {
         IndexChange change = IndexChanges.create(Args.of(call), call.database());
-        Reply formatError = context.requests().formatError(call);
-        if (formatError == null) {
-            IndexChanges.submit(users, change, call, respond);
-        } else {
-            respond.accept(formatError);
-        }
+        IndexChanges.submit(users, change, call, respond);
     }
 
     /** Client libraries look for the texts of these errors. */

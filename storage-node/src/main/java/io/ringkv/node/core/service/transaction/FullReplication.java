@@ -30,9 +30,6 @@ final class FullReplication {
 
     private record Waiting(Reply committed, long deadline, Consumer<Reply> respond) {}
 
-    private static final Reply UNSUPPORTED = Reply.error(
-            ErrorCode.BAD_ARGUMENT,
-            "a cross-slot transaction can wait for all replicas only once all members are upgraded; nothing was applied. Leave out --level=all, or give its keys a common {tag}");
     private static final Reply TIMED_OUT = Reply.error(
             ErrorCode.TIMEOUT,
             "the transaction has committed, but not all replicas have confirmed it. See the nodes with: kv status");
@@ -58,9 +55,6 @@ final class FullReplication {
     @Nullable
     Reply refusal(DataRequest request) {
         View view = views.view();
-        if (view.format() < Formats.CONSISTENCY_GROUPS) {
-            return UNSUPPORTED;
-        }
         return request.id() != null && view.format() >= Formats.SAFE_DEFAULTS
                 ? null
                 : AllReplicas.refusal(view);

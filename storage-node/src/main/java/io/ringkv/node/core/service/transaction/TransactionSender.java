@@ -21,7 +21,6 @@ import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.OwnRequestIds;
 import io.ringkv.node.core.request.pending.RequestIds;
 import io.ringkv.node.core.request.pending.RetryState;
-import io.ringkv.node.core.request.upgrade.OlderPeers;
 import io.ringkv.node.core.service.transaction.manager.Transaction;
 import io.ringkv.node.core.service.transaction.manager.TransactionManager;
 import io.ringkv.protocol.ErrorClass;
@@ -114,7 +113,6 @@ final class TransactionSender implements Peers.Listener {
 
     private final NodeConfig config;
     private final DurableView views;
-    private final OlderPeers olderPeers;
     private final Peers peers;
     private final FrameSender frames;
     private final DataRequests data;
@@ -150,7 +148,6 @@ final class TransactionSender implements Peers.Listener {
             TransactionManager localManager) {
         this.config = config;
         this.views = views;
-        this.olderPeers = new OlderPeers(views);
         this.peers = peers;
         this.frames = frames;
         this.data = requests.data;
@@ -212,9 +209,7 @@ final class TransactionSender implements Peers.Listener {
             return;
         }
         Assignment log = views.view().assignment(Slots.TRANSACTION_LOG);
-        if (views.view().formed() && !olderPeers.supportTransactions()) {
-            pending().toList().forEach(each -> finish(each, OperationReplies.CROSS_SLOT));
-        } else if (log != null && log.term() != term) {
+        if (log != null && log.term() != term) {
             restart();
             manager = log.primary();
             term = log.term();
@@ -224,10 +219,6 @@ final class TransactionSender implements Peers.Listener {
             ready.remove(next);
             sendInOrder(now, next);
         }
-    }
-
-    private Stream<Pending> pending() {
-        return pipelines.values().stream().flatMap(pipeline -> pipeline.queue.toList().stream());
     }
 
     /**
@@ -317,17 +308,14 @@ final class TransactionSender implements Peers.Listener {
         }
     }
 
-    private long queueNanos(long now, Pending transaction) {
+    private static long queueNanos(long now, Pending transaction) {
         Operation operation = transaction.operation;
-        return olderPeers.supportOrderedTransactions()
-                ? Math.max(0, operation.arrivedAt() + operation.queueNanos() - now)
-                : 0;
+        return Math.max(0, operation.arrivedAt() + operation.queueNanos() - now);
     }
 
-    private boolean mayQueue(Pending transaction) {
+    private static boolean mayQueue(Pending transaction) {
         return !transaction.request.route().timeout().isExplicit()
-                && !transaction.operation.isForwarded()
-                && olderPeers.supportOrderedTransactions();
+                && !transaction.operation.isForwarded();
     }
 
     /** A transaction that has waited for its turn still has its whole timeout for a failover. */

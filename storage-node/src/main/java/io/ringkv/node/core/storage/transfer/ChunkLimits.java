@@ -21,8 +21,4 @@ record ChunkLimits(int bytes, int keys, int keysSeen) {
     ChunkLimits withBytes(int bytesMax) {
         return new ChunkLimits(bytesMax, keys, keysSeen);
     }
-
-    ChunkLimits withAnyKeys() {
-        return new ChunkLimits(bytes, Integer.MAX_VALUE, Integer.MAX_VALUE);
-    }
 }

@@ -3,7 +3,6 @@ package io.ringkv.node.core.storage.transfer;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.storage.slot.LogTail;
 import io.ringkv.node.core.storage.slot.Slot;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.memory.Purpose;
@@ -11,36 +10,27 @@ import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.function.IntSupplier;
-
-/** Finds out from the log tail how a replica differs from this node, once all members have the format for that. */
+/** Finds out from the log tail how a replica differs from this node. */
 public final class Differences implements StatsSource {
     private final LogTail tail;
     private final MemoryAccount memory;
-    private final IntSupplier format;
     private long lookups;
     private long misses;
 
-    public Differences(LogTail tail, MemoryAccount memory, IntSupplier format) {
+    public Differences(LogTail tail, MemoryAccount memory) {
         this.tail = tail;
         this.memory = memory;
-        this.format = format;
-    }
-
-    public boolean isEnabled() {
-        return format.getAsInt() >= Formats.LOG_TAILS;
     }
 
     /** Returns what the slot had in common with a replica that stopped in an earlier term; null if that is unknown. */
     public @Nullable CommonPosition inEarlierTerm(Slot slot, Version reached) {
-        Version last =
-                isEnabled() && !reached.isNone() ? tail.lastPositionIn(slot, reached.term()) : null;
+        Version last = reached.isNone() ? null : tail.lastPositionIn(slot, reached.term());
         return last == null
                 ? null
                 : new CommonPosition(last.compareTo(reached) < 0 ? last : reached, false);
     }
 
-    /** Call this only if {@link #isEnabled}, and close the result. */
+    /** The caller must close the result. */
     public ChangedKeys since(Slot slot, CommonPosition common) {
         lookups++;
         return new ChangedKeys(

@@ -21,14 +21,12 @@ import java.util.Map;
  * slot's content.
  */
 public final class StagedTransfers {
-    /** The mode of {@code SYNC_SLOT} in which the receiver stages a chunk instead of applying it. */
-    public static final String MODE = "kept";
-
     /**
-     * Like {@link #MODE}, but the sender goes on sending records after the last chunk, and the receiver stages them until
-     * the installation has caught up. Otherwise each transfer of a busy slot would need another one. From format 3 on.
+     * The mode of {@code SYNC_SLOT} in which the receiver stages a chunk instead of applying it. The sender goes on sending
+     * records after the last chunk, and the receiver stages them until the installation has caught up. Otherwise each transfer
+     * of a busy slot would need another one.
      */
-    public static final String CONTINUED_MODE = "continued";
+    public static final String MODE = "continued";
 
     private static final int DELETES_PER_TURN = 2_000;
 

@@ -39,14 +39,6 @@ public final class TransferReader {
         return begin(slot, null, synced, singleChunkLimits);
     }
 
-    /**
-     * Like {@link #beginSingleChunk}, for any number of keys. A replica of format 2 refuses records while it installs a
-     * staged transfer, so under load only a single chunk brings it in sync.
-     */
-    public ChunkReader beginSingleChunkForFormat2(Slot slot, @Nullable SyncedRange synced) {
-        return begin(slot, null, synced, singleChunkLimits.withAnyKeys());
-    }
-
     private ChunkReader begin(
             Slot slot, byte @Nullable [] after, @Nullable SyncedRange synced, ChunkLimits max) {
         SyncedRange within = synced != null && synced.continuesAfter(after) ? synced : null;

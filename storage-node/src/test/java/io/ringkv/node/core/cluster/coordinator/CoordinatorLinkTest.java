@@ -9,6 +9,7 @@ import io.ringkv.node.core.TestConfigs;
 import io.ringkv.node.core.TestViews;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -175,6 +176,7 @@ class CoordinatorLinkTest {
     private static Request helloToCoordinator() {
         return Request.builder(Verb.HELLO)
                 .option(Option.ROLE, "node")
+                .option(Option.CLIENT, "ringkv/" + Formats.CURRENT)
                 .option(Option.NODE, "n9")
                 .option(Option.TO, "coordinator")
                 .option(Option.INCARNATION, 9)
@@ -194,6 +196,7 @@ class CoordinatorLinkTest {
                 .isEqualTo("coordinator:5000");
         Request hello = Request.builder(Verb.HELLO)
                 .option(Option.ROLE, "node")
+                .option(Option.CLIENT, "ringkv/" + Formats.CURRENT)
                 .option(Option.NODE, "n9")
                 .option(Option.TO, "n7")
                 .option(Option.INCARNATION, 9)

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.Messages;
 import io.ringkv.node.core.ScriptedNode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
@@ -16,8 +15,7 @@ import java.util.Collections;
 
 /** Heartbeats queue behind large messages, which must not make a peer look dead. */
 class PeerSilenceTest {
-    private final ScriptedNode node =
-            ScriptedNode.in(view(5, 5, "n2", "n2").withFormat(Formats.NEWEST));
+    private final ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2"));
     private final long connection = node.to("n2");
 
     @Test

@@ -7,7 +7,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.TestViews;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -34,15 +33,14 @@ class MessageLinksTest {
                 TestViews.member("n2", stateOfN2, 0),
                 TestViews.member("n3"));
         return new View(
-                        "c",
-                        "",
-                        epoch,
-                        3,
-                        100,
-                        members,
-                        TestViews.view(5, 5, "n3", "n3").assignedSlots(),
-                        EpochGaps.NONE)
-                .withFormat(Formats.NEWEST);
+                "c",
+                "",
+                epoch,
+                3,
+                100,
+                members,
+                TestViews.view(5, 5, "n3", "n3").assignedSlots(),
+                EpochGaps.NONE);
     }
 
     private static Request.Builder firstFrame(long stream) {

@@ -49,7 +49,7 @@ class OperationRowsTest {
                 1,
                 new OperationLimits(
                         NodeBounds.of(Limits.DEFAULT.withValueBytesMax(2 * VALUE_BYTES), 256 << 20),
-                        Formats.PAGED_STRINGS - 1,
+                        Formats.CURRENT,
                         VALUE_BYTES,
                         WorkingMemory.onEventLoop(Long.MAX_VALUE, null),
                         false),

@@ -6,7 +6,6 @@ import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
-import io.ringkv.protocol.Verb;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -217,28 +216,5 @@ class ChangeTest {
             String first = primary.execute(request).toString();
             assertThat(primary.execute(request).toString()).isEqualTo(first);
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "PUT --ttl=30s 7",
-                "PUT --until=1800000000000 7",
-                "PUT --keep-ttl 7",
-                "PUT --get 7",
-                "DELETE --get",
-                "INCR",
-                "APPEND ab",
-                "EXPIRE --ttl=30s",
-                "PERSIST",
-            })
-    void a_request_is_refused_while_a_member_does_not_support_it(String request) {
-        ScriptedPrimary older = ScriptedPrimary.ofFormat(1);
-        older.execute(line("PUT 5"));
-        int sent = older.node.sentTo("n2", Verb.REPLICATE).size();
-        older.send(line(request));
-        assertThat(older.node.lastClientReply().isError(ErrorCode.STARTING)).isTrue();
-        assertThat(older.node.sentTo("n2", Verb.REPLICATE)).hasSize(sent);
-        assertThat(older.execute("GET" + KEY).block()).isEqualTo(new byte[] {'5'});
     }
 }

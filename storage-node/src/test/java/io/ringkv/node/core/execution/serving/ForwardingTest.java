@@ -12,8 +12,6 @@ import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.request.codec.PermissionCache;
 import io.ringkv.node.core.request.codec.RequestFrame;
 import io.ringkv.node.core.request.forward.PeerScripts;
-import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -50,17 +48,11 @@ class ForwardingTest {
         return Request.builder(Verb.EVAL).argument(KEY).value(call.encode());
     }
 
-    private static List<Reply> repliesAfterDisconnect(Request.Builder request) {
-        return repliesAfterDisconnect(Formats.NEWEST, request);
-    }
-
     /** Returns the replies that the client has once the connection to the primary has broken. */
-    private static List<Reply> repliesAfterDisconnect(int format, Request.Builder request) {
-        ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2").withFormat(format));
+    private static List<Reply> repliesAfterDisconnect(Request.Builder request) {
+        ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2"));
         node.client(request);
-        assertThat(node.sentTo("n2", Verb.FORWARD).size()
-                        + node.sentTo("n2", request.build().verb()).size())
-                .isOne();
+        assertThat(node.sentTo("n2", Verb.FORWARD).size()).isOne();
         node.disconnect(node.to("n2"));
         return node.clientReplies();
     }
@@ -82,18 +74,15 @@ class ForwardingTest {
     }
 
     @Test
-    void a_write_waits_for_its_retry_unless_the_cluster_has_no_reply_cache_yet() {
+    void a_write_waits_for_its_retry() {
         for (Request.Builder request :
                 List.of(put("a"), call("INCR"), batch(get(), put("a")), script())) {
             assertThat(repliesAfterDisconnect(request)).isEmpty();
-            assertThat(repliesAfterDisconnect(Formats.REPLY_CACHE - 1, request))
-                    .singleElement()
-                    .matches(answer -> answer.isError(ErrorCode.TIMEOUT));
         }
     }
 
-    private static ScriptedNode sendInOneTurn(int format, Request.Builder... requests) {
-        ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2").withFormat(format));
+    private static ScriptedNode sendInOneTurn(Request.Builder... requests) {
+        ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2"));
         node.turn(() -> {
             for (int i = 0; i < requests.length; i++) {
                 node.core.request(node.now(), 77, i, requests[i].build());
@@ -105,12 +94,7 @@ class ForwardingTest {
     @Test
     void the_requests_of_a_turn_share_one_frame() {
         ScriptedNode node = sendInOneTurn(
-                Formats.NEWEST,
-                script(),
-                get(),
-                call("INCR"),
-                batch(get()),
-                put("a").option(Option.TIMEOUT, "1s"));
+                script(), get(), call("INCR"), batch(get()), put("a").option(Option.TIMEOUT, "1s"));
         assertThat(node.sentTo("n2", Verb.FORWARD)).hasSize(1);
         assertThat(RequestFrame.of(node.newestTo("n2", Verb.FORWARD), new PermissionCache())
                         .entries())
@@ -121,8 +105,8 @@ class ForwardingTest {
     @Test
     void script_commands_do_not_overtake_a_script() {
         for (String subcommand : List.of("FLUSH", "KILL")) {
-            ScriptedNode node = sendInOneTurn(
-                    Formats.NEWEST, script(), Request.builder(Verb.SCRIPT).argument(subcommand));
+            ScriptedNode node =
+                    sendInOneTurn(script(), Request.builder(Verb.SCRIPT).argument(subcommand));
             assertThat(node.network.requestsOn(node.to("n2")))
                     .map(Request::verb)
                     .containsSubsequence(Verb.FORWARD, Verb.SCRIPT);
@@ -131,8 +115,8 @@ class ForwardingTest {
 
     @Test
     void a_frame_has_few_scripts_because_the_primary_runs_it_without_a_pause() {
-        ScriptedNode node = sendInOneTurn(
-                Formats.NEWEST, Collections.nCopies(24, script()).toArray(Request.Builder[]::new));
+        ScriptedNode node =
+                sendInOneTurn(Collections.nCopies(24, script()).toArray(Request.Builder[]::new));
         assertThat(node.sentTo("n2", Verb.FORWARD)).hasSize(3);
     }
 
@@ -140,9 +124,8 @@ class ForwardingTest {
     void the_release_of_pinned_scripts_does_not_overtake_their_calls() {
         Stream<Request.Builder> scripts =
                 IntStream.range(0, 256).mapToObj(i -> script("--" + "x".repeat(1_024) + i));
-        ScriptedNode node = sendInOneTurn(
-                Formats.NEWEST,
-                Stream.of(Stream.of(script()), scripts, Stream.of(script()))
+        ScriptedNode node =
+                sendInOneTurn(Stream.of(Stream.of(script()), scripts, Stream.of(script()))
                         .flatMap(each -> each)
                         .toArray(Request.Builder[]::new));
         assertThat(node.network.requestsOn(node.to("n2")).stream()
@@ -156,20 +139,6 @@ class ForwardingTest {
     }
 
     @Test
-    void a_request_in_the_text_protocol_does_not_overtake_a_frame() {
-        ScriptedNode node = sendInOneTurn(4, put("a"), script(), get());
-        assertThat(node.sentTo("n2", Verb.FORWARD)).hasSize(2);
-    }
-
-    @Test
-    void a_primary_of_the_previous_format_gets_a_command_as_a_script() {
-        ScriptedNode node = sendInOneTurn(2, get(), call("STRLEN"));
-        assertThat(node.sentTo("n2", Verb.FORWARD)).isEmpty();
-        assertThat(node.sentTo("n2", Verb.GET)).hasSize(1);
-        assertThat(node.newestTo("n2", Verb.EVAL).has(Option.READ_ONLY)).isTrue();
-    }
-
-    @Test
     void a_long_script_travels_as_its_digest_once_the_primary_has_pinned_it() {
         Request.Builder eval = Request.builder(Verb.EVAL)
                 .argument(KEY)
@@ -178,14 +147,12 @@ class ForwardingTest {
                         ("return 1 --" + "x".repeat(20_000)).getBytes(UTF_8),
                         List.of(),
                         List.of()));
-        ScriptedNode node = sendInOneTurn(Formats.NEWEST, eval, eval, eval);
+        ScriptedNode node = sendInOneTurn(eval, eval, eval);
         assertThat(node.newestTo("n2", Verb.FORWARD).requiredValue()).hasSizeGreaterThan(20_000);
 
         node.replies("n2", node.newestTo("n2", Verb.SCRIPT), Reply.ok());
         node.client(eval);
 
         assertThat(node.newestTo("n2", Verb.FORWARD).requiredValue()).hasSizeLessThan(200);
-        assertThat(sendInOneTurn(3, eval, eval, eval).sentTo("n2", Verb.SCRIPT))
-                .noneMatch(PeerScripts::isPinRequest);
     }
 }

@@ -8,8 +8,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.Status;
 
 import org.junit.jupiter.api.Test;
 
@@ -29,14 +27,6 @@ class MgetTest {
         primary.acknowledgeAll();
         primary.node.seconds(0.01);
         assertThat(primary.node.lastClientReply().block()).asString(UTF_8).contains("new");
-    }
-
-    @Test
-    void a_cluster_without_redis_commands_makes_its_connection_split_it() {
-        ScriptedPrimary primary = ScriptedPrimary.ofFormat(Formats.FIRST);
-
-        assertThat(primary.execute("CALL --per-primary" + MGET).status())
-                .isEqualTo(Status.CONFLICT);
     }
 
     @Test

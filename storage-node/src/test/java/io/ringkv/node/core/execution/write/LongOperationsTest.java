@@ -11,7 +11,6 @@ import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.node.core.request.codec.PermissionCache;
 import io.ringkv.node.core.request.codec.RequestFrame;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -229,7 +228,7 @@ class LongOperationsTest {
         node.client(eval(SLOW_INCR));
         primary.send("INCR " + A);
         node.background.runNext();
-        node.push(view(6, 6, "n2", "n1").withFormat(Formats.NEWEST));
+        node.push(view(6, 6, "n2", "n1"));
         node.background.notifyFinished(node.now());
         assertThat(primary.records()).isEmpty();
         assertThat(forwardedVerbs()).containsExactly(Verb.EVAL, Verb.INCR);
@@ -247,7 +246,7 @@ class LongOperationsTest {
         node.turn(() -> node.core.shutDown(node.now(), 0, () -> {}));
         node.seconds(0.1);
         assertThat(node.toCoordinator(Verb.HAND_OVER)).isNotNull();
-        node.push(view(6, 6, "n2", "n1").withFormat(Formats.NEWEST));
+        node.push(view(6, 6, "n2", "n1"));
         assertThat(forwardedVerbs()).containsExactly(Verb.EVAL);
         assertThat(node.clientReplies()).isEmpty();
     }

@@ -63,7 +63,7 @@ class MovedSlotCleanupTest {
     void no_read_is_answered_from_it() {
         node.client(get().option(Option.LEVEL, "one"));
         assertThat(node.clientReplies()).isEmpty();
-        assertThat(node.sentTo("n2", Verb.GET)).hasSize(1);
+        assertThat(node.forwardedTo("n2")).hasSize(1);
     }
 
     @Test

@@ -12,7 +12,6 @@ import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.EpochGaps;
@@ -105,9 +104,7 @@ class PrimaryHandoffTest {
         assertThat(node.lastClientReply().field("v")).isEqualTo("5.1");
         assertThat(hasRequestedHandoff(node)).isTrue();
         grantHandoff(node);
-        Request forwarded = node.newestTo("n2", Verb.PUT);
-        assertThat(new String(forwarded.requiredValue(), StandardCharsets.UTF_8))
-                .isEqualTo("b");
+        assertThat(node.newestForwardTo("n2").value()).isEqualTo("b");
         assertThat(node.clientReplies()).hasSize(1);
     }
 

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.storage.slot.SlotReport;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -152,10 +151,6 @@ class TermRecoveryTest {
         node.push(view(7, 7, "n1", "n1"));
         node.promiseFrom("n2", report(5, 3, 33));
         assertThat(node.newestTo("n2", Verb.FETCH_SLOT).option(Option.VERSION)).isEqualTo("5.1");
-        node.push(view(8, 8, "n2", "n1"));
-        node.push(view(9, 9, "n1", "n1"));
-        node.promiseFrom("n2", report(6, 3, 33));
-        assertThat(node.newestTo("n2", Verb.FETCH_SLOT).has(Option.VERSION)).isFalse();
     }
 
     @Test
@@ -204,7 +199,7 @@ class TermRecoveryTest {
         node.becomesPrimary();
         node.client(put("a"));
         node.push(view(6, 6, "n2", "n1"));
-        node.push(view(7, 7, "n1", "n1").withFormat(Formats.LOG_TAILS));
+        node.push(view(7, 7, "n1", "n1"));
         node.promiseFrom("n2", report(6, 3, 33));
         assertThat(node.newestTo("n2", Verb.FETCH_SLOT).option(Option.VERSION)).isEqualTo("5.1");
     }

@@ -7,14 +7,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.request.model.DataRequest;
-import io.ringkv.node.core.request.upgrade.NodeOptions;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.codec.RequestDecoder;
 import io.ringkv.protocol.codec.RequestEncoder;
 
-/** Builds requests from lines of the text protocol, as a node does for those of an older peer. */
+/** Builds requests from lines of the text protocol, as a node does for those of a client. */
 public final class ParsedLines {
     private ParsedLines() {}
 
@@ -38,8 +37,7 @@ public final class ParsedLines {
 
     public static DataRequest typed(Request text) {
         try {
-            return NodeOptions.read(
-                    text, new RequestParser(Limits.DEFAULT, new PermissionCache()).parse(text));
+            return new RequestParser(Limits.DEFAULT, new PermissionCache()).parse(text);
         } catch (InvalidRequestException e) {
             throw new AssertionError(e);
         }

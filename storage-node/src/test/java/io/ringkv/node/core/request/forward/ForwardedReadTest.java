@@ -14,7 +14,6 @@ import io.ringkv.node.core.request.codec.PermissionCache;
 import io.ringkv.node.core.request.codec.RequestFrame;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.retry.Attempt;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -106,7 +105,7 @@ class ForwardedReadTest {
 
     @Test
     void a_shard_confirms_nothing_once_another_shard_of_its_node_has_a_newer_view() {
-        ScriptedNode sender = ScriptedNode.in(view(5, 5, "n2", "n2").withFormat(Formats.NEWEST));
+        ScriptedNode sender = ScriptedNode.in(view(5, 5, "n2", "n2"));
         assertThat(sender.shared.epoch().get()).isEqualTo(5);
         sender.client(Request.builder(Verb.GET).argument(KEY));
         sender.shared.epoch().raise(6);

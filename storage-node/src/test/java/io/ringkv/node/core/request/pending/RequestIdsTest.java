@@ -168,17 +168,19 @@ class RequestIdsTest {
         bounded.client(fourth);
         assertThat(bounded.lastClientReply().errorCode()).isEqualTo(ErrorCode.OVERLOADED.name());
         bounded.client(fourth.option(Option.SETTLED, 3));
-        bounded.client(put("b").option(Option.REQUEST_ID, "1700000000000-b-1"));
-        bounded.client(put("c").option(Option.REQUEST_ID, "1700000000000-c-1"));
+        for (String session : List.of("b", "c", "d", "e")) {
+            bounded.client(
+                    put(session).option(Option.REQUEST_ID, "1700000000000-" + session + "-1"));
+        }
         assertThat(bounded.clientReplies()).hasSize(1);
-        bounded.client(put("d").option(Option.REQUEST_ID, "1700000000000-d-1"));
+        bounded.client(put("f").option(Option.REQUEST_ID, "1700000000000-f-1"));
         assertThat(bounded.clientReplies()).as("refused at twice the limit").hasSize(2);
-        bounded.client(put("e"));
+        bounded.client(put("g"));
         assertThat(bounded.clientReplies())
-                .as("refused, because the id of the overwritten value c would need a row")
+                .as("refused, because the id of the overwritten value e would need a row")
                 .hasSize(3);
-        bounded.acknowledges("n2", 7);
-        assertThat(bounded.lastClientReply().field("v")).isEqualTo("5.6");
+        bounded.acknowledges("n2", 9);
+        assertThat(bounded.lastClientReply().field("v")).isEqualTo("5.8");
     }
 
     @Test

@@ -10,8 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 
 import org.junit.jupiter.api.Test;
 
@@ -54,8 +52,8 @@ class TracesTest {
     void theTraceIdIsForwardedToThePrimary() {
         ScriptedNode node = ScriptedNode.in(view(5, 5, "n2", "n2"));
         node.client(put("a").option(Option.TRACE, "t.1"));
-        Request forwarded = node.newestTo("n2", Verb.PUT);
-        assertThat(forwarded.option(Option.TRACE)).isEqualTo("t.1");
+        ScriptedNode.Forward forwarded = node.newestForwardTo("n2");
+        assertThat(forwarded.request().origin().trace()).isEqualTo("t.1");
         node.replies("n2", forwarded, Reply.ok().with("v", "5.1"));
         assertThat(traced(node))
                 .containsExactly(PUT + "received", PUT + "forwarded to n2", PUT + "answered OK");
@@ -64,9 +62,7 @@ class TracesTest {
     @Test
     void aPrimaryLogsThatARequestWasForwarded() {
         ScriptedNode node = activePrimary();
-        node.client(put("a").option(Option.TRACE, "t.1")
-                .option(Option.FORWARDED)
-                .option(Option.EPOCH, 5));
+        node.forwardFrom("n2", put("a").option(Option.TRACE, "t.1"));
         assertThat(traced(node)).first().isEqualTo(PUT + "received, forwarded");
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.TestViews;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -16,8 +15,7 @@ import java.util.List;
 
 /** How the node that receives a BACKUP coordinates a consistent snapshot across all primaries. */
 class BackupSnapshotProtocolTest {
-    private final ScriptedNode node =
-            ScriptedNode.in(TestViews.viewOfTwoPrimaries(5).withFormat(Formats.NEWEST));
+    private final ScriptedNode node = ScriptedNode.in(TestViews.viewOfTwoPrimaries(5));
 
     private void begin() {
         node.client(Request.builder(Verb.BACKUP).argument("BEGIN"));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.node.core.TestViews;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
@@ -140,7 +139,7 @@ class SnapshotParticipantTest {
         primary.send(step(BackupSnapshotProtocol.HOLD));
         primary.send("PUT" + KEY + "a 1");
         newReplies();
-        primary.node.push(TestViews.view(6, 5, "n1", "n1").withFormat(Formats.NEWEST));
+        primary.node.push(TestViews.view(6, 5, "n1", "n1"));
         primary.send(step(BackupSnapshotProtocol.FREEZE));
         assertThat(newReplies())
                 .singleElement()

@@ -6,7 +6,6 @@ import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.node.core.TestViews;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Request;
@@ -169,7 +168,7 @@ class SubscriptionsTest {
     void a_subscription_continues_in_the_next_term() {
         follow();
         put("a", "1");
-        primary.node.push(TestViews.view(6, 6, "n1", "n1").withFormat(Formats.NEWEST));
+        primary.node.push(TestViews.view(6, 6, "n1", "n1"));
         primary.node.becomesPrimary();
         put("b", "1");
         primary.node.seconds(0.2);

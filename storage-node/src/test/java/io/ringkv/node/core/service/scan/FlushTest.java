@@ -3,9 +3,7 @@ package io.ringkv.node.core.service.scan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.ScriptedPrimary;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Status;
-import io.ringkv.protocol.record.Row;
 
 import org.junit.jupiter.api.Test;
 
@@ -22,14 +20,6 @@ class FlushTest {
         assertThat(first.execute(FLUSH).field("deleted")).isEqualTo("1");
         assertThat(first.rows().get(1).isFlushMark()).isTrue();
         return ScriptedPrimary.successorWith(first.records().subList(0, 2));
-    }
-
-    @Test
-    void an_older_format_deletes_key_by_key() {
-        ScriptedPrimary primary = ScriptedPrimary.ofFormat(Formats.FLUSH_MARKS - 1);
-        primary.execute(PUT);
-        primary.execute(FLUSH);
-        assertThat(primary.rows()).extracting(Row::isTombstone).containsExactly(false, true);
     }
 
     @Test

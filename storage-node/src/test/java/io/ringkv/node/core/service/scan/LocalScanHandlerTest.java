@@ -7,7 +7,6 @@ import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.node.core.TestViews;
 import io.ringkv.node.core.storage.rows.ScanCursor;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -188,7 +187,7 @@ class LocalScanHandlerTest {
                 .findFirst()
                 .orElseThrow()
                 .key();
-        long number = ScanCursor.of(ScriptedNode.SLOT, page, Formats.NEWEST, 1);
+        long number = ScanCursor.of(ScriptedNode.SLOT, page, 1);
         assertThat(PartialScan.of(primary.execute(SCAN + " --cursor=#" + number))
                         .lastScannedKey())
                 .isNull();
@@ -235,18 +234,17 @@ class LocalScanHandlerTest {
     @Test
     void a_node_whose_slots_belong_to_its_earlier_incarnation_refuses_a_scan() {
         ScriptedNode node = new ScriptedNode();
-        node.joined(TestViews.viewOfEarlierIncarnation(5).withFormat(Formats.NEWEST));
+        node.joined(TestViews.viewOfEarlierIncarnation(5));
         node.client(Request.builder(Verb.SCAN).option(Option.FORWARDED).option(Option.EPOCH, 5));
         assertThat(node.lastClientReply().isError(ErrorCode.UNAVAILABLE)).isTrue();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {Formats.SHORT_CURSORS - 1, Formats.SHORT_CURSORS})
-    void a_numeric_cursor_is_resolved_by_the_primary_even_if_its_key_is_deleted(int format) {
+    @Test
+    void a_numeric_cursor_is_resolved_by_the_primary_even_if_its_key_is_deleted() {
         primary.execute("PUT" + KEY + "a v");
         primary.execute("DELETE" + KEY + "a");
         byte[] key = "{user:alice}a".getBytes(StandardCharsets.UTF_8);
-        long number = ScanCursor.of(ScriptedNode.SLOT, key, format, 1);
+        long number = ScanCursor.of(ScriptedNode.SLOT, key, 1);
         Reply found = primary.execute(SCAN + " --cursor=#" + number);
         assertThat(PartialScan.of(found).lastScannedKey()).isEqualTo(key);
         Reply unknown = primary.execute(SCAN + " --cursor=#" + (number + 8));

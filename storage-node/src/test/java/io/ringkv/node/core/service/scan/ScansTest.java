@@ -2,17 +2,13 @@ package io.ringkv.node.core.service.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.TestViews;
-import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.keys.ListedKey;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,8 +18,7 @@ import java.util.List;
 
 /** The reply of a node that fans a client's request out to the primaries. */
 class ScansTest {
-    private final ScriptedNode node =
-            ScriptedNode.in(TestViews.viewOfTwoPrimaries(5).withFormat(Formats.NEWEST));
+    private final ScriptedNode node = ScriptedNode.in(TestViews.viewOfTwoPrimaries(5));
 
     private void replyFrom(String id, Reply reply) {
         node.replies(id, node.newestTo(id, Verb.DELETE_ALL), reply);
@@ -70,25 +65,5 @@ class ScansTest {
         }
 
         assertThat(node.lastClientReply().field("cursor")).startsWith("#");
-    }
-
-    @Test
-    void a_cursor_stays_long_while_a_member_may_be_older() {
-        ScriptedNode upgraded = ScriptedNode.in(
-                TestViews.viewOfTwoPrimaries(5).withFormat(Formats.SHORT_CURSORS - 1));
-        byte[] key = {'k'};
-
-        upgraded.client(
-                Request.builder(Verb.SCAN).option(Option.CURSOR, "#0").option(Option.LIMIT, 1));
-        for (String id : List.of("n2", "n3")) {
-            upgraded.replies(
-                    id,
-                    upgraded.newestTo(id, Verb.SCAN),
-                    new PartialScan(List.of(ListedKey.of(key)), key, 0).toReply());
-        }
-
-        int slot = Slots.of(key);
-        assertThat(upgraded.lastClientReply().field("cursor"))
-                .isEqualTo("#" + ((long) slot << 48 | new Key(slot, key).hash() >>> 16 | 1));
     }
 }

@@ -379,7 +379,7 @@ public final class BackupCommand extends InspectCommand {
             case INDEXES -> () -> metadata.indexes(scope());
             case KEYS ->
                 () -> {
-                    refused[0] = restorer.write(cluster);
+                    refused[0] = restorer.write();
                     isEqual[0] = !isWhole || restorer.matches(this::write);
                 };
             case SETTINGS -> isWhole ? metadata::settings : DataKind.SKIP;

@@ -6,7 +6,6 @@ import io.ringkv.client.command.storage.Storage;
 import io.ringkv.options.CommandException;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.access.CrossSlot;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.runtime.process.Version;
@@ -50,7 +49,6 @@ final class BackupWriter implements AutoCloseable {
     /** The unchanged collections whose last part is still to come, each with its database. */
     private final Set<Map.Entry<Integer, ByteBuffer>> skipped = new HashSet<>();
 
-    private long format = Manifest.FORMAT_OF_STRINGS;
     private boolean isComplete;
     private boolean isClosed;
 
@@ -102,11 +100,6 @@ final class BackupWriter implements AutoCloseable {
         List<CollectionPart> parts = new ArrayList<>();
         for (BackupSnapshot.Part each : page.parts()) {
             digest.add(each.content());
-            format = Math.max(
-                    format,
-                    each.content().needsFormat4()
-                            ? Manifest.FORMAT_OF_REDIS_8_VALUES
-                            : Manifest.FORMAT_OF_COLLECTIONS);
             if (hasChanged(database, each)) {
                 parts.add(each.content());
             }
@@ -167,7 +160,6 @@ final class BackupWriter implements AutoCloseable {
         digests.forEach((number, digest) ->
                 databases.add(new Manifest.Database(number, digest.keys(), "" + digest)));
         Manifest manifest = new Manifest(
-                parent == null ? format : Manifest.FORMAT_OF_INCREMENTS,
                 Version.number(),
                 cluster,
                 beginReply.longField("epoch", 0),
@@ -187,9 +179,6 @@ final class BackupWriter implements AutoCloseable {
     private void writeUsers(byte @Nullable [] users) throws IOException {
         if (users == null) {
             return;
-        }
-        if (Users.decode(users).hasLibrariesOrSettings()) {
-            format = Math.max(format, Manifest.FORMAT_OF_COLLECTIONS);
         }
         try (ChecksummedFile file = new ChecksummedFile(storage, folder, USERS)) {
             file.write(users);

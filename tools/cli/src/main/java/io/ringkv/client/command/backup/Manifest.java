@@ -22,7 +22,6 @@ import java.util.Map;
 /**
  * A backup's {@code manifest.json}, which is written last. Its last member is the checksum of the preceding text.
  *
- * @param format the oldest format that holds the content, so that older programs restore a backup of strings
  * @param version the version of the program that took the backup
  * @param atMs the snapshot time, in Unix milliseconds
  * @param heldMicros how long writes were paused
@@ -32,7 +31,6 @@ import java.util.Map;
  * @param databases all keys at the snapshot, also those that earlier backups of the chain store
  */
 record Manifest(
-        long format,
         String version,
         String cluster,
         long epoch,
@@ -44,10 +42,9 @@ record Manifest(
         List<Database> databases,
         List<DataFile> files) {
     static final String NAME = "manifest.json";
-    static final long FORMAT_OF_STRINGS = 1;
-    static final long FORMAT_OF_COLLECTIONS = 2;
-    static final long FORMAT_OF_REDIS_8_VALUES = 3;
-    static final long FORMAT_OF_INCREMENTS = 4;
+    /** Each earlier format is a subset of this one. */
+    private static final long FORMAT = 4;
+
     private static final String CHECKSUM = ",\"sha256\":\"";
 
     /** The key count and content digest of one database. */
@@ -84,7 +81,7 @@ record Manifest(
 
     byte[] encode() {
         Map<String, Object> document = new LinkedHashMap<>();
-        document.put("format", format);
+        document.put("format", FORMAT);
         document.put("version", version);
         document.put("cluster", cluster);
         document.put("epoch", epoch);
@@ -140,7 +137,7 @@ record Manifest(
             in.nextToken();
             document = map(in);
         }
-        if (number(document, "format") > FORMAT_OF_INCREMENTS) {
+        if (number(document, "format") > FORMAT) {
             throw new IOException("it was written by version " + document.get("version")
                     + " of kv, and this one cannot read it; use that version, or a later one");
         }
@@ -162,7 +159,6 @@ record Manifest(
         }
         files.sort(Comparator.comparing(file -> file.database == DataFile.INDEX));
         return new Manifest(
-                number(document, "format"),
                 text(document, "version"),
                 text(document, "cluster"),
                 number(document, "epoch"),

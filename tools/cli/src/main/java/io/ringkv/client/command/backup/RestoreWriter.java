@@ -11,7 +11,6 @@ import io.ringkv.client.command.invocation.FailureMessage;
 import io.ringkv.client.command.invocation.TransferProgress;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -33,7 +32,6 @@ final class RestoreWriter implements BackupChain.Entries, RequestPipeline.ReplyH
     private final CommonOptions options;
     private final RingKvClient client;
     private final RestoreScope scope;
-    private final int format;
     private final long nowMs = System.currentTimeMillis();
     private final TransferProgress progress;
     private final RequestPipeline pipeline;
@@ -44,12 +42,10 @@ final class RestoreWriter implements BackupChain.Entries, RequestPipeline.ReplyH
     private long written;
     private long refused;
 
-    /** @param format that of the cluster */
-    RestoreWriter(CommonOptions options, RingKvClient client, RestoreScope scope, int format) {
+    RestoreWriter(CommonOptions options, RingKvClient client, RestoreScope scope) {
         this.options = options;
         this.client = client;
         this.scope = scope;
-        this.format = format;
         this.progress = new TransferProgress(options, "restored");
         this.pipeline = new RequestPipeline(options.requestTimeout(), this);
     }
@@ -62,7 +58,6 @@ final class RestoreWriter implements BackupChain.Entries, RequestPipeline.ReplyH
         }
         Extent value = new Extent(0, put.requiredValue());
         if (value.end() > Limits.DEFAULT.valueBytesMax()
-                && format >= Formats.PAGED_STRINGS
                 && value.isSparse(PartBuilder.HOLE_BYTES_MIN)) {
             writeExtents(database, new PartBuilder(put.key(), ValueType.STRING, expiryMs), value);
         } else {
@@ -96,10 +91,8 @@ final class RestoreWriter implements BackupChain.Entries, RequestPipeline.ReplyH
     }
 
     /** The commands of a stream delete placeholders, and only {@code FORCE} takes back the id that this records. */
-    private CollectionPart forced(CollectionPart part) {
-        return part.type() != ValueType.STREAM || part.more() || format < Formats.FORCED_STREAM_IDS
-                ? part
-                : part.withForcedIds();
+    private static CollectionPart forced(CollectionPart part) {
+        return part.type() != ValueType.STREAM || part.more() ? part : part.withForcedIds();
     }
 
     private void send(Write entry, Request request) {

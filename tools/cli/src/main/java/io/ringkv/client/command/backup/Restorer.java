@@ -58,13 +58,12 @@ final class Restorer {
     }
 
     /** Returns the number of keys that the cluster has refused. Each was named, and all others are written. */
-    long write(Cluster cluster) {
-        int format = cluster.view().format();
+    long write() {
         try (RingKvClient client = Cluster.connect(options, "kv-restore");
                 InterruptHook interruption = new InterruptHook(
                         () -> options.printMessage("interrupted; " + retryHint))) {
             Objects.requireNonNull(interruption);
-            RestoreWriter writer = new RestoreWriter(options, client, scope, format);
+            RestoreWriter writer = new RestoreWriter(options, client, scope);
             backup.forEach(scope::hasDatabase, writer);
             return writer.finish();
         } catch (IOException e) {

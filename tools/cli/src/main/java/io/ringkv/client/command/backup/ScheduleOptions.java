@@ -5,7 +5,6 @@ import io.ringkv.client.command.output.Report;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -114,11 +113,6 @@ final class ScheduleOptions {
     }
 
     static BackupSchedule fetch(Cluster cluster) {
-        if (cluster.view().format() < Formats.SETTINGS) {
-            throw new CommandException(
-                    ExitCode.LEVEL_NOT_REACHABLE,
-                    "schedules need a cluster whose members are all upgraded; see: kv status");
-        }
         return scheduleOf(cluster.sendChecked(status()));
     }
 

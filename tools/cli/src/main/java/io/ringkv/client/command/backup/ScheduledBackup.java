@@ -6,7 +6,6 @@ import io.ringkv.client.command.output.TerminalEscaper;
 import io.ringkv.client.command.storage.Storage;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.access.BackupDestination;
 import io.ringkv.runtime.process.BackupJob;
 import io.ringkv.runtime.tls.ServerTls;
@@ -107,8 +106,7 @@ public final class ScheduledBackup {
                         storage, job.access().cluster(), true, this::log)
                 .create(
                         chainAgeMax,
-                        () -> new BackupSnapshot(
-                                Formats.NEWEST, new NodeConnections(job.access(), tls)),
+                        () -> new BackupSnapshot(new NodeConnections(job.access(), tls)),
                         this::showProgress);
         String folder = created.name().toString();
         log(BackupJob.SAVED + created.manifest().atMs() + " " + storage.addressOf(folder));

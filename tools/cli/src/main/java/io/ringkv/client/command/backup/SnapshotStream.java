@@ -10,7 +10,6 @@ import io.ringkv.client.command.rdb.Spool;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.DataKind;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.access.Users;
@@ -90,8 +89,8 @@ public final class SnapshotStream {
 
     private void send(NodeAccess access, Reply begun) throws IOException {
         try (ServerTls tls = ServerTls.forDialing(access.requiresTls(), access.secret());
-                BackupSnapshot snapshot = new BackupSnapshot(
-                        Formats.NEWEST, new NodeConnections(access, tls), begun, this::isRead);
+                BackupSnapshot snapshot =
+                        new BackupSnapshot(new NodeConnections(access, tls), begun, this::isRead);
                 Spool file = new Spool()) {
             if (SyncOption.BARE.isIn(options)) {
                 write(snapshot, out);

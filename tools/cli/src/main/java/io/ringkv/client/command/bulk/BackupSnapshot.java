@@ -2,6 +2,7 @@ package io.ringkv.client.command.bulk;
 
 import io.ringkv.client.CannotConnectException;
 import io.ringkv.client.KvException;
+import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.LargeValues;
@@ -59,7 +60,6 @@ public final class BackupSnapshot implements AutoCloseable {
     private static final int PAGES_IN_FLIGHT_MAX = 3;
 
     private final Nodes nodes;
-    private final int format;
     private final Reply beginReply;
     private final Deque<PendingPage> inFlight = new ArrayDeque<>();
     private final Deque<Supplier<PendingPage>> unsent = new ArrayDeque<>();
@@ -67,18 +67,16 @@ public final class BackupSnapshot implements AutoCloseable {
     /** Takes a snapshot as the user of a command. */
     public static BackupSnapshot of(CommonOptions options) {
         Duration pageTimeout;
-        int format;
         try (Cluster cluster = Cluster.of(options)) {
             pageTimeout = LargeValues.timeout(options.requestTimeout(), cluster);
-            format = cluster.view().format();
         }
         RingKvClient client = Cluster.connect(options, "kv-backup");
-        return new BackupSnapshot(format, new Nodes() {
+        return new BackupSnapshot(new Nodes() {
             @Override
             public CompletableFuture<Reply> send(Request request, @Nullable HostAndPort node) {
                 return node == null
-                        ? client.request(request, options.requestTimeout())
-                        : client.request(request, node, pageTimeout);
+                        ? ProtocolAccess.send(client, request, options.requestTimeout())
+                        : ProtocolAccess.send(client, request, node, pageTimeout);
             }
 
             @Override
@@ -89,8 +87,8 @@ public final class BackupSnapshot implements AutoCloseable {
     }
 
     /** Takes the snapshot, which pauses writes for a few milliseconds. */
-    public BackupSnapshot(int format, Nodes nodes) {
-        this(format, nodes, begin(format, nodes), any -> true);
+    public BackupSnapshot(Nodes nodes) {
+        this(nodes, begin(nodes), any -> true);
     }
 
     /**
@@ -98,10 +96,9 @@ public final class BackupSnapshot implements AutoCloseable {
      *
      * @param isRead chooses the primaries whose keys are read, by their ids
      */
-    public BackupSnapshot(int format, Nodes nodes, Reply beginReply, Predicate<String> isRead) {
+    public BackupSnapshot(Nodes nodes, Reply beginReply, Predicate<String> isRead) {
         this.beginReply = beginReply;
         this.nodes = nodes;
-        this.format = format;
         for (Item item : beginReply.items()) {
             if (isRead.test(item.word(1))) {
                 requestPage(item.word(1), HostAndPort.parse(item.word(2)), 0);
@@ -109,24 +106,16 @@ public final class BackupSnapshot implements AutoCloseable {
         }
     }
 
-    private static Reply begin(int format, Nodes nodes) {
+    private static Reply begin(Nodes nodes) {
         // The timeout outlasts a failover or a move. A user's command replaces it with its own.
         Request.Builder begin =
                 Request.builder(Verb.BACKUP).option(Option.TIMEOUT, "15s").argument("BEGIN");
         try {
-            return await(nodes.send(withFormat(format, begin), null));
+            return await(nodes.send(begin.option(Option.FORMAT, Formats.CURRENT).build(), null));
         } catch (RuntimeException e) {
             nodes.close();
             throw e;
         }
-    }
-
-    /** Older servers would refuse the option. */
-    private static Request withFormat(int format, Request.Builder request) {
-        return (format >= Formats.COLLECTIONS
-                        ? request.option(Option.FORMAT, Formats.NEWEST)
-                        : request)
-                .build();
     }
 
     private static Reply await(CompletableFuture<Reply> reply) {
@@ -148,7 +137,7 @@ public final class BackupSnapshot implements AutoCloseable {
                 .option(Option.POS, page)
                 .argument("READ")
                 .argument(String.valueOf(beginReply.field("backup")));
-        Request read = withFormat(format, builder);
+        Request read = builder.option(Option.FORMAT, Formats.CURRENT).build();
         unsent.add(() -> new PendingPage(node, address, nodes.send(read, address), page));
         sendUnsent();
     }

@@ -15,7 +15,6 @@ import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.DataKind;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.OptionKind;
 import io.ringkv.protocol.Request;
@@ -91,7 +90,7 @@ public final class ExportCommand extends InspectCommand {
                     "--format=aof can only be loaded; write --format=rdb for a file that Redis starts with");
         }
         RdbTarget rdbTarget = rdbTarget();
-        Request.Builder scan = withAllTypes(cluster, selection.scan()).option(Option.VALUES);
+        Request.Builder scan = withAllTypes(selection.scan()).option(Option.VALUES);
         Duration timeout = LargeValues.timeout(options().requestTimeout(), cluster);
         scan.option(Option.TIMEOUT, timeout.toMillis() + "ms");
         TransferProgress transfer = new TransferProgress(options(), "exported");
@@ -118,9 +117,7 @@ public final class ExportCommand extends InspectCommand {
 
     /** The text formats hold one database, and a file without the others would look complete. */
     private void refuseToOmitDatabases(Cluster cluster) {
-        if (options().namesDatabase()
-                || selection.hasPrefix()
-                || cluster.view().format() == Formats.FIRST) {
+        if (options().namesDatabase() || selection.hasPrefix()) {
             return;
         }
         List<String> others = IntStream.range(1, Slots.DATABASES)
@@ -142,7 +139,7 @@ public final class ExportCommand extends InspectCommand {
     }
 
     private boolean hasSelectedKey(Cluster cluster, int database) {
-        Request.Builder scan = withAllTypes(cluster, selection.scan()).option(Option.DB, database);
+        Request.Builder scan = withAllTypes(selection.scan()).option(Option.DB, database);
         if (cluster.send(scan.option(Option.LIMIT, 1).build()).isError(ErrorCode.NOT_AUTHORIZED)) {
             throw new CommandException(
                     ExitCode.REJECTED,
@@ -154,10 +151,8 @@ public final class ExportCommand extends InspectCommand {
         return pages.count() > 0;
     }
 
-    private static Request.Builder withAllTypes(Cluster cluster, Request.Builder scan) {
-        // Older servers have only strings, and would refuse the option.
-        boolean hasCollections = cluster.view().format() >= Formats.COLLECTIONS;
-        return hasCollections && !scan.build().has(Option.TYPE)
+    private static Request.Builder withAllTypes(Request.Builder scan) {
+        return !scan.build().has(Option.TYPE)
                 ? scan.option(Option.TYPE, OptionKind.ANY_TYPE)
                 : scan;
     }
@@ -176,13 +171,13 @@ public final class ExportCommand extends InspectCommand {
             LeftOut leftOut = new LeftOut(options()::printMessage, partial);
             TextDefinitions definitions =
                     new TextDefinitions(fileFormat, exporter, writer, leftOut);
-            export(cluster, leftOut, definitions::libraries, definitions::indexes, () -> {
+            export(leftOut, definitions::libraries, definitions::indexes, () -> {
                 IntConsumer requireSameDatabase = database -> {
                     if (database != options().database()) {
                         throw omits(database + "; the file is incomplete");
                     }
                 };
-                OptionalLong keys = exportSnapshot(cluster, writer, requireSameDatabase, transfer);
+                OptionalLong keys = exportSnapshot(writer, requireSameDatabase, transfer);
                 transfer.end(keys.orElseGet(() -> exportPages(cluster, scan, exporter, transfer)));
             });
         }
@@ -191,8 +186,8 @@ public final class ExportCommand extends InspectCommand {
 
     /** Returns the number of keys; nothing if they must be read in pages. */
     private OptionalLong exportSnapshot(
-            Cluster cluster, KeyWriter writer, IntConsumer select, TransferProgress transfer) {
-        if (!selection.isEverything() || cluster.view().format() < Formats.COLLECTIONS) {
+            KeyWriter writer, IntConsumer select, TransferProgress transfer) {
+        if (!selection.isEverything()) {
             return OptionalLong.empty();
         }
         BackupSnapshot snapshot;
@@ -245,15 +240,14 @@ public final class ExportCommand extends InspectCommand {
     }
 
     /** A selection of keys has no definitions. They go with database 0, if the format can hold them. */
-    private void export(
-            Cluster cluster, LeftOut leftOut, Runnable libraries, Runnable indexes, Runnable keys) {
+    private void export(LeftOut leftOut, Runnable libraries, Runnable indexes, Runnable keys) {
         boolean holdsDefinitions = fileFormat == FileFormat.rdb || fileFormat == FileFormat.resp;
         boolean isWhole = selection.isEverything()
                 && (!options().namesDatabase() || holdsDefinitions && options().database() == 0);
-        int format = cluster.view().format();
+
         DataKind.forEach(kind -> switch (kind) {
-            case LIBRARIES -> isWhole && format >= Formats.COLLECTIONS ? libraries : DataKind.SKIP;
-            case INDEXES -> isWhole && format >= Formats.SEARCH ? indexes : DataKind.SKIP;
+            case LIBRARIES -> isWhole ? libraries : DataKind.SKIP;
+            case INDEXES -> isWhole ? indexes : DataKind.SKIP;
             case KEYS ->
                 () -> {
                     leftOut.finish("no key was exported. Add --partial to accept that"
@@ -286,14 +280,13 @@ public final class ExportCommand extends InspectCommand {
         try (PageExporter exporter = new PageExporter(options(), timeout, file)) {
             LeftOut leftOut = new LeftOut(options()::printMessage, partial);
             export(
-                    cluster,
                     leftOut,
                     () -> exporter.definitions()
                             .libraries(leftOut)
                             .forEach(library -> file.library(library.source())),
                     () -> file.indexes(exporter.definitions().indexes(leftOut)),
                     () -> {
-                        long keys = exportSnapshot(cluster, file, file::select, transfer)
+                        long keys = exportSnapshot(file, file::select, transfer)
                                 .orElseGet(() ->
                                         exportDatabases(cluster, scan, exporter, file, transfer));
                         file.finish();

@@ -1,12 +1,12 @@
 package io.ringkv.client.command.check;
 
-import io.ringkv.client.Health;
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.CoordinatorStatus;
 import io.ringkv.client.command.cluster.PortProbe;
 import io.ringkv.client.command.cluster.Servers;
 import io.ringkv.client.command.output.Report;
+import io.ringkv.client.core.Health;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Item;

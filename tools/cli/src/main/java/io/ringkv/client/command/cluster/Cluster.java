@@ -3,6 +3,7 @@ package io.ringkv.client.command.cluster;
 import io.ringkv.client.CannotConnectException;
 import io.ringkv.client.Credentials;
 import io.ringkv.client.KvException;
+import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
 import io.ringkv.client.blocking.BlockingCall;
@@ -134,7 +135,7 @@ public final class Cluster implements AutoCloseable {
 
     private ClientSettings settings(List<HostAndPort> servers) {
         return ClientSettings.of("kv", servers)
-                .withLogin(credentials == null ? null : credentials.auth());
+                .withLogin(credentials == null ? null : ProtocolAccess.login(credentials));
     }
 
     private ClientCore client(List<HostAndPort> servers) {

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.content;
 
+import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.options.CommandException;
@@ -8,8 +9,6 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.call.ClientCall;
 import io.ringkv.redis.wire.RespValue;
-
-import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -30,24 +29,14 @@ public interface CommandServer {
 
     static CommandServer of(RingKvClient client, Duration timeout) {
         return new CommandServer() {
-            private volatile @Nullable Boolean hasFieldExpiry;
-
-            /** During an upgrade the command itself would be retried until its timeout. */
             @Override
             public boolean hasFieldExpiry(byte[] anyKey) {
-                Boolean known = hasFieldExpiry;
-                if (known == null) {
-                    known = !Window.await(send(KeyCalls.words("INFO", "server")))
-                            .text()
-                            .contains("redis_version:7.2.");
-                    hasFieldExpiry = known;
-                }
-                return known;
+                return true;
             }
 
             @Override
             public CompletableFuture<RespValue> send(List<byte[]> command) {
-                return client.request(ClientCall.request(command), timeout)
+                return ProtocolAccess.send(client, ClientCall.request(command), timeout)
                         .thenApply(CommandServer::parse);
             }
 

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.content;
 
+import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.UnknownOutcomeException;
 import io.ringkv.hashing.Slots;
@@ -37,10 +38,10 @@ public final class LoadRequests {
 
     public static CompletableFuture<Reply> send(
             RingKvClient client, Request request, Duration timeout) {
-        CompletableFuture<Reply> reply = client.request(request, timeout);
+        CompletableFuture<Reply> reply = ProtocolAccess.send(client, request, timeout);
         for (int retry = 0; retry < RETRIES_MAX && isRepeatable(request); retry++) {
             reply = reply.exceptionallyCompose(failure -> isUnknownOutcome(failure)
-                    ? client.request(request, timeout)
+                    ? ProtocolAccess.send(client, request, timeout)
                     : CompletableFuture.failedFuture(failure));
         }
         return reply;

@@ -1,5 +1,6 @@
 package io.ringkv.client.command.content;
 
+import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.protocol.Reply;
@@ -69,8 +70,10 @@ public final class RefusedKeys {
     public void deleteIncomplete(RingKvClient client, Duration timeout) {
         abandoned.forEach((name, isWritten) -> {
             if (isWritten) {
-                Reply unused = Cluster.throwIfError(Window.await(client.database(name.database)
-                        .request(Request.of(Verb.DELETE, name.bytes(), null), timeout)));
+                Reply unused = Cluster.throwIfError(Window.await(ProtocolAccess.send(
+                        client.database(name.database),
+                        Request.of(Verb.DELETE, name.bytes(), null),
+                        timeout)));
             }
         });
         abandoned.clear();

@@ -1,12 +1,12 @@
 package io.ringkv.client.command.inspect;
 
-import io.ringkv.client.Health;
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.CoordinatorStatus;
 import io.ringkv.client.command.cluster.InspectCommand;
 import io.ringkv.client.command.cluster.PendingMoves;
 import io.ringkv.client.command.output.Report;
+import io.ringkv.client.core.Health;
 import io.ringkv.protocol.Fields;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;

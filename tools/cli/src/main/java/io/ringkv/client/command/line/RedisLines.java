@@ -103,7 +103,7 @@ final class RedisLines {
                     && command != null
                     && command.handler() instanceof SessionHandler
                     && command.keySpecs().isEmpty()
-                    && new Args(command, words).asKeylessPart() == null
+                    && !new Args(command, words).canJoinBatch()
                     && command.group() != CommandGroup.TRANSACTIONS) {
                 throw rejected(command + " names no key, so kv cannot queue it in a transaction");
             }

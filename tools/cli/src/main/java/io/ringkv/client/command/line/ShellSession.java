@@ -1,6 +1,5 @@
 package io.ringkv.client.command.line;
 
-import io.ringkv.client.Health;
 import io.ringkv.client.KvException;
 import io.ringkv.client.command.cluster.Cluster;
 import io.ringkv.client.command.cluster.CoordinatorStatus;
@@ -12,6 +11,7 @@ import io.ringkv.client.command.invocation.RunContext;
 import io.ringkv.client.command.invocation.Streams;
 import io.ringkv.client.command.keys.MessageFeed;
 import io.ringkv.client.command.output.OutputFormat;
+import io.ringkv.client.core.Health;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.client.shell.HealthPrompt;
 import io.ringkv.client.shell.LineOutput;

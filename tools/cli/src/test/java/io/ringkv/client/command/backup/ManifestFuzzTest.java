@@ -17,7 +17,6 @@ import java.util.List;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ManifestFuzzTest {
     private static final Manifest SAMPLE = new Manifest(
-            Manifest.FORMAT_OF_STRINGS,
             "0.3.0",
             "c\"1",
             3,

@@ -42,7 +42,6 @@ class RetentionTest {
         Files.write(
                 folder.resolve(Manifest.NAME),
                 new Manifest(
-                                1,
                                 "0",
                                 cluster,
                                 1,

@@ -11,7 +11,6 @@ import io.ringkv.node.core.service.transaction.wire.BatchOutcome;
 import io.ringkv.node.core.service.transaction.wire.Intent;
 import io.ringkv.node.core.service.transaction.wire.Step;
 import io.ringkv.node.core.service.transaction.wire.Wire;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.message.Message;
@@ -90,17 +89,13 @@ final class BatchCommit {
         this.logRole = logRole;
         this.slots = slots;
         this.transactions = transactions;
-        this.publishes = slots.needsMessageOrder
-                && services.views().view().format() >= Formats.ORDERED_TRANSACTIONS;
+        this.publishes = slots.needsMessageOrder;
         transactions.forEach(each -> used.addAll(each.slots));
         for (LockedSlot slot : used) {
             isLocal &= services.config().id().equals(slot.node);
             writes |= !slot.changes.isEmpty();
         }
-        isLarge = slots.canStage
-                && transactions.size() == 1
-                && transactions.get(0).isLong
-                && exceedsTurns(1);
+        isLarge = transactions.size() == 1 && transactions.get(0).isLong && exceedsTurns(1);
         isLocal &= !isLarge;
         // An intent delays the scans of its whole node, so staging comes first.
         used.forEach(slot -> {

@@ -6,7 +6,6 @@ import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.OperationStore;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.buffer.WriteSize;
-import io.ringkv.protocol.Formats;
 import io.ringkv.redis.command.KeyFilter;
 
 import org.jspecify.annotations.Nullable;
@@ -75,11 +74,8 @@ final class CrossSlotStore extends MultiSlotStore {
 
     @Override
     public boolean tryFlush(boolean allDatabases) {
-        boolean hasMarks = run.limits.format() >= Formats.FLUSH_MARKS;
-        if (hasMarks) {
-            flush(allDatabases);
-        }
-        return hasMarks;
+        flush(allDatabases);
+        return true;
     }
 
     /** Returns the number of stored keys that are deleted. */

@@ -6,7 +6,6 @@ import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.Staging;
 import io.ringkv.node.core.execution.write.CommandEvaluator;
 import io.ringkv.node.core.request.model.BatchAction;
-import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.RequestIds;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.Reply;
@@ -162,7 +161,7 @@ final class Evaluator {
                                     : 0);
             return Objects.requireNonNullElse(messageLimit.refusalOf(reply.blockBytes()), reply);
         } catch (StoppedException | Background.WorkCancelledException e) {
-            return run.needsNewerFormat ? OperationReplies.UNSUPPORTED_FORMAT : run.limitError();
+            return run.limitError();
         }
     }
 }

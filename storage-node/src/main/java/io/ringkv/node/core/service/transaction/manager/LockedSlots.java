@@ -4,7 +4,6 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.memory.MemoryAccount;
@@ -37,7 +36,6 @@ final class LockedSlots {
     private static final long FETCH_BYTES = 1 << 20;
 
     final Version batch;
-    final boolean canStage;
 
     /** The slots that have keys to fetch. */
     final Set<LockedSlot> wanting = new LinkedHashSet<>();
@@ -60,9 +58,8 @@ final class LockedSlots {
 
     LockedSlots(Version batch, NodeBounds bounds, View view, MemoryAccount account) {
         this.view = view;
-        this.canStage = view.format() >= Formats.LARGE_OPERATIONS;
         this.batch = batch;
-        this.bytesMax = bounds.rowBytes(canStage);
+        this.bytesMax = bounds.rowBytes(true);
         this.memory = account.reservation(Purpose.COMMANDS);
     }
 

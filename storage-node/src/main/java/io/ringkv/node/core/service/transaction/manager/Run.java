@@ -10,7 +10,6 @@ import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.buffer.WriteSize;
 import io.ringkv.node.core.execution.script.ExecutionBudget;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Row;
@@ -52,9 +51,6 @@ abstract class Run implements ExecutionBudget {
 
     /** Whether the run has taken a row that it lacks as absent. Its result is then worthless (rule X7). */
     boolean hasGuessed;
-
-    /** Whether the run was stopped at a key that the cluster's format does not allow. */
-    boolean needsNewerFormat;
 
     /** The stores that the current command has used, with their sizes before it. */
     private final Map<RowKeyStore, WriteSize> touched = new LinkedHashMap<>();
@@ -101,10 +97,6 @@ abstract class Run implements ExecutionBudget {
 
     /** @param key the key that is about to be used, which is fetched together with the lock */
     RowKeyStore storeOf(int number, byte[] key) {
-        if (!Formats.allowsKey(limits.format(), key)) {
-            needsNewerFormat = true;
-            throw new StoppedException();
-        }
         LockedSlot slot = slots.get(number);
         RowKeyStore store = stores.get(slot);
         if (store == null) {

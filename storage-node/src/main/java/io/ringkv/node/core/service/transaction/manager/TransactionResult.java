@@ -7,7 +7,6 @@ import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.buffer.Staging;
 import io.ringkv.node.core.execution.write.SlotChanges;
 import io.ringkv.node.core.execution.write.WriteAdmission;
-import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.StoredReply;
 import io.ringkv.node.core.service.transaction.wire.LockReply;
 import io.ringkv.node.core.storage.rows.Key;
@@ -111,9 +110,7 @@ final class TransactionResult {
                 return TOO_MANY_MESSAGES;
             }
         }
-        return slots.canStage || run.size().fitsIntoEntry(run.limits.protocol())
-                ? null
-                : OperationReplies.UNSUPPORTED_FORMAT;
+        return null;
     }
 
     private void keepRows() {
@@ -132,10 +129,8 @@ final class TransactionResult {
             bytes += sizeOf(rows);
             // A full store still takes deletes, but has no space to defer them.
             boolean hasSpace = slot.state != null && slot.state.hasSpace();
-            slot.staging = slots.canStage
-                    ? Staging.of(
-                            rows, hasSpace ? Staging.Deferral.IF_LARGE : Staging.Deferral.IF_NEEDED)
-                    : null;
+            slot.staging = Staging.of(
+                    rows, hasSpace ? Staging.Deferral.IF_LARGE : Staging.Deferral.IF_NEEDED);
             if (slot.staging == null) {
                 takeRows(slot, rows, slot.changes.rows());
             } else {

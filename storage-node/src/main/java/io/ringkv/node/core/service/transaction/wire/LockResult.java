@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * The reply to {@link Step#LOCK}. The slots in neither list are unavailable.
  *
- * @param busy the slots in which a long operation runs; format 3 lacks this list
+ * @param busy the slots in which a long operation runs
  */
 public record LockResult(List<LockReply> locked, List<Integer> busy) {
     public static final LockResult NONE = new LockResult(List.of(), List.of());

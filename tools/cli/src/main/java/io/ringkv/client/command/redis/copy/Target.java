@@ -4,6 +4,7 @@ import io.ringkv.client.CommandReply;
 import io.ringkv.client.ConflictException;
 import io.ringkv.client.KeyPage;
 import io.ringkv.client.KvException;
+import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.ReadOptions;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.ScanOptions;
@@ -107,7 +108,8 @@ public final class Target implements KeySource {
                                 .argument(part.key())
                                 .option(Option.TTL, Math.max(1, entry.ttlMs()) + "ms")
                                 .build());
-        List<Item> replies = Cluster.throwIfError(Window.await(client.request(batch, timeout)))
+        List<Item> replies = Cluster.throwIfError(
+                        Window.await(ProtocolAccess.send(client, batch, timeout)))
                 .items();
         String version = replies.get(replies.size() - 1).field("v");
         return version == null ? Version.NONE : Objects.requireNonNull(Version.parse(version));

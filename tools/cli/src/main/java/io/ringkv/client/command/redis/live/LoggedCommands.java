@@ -1,5 +1,6 @@
 package io.ringkv.client.command.redis.live;
 
+import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.command.content.KeyCalls;
 import io.ringkv.client.command.content.LeftOut;
@@ -44,8 +45,8 @@ public final class LoggedCommands {
 
         /** Looks at the cluster before a load. Libraries that the user may not list count as present. */
         public static Ownership of(RingKvClient client, Duration timeout) {
-            Reply libraries = Window.await(client.request(
-                    ClientCall.request(KeyCalls.words("FUNCTION", "LIST")), timeout));
+            Reply libraries = Window.await(ProtocolAccess.send(
+                    client, ClientCall.request(KeyCalls.words("FUNCTION", "LIST")), timeout));
             return new Ownership(
                     LoadRequests.databasesWithKeys(client).isEmpty(),
                     Arrays.equals(libraries.block(), RespArray.encode(List.of())));

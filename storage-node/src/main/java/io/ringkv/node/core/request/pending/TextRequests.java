@@ -1,4 +1,4 @@
-package io.ringkv.node.core.request.upgrade;
+package io.ringkv.node.core.request.pending;
 
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.BatchAction;
@@ -13,7 +13,6 @@ import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.node.core.request.model.ScriptOptions;
 import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.request.model.VerbOptions;
-import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -23,32 +22,29 @@ import io.ringkv.redis.session.ScriptReport;
 import java.util.List;
 import java.util.Locale;
 
-/** Writes a typed request in the text protocol again, as its client could have sent it. */
-public final class TextRequests {
+/** Writes a typed request in the text protocol again, as its client could have sent it, for the slow log. */
+final class TextRequests {
     private TextRequests() {}
 
-    /** Returns the request as a peer of this format would get it, without the {@link NodeOptions}. */
-    public static Request of(DataRequest request, Forwarded header, int format) {
-        return builderOf(request, format)
+    static Request of(DataRequest request, Forwarded header) {
+        return builderOf(request)
                 .option(Option.FORWARDED)
                 .option(Option.TIMEOUT, header.timeoutMs() + "ms")
                 .option(Option.EPOCH, header.epoch())
                 .build();
     }
 
-    static Request.Builder builderOf(DataRequest request, int format) {
+    private static Request.Builder builderOf(DataRequest request) {
         Route route = request.route();
         Origin origin = request.origin();
-        return of(request.action(), format)
+        return of(request.action())
                 .positive(Option.DB, route.database())
                 .value(
                         Option.LEVEL,
                         route.level() == Level.QUORUM
                                 ? null
                                 : route.level().name().toLowerCase(Locale.ROOT))
-                .flag(
-                        Option.LAST_COMMIT,
-                        route.reportsLastCommit() && format >= Formats.TRANSACTIONS)
+                .flag(Option.LAST_COMMIT, route.reportsLastCommit())
                 .flag(Option.PER_PRIMARY, request.isPerPrimary())
                 .value(Option.REQUEST_ID, request.id())
                 .number(Option.SETTLED, request.settled())
@@ -57,7 +53,7 @@ public final class TextRequests {
                 .builder();
     }
 
-    private static OptionWriter of(Action action, int format) {
+    private static OptionWriter of(Action action) {
         if (action instanceof VerbAction verb) {
             return ofVerb(verb);
         }
@@ -67,16 +63,17 @@ public final class TextRequests {
                     .value(Option.CURSOR, command.cursor());
         }
         if (action instanceof ScriptAction script) {
-            return ofScript(script, format);
+            return ofScript(script);
         }
         BatchAction batch = (BatchAction) action;
-        List<Request> parts = batch.parts().stream()
-                .map(part -> of(part, format).builder().build())
-                .toList();
+        if (batch.isFlush()) {
+            return new OptionWriter(Request.builder(Verb.DELETE_ALL))
+                    .flag(Option.ALL_DATABASES, batch.mode() == BatchAction.Mode.FLUSH_ALL);
+        }
+        List<Request> parts =
+                batch.parts().stream().map(part -> of(part).builder().build()).toList();
         return new OptionWriter(Request.builder(Verb.BATCH).parts(parts))
-                .flag(Option.EACH, batch.mode() == BatchAction.Mode.EACH)
-                .flag(Option.FLUSH, batch.isFlush())
-                .flag(Option.ALL_DATABASES, batch.mode() == BatchAction.Mode.FLUSH_ALL);
+                .flag(Option.EACH, batch.mode() == BatchAction.Mode.EACH);
     }
 
     private static OptionWriter ofVerb(VerbAction action) {
@@ -99,7 +96,7 @@ public final class TextRequests {
                 .value(Option.SINCE, options.since());
     }
 
-    private static OptionWriter ofScript(ScriptAction script, int format) {
+    private static OptionWriter ofScript(ScriptAction script) {
         ScriptOptions options = script.options();
         Permissions permissions = script.permissions();
         return new OptionWriter(Request.builder(Verb.EVAL)
@@ -107,16 +104,13 @@ public final class TextRequests {
                         .parsedValue(script.call()))
                 .number(Option.RESP, options.resp3() ? 3 : -1)
                 .flag(Option.READ_ONLY, options.readOnly())
-                .flag(
-                        Option.READ_KEYS,
-                        options.reportsReadKeys() && format >= Formats.ORDERED_TRANSACTIONS)
+                .flag(Option.READ_KEYS, options.reportsReadKeys())
                 .flag(Option.CHECK_OOM, options.checksOom())
                 .value(
                         Option.REPORT,
                         options.report() == ScriptReport.Scope.NONE
                                 ? null
                                 : options.report().text())
-                .value(Option.RIGHTS, permissions == null ? null : permissions.rules())
-                .value(Option.PINNED, script.pinnedDigest());
+                .value(Option.RIGHTS, permissions == null ? null : permissions.rules());
     }
 }

@@ -1,4 +1,4 @@
-package io.ringkv.client;
+package io.ringkv.client.core;
 
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;

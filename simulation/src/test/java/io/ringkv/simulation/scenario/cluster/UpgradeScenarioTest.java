@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
-class OlderFormatScenarioTest {
+class UpgradeScenarioTest {
 
     @Test
     void forwarding_works_before_and_after_the_format_rises() {
-        Script script = new Script(Script.fewSlots(Rules.ALL), Formats.FIRST);
+        Script script = new Script(Script.fewSlots(Rules.ALL), Formats.PREVIOUS);
         SimHost node = script.cluster().nodes().get(0);
         String key = script.keyOf(script.cluster().nodes().get(1));
 
@@ -23,12 +23,12 @@ class OlderFormatScenarioTest {
             assertThat(script.redis(node, "SET " + key + " v" + i)).isEqualTo("OK");
             assertThat(script.redis(node, "GET " + key)).isEqualTo("v" + i);
             if (i == 10) {
-                assertThat(script.cluster().view().format()).isEqualTo(Formats.FIRST);
+                assertThat(script.cluster().view().format()).isEqualTo(Formats.PREVIOUS);
                 script.upgrade();
             }
             script.seconds(0.05);
         }
-        assertThat(script.cluster().view().format()).isEqualTo(Formats.NEWEST);
+        assertThat(script.cluster().view().format()).isEqualTo(Formats.CURRENT);
         assertThat(script.broken()).isEmpty();
     }
 }
