@@ -22,7 +22,7 @@ cpu_ms_without_compiler() {
 bin/kv coordinator --port "$port" --data-dir "$work/c" >"$work/c.log" 2>&1 &
 pids+=($!)
 for i in 1 2 3; do
-    KV_JAVA_OPTS="-Xmx4g -Dkv.warmup=false -XX:ActiveProcessorCount=$cores" bin/kv node --id "n$i" --port $((port + i)) \
+    KV_JAVA_OPTS="-Xmx4g -XX:ActiveProcessorCount=$cores" bin/kv node --id "n$i" --port $((port + i)) \
         --coordinator "127.0.0.1:$port" --data-dir "$work/n$i" >"$work/n$i.log" 2>&1 &
     pids+=($!)
 done

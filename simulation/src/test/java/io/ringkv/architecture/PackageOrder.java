@@ -99,7 +99,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                     List.of()),
             new PackageOrder(
                     "io.ringkv.node",
-                    List.of("port", "shared", "store", "directory", "core", "warmup", "server"),
+                    List.of("port", "shared", "store", "directory", "core", "server"),
                     List.of("port", "shared", "store", "core", "server")),
             new PackageOrder(
                     "io.ringkv.redis",

@@ -1,6 +1,8 @@
 package io.ringkv.server;
 
-import io.ringkv.node.warmup.WarmUp;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.Objects;
 import io.ringkv.runtime.process.DirectoryTrees;
 import io.ringkv.runtime.process.Version;
 
@@ -20,7 +22,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
-/** {@code kv train}: records the warm-up of a scratch server, and has the JVM create an ahead-of-time cache from it. */
+/** {@code kv train}: records a scratch server under load, and has the JVM create an ahead-of-time cache from it. */
 @Command(
         name = "kv train",
         mixinStandardHelpOptions = true,
@@ -41,6 +43,7 @@ public final class TrainCommand implements Callable<Integer> {
     private static final int JAVA_MIN = 25;
     private static final long STEP_MINUTES_MAX = 5;
     private static final int LOG_LINES_SHOWN = 10;
+private static final int REQUESTS = 300_000;
 
     /** Java 25 would cache machine code without checking the CPU, and a cache in an image could crash on another machine. */
     private static final String NO_MACHINE_CODE =
@@ -82,12 +85,19 @@ public final class TrainCommand implements Callable<Integer> {
         Path work = Files.createDirectory(
                 Path.of(target + "." + ProcessHandle.current().pid()));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(work)));
-        System.err.println("kv train: warming up a scratch server; this takes about a minute");
-        Process server = start(
-                work,
-                "-XX:AOTMode=record -Dkv.warmup=true -D" + WarmUp.REPLICATED + "=true",
-                serverOptions());
-        awaitWarmUp(work, server);
+        System.err.println("kv train: sending requests to a scratch server; this takes about a minute");
+        Map<String, Integer> ports = freePorts();
+        List<String> options = new ArrayList<>(List.of("--data-dir=data", "--shards=1"));
+        ports.forEach((option, port) -> options.add(option + "=" + port));
+        Process server = start(work, "-XX:AOTMode=record", options);
+        awaitReady(work, server);
+        try (TrainingLoad load = new TrainingLoad()) {
+            load.connect(Objects.requireNonNull(ports.get("--port")));
+            int sent = 0;
+            while (sent < REQUESTS) {
+                sent += load.sendRound();
+            }
+        }
         server.destroy();
         awaitSuccess(work, server);
         awaitSuccess(
@@ -100,17 +110,18 @@ public final class TrainCommand implements Callable<Integer> {
         Files.move(work.resolve("kv.aot"), target, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private static List<String> serverOptions() throws IOException {
-        List<String> options = new ArrayList<>(List.of("--data-dir=data", "--shards=1"));
+    /** Returns a port for each option. */
+private static Map<String, Integer> freePorts() throws IOException {
+Map<String, Integer> ports = new TreeMap<>();
         List<ServerSocket> free = new ArrayList<>();
         for (String option : List.of("--port", "--coordinator-port", "--log-port", "--http-port")) {
             free.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            options.add(option + "=" + free.get(free.size() - 1).getLocalPort());
+            ports.put(option, free.get(free.size() - 1).getLocalPort());
         }
         for (ServerSocket socket : free) {
             socket.close();
         }
-        return options;
+return ports;
     }
 
     private Process start(Path work, String jvmOptions, List<String> options) throws IOException {
@@ -129,14 +140,14 @@ public final class TrainCommand implements Callable<Integer> {
                 .start();
     }
 
-    private static void awaitWarmUp(Path work, Process server)
+    private static void awaitReady(Path work, Process server)
             throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(STEP_MINUTES_MAX);
-        while (log(work).stream().noneMatch(line -> line.contains(WarmUp.FINISHED))) {
+        while (log(work).stream().noneMatch(line -> line.startsWith("ready server"))) {
             if (server.waitFor(1, TimeUnit.SECONDS) || System.nanoTime() > deadline) {
                 throw failure(
                         work,
-                        "the scratch server has not warmed up, which needs an idle core and 1 GiB of free disk space");
+                        "the scratch server has not started");
             }
         }
     }

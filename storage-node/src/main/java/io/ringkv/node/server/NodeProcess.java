@@ -9,9 +9,6 @@ import io.ringkv.node.port.StoreException;
 import io.ringkv.node.server.sync.SyncClients;
 import io.ringkv.node.shared.SharedState;
 import io.ringkv.node.store.StoreKind;
-import io.ringkv.node.warmup.LoopLoad;
-import io.ringkv.node.warmup.ScratchSettings;
-import io.ringkv.node.warmup.WarmUp;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -59,7 +56,6 @@ public final class NodeProcess implements ServerCommand.Running {
     private final RunningShards shards;
     private final HttpPort http;
     private final HistorySampler history;
-    private final WarmUp warmUp;
     private final BackupRunner backups;
     private final SyncClients syncClients;
 
@@ -145,17 +141,6 @@ public final class NodeProcess implements ServerCommand.Running {
                 shards::currentView));
         group.sendSnapshotsWith(syncClients);
         loop.activity().server().useLiveCopies(syncClients::liveCopies);
-        warmUp = new WarmUp(
-                new ScratchSettings(
-                        listen.dataDir().resolve(".warm-up"),
-                        memory,
-                        settings.bounds(),
-                        settings.durability(),
-                        settings.leases(),
-                        loop.activity().server()::isStrict,
-                        BackgroundThreads::new),
-                shards::currentView,
-                new LoopLoad(loop)::wasBusy);
     }
 
     /** Starts the node. It listens before it joins, so that a coordinator never gets an address that does not respond. */
@@ -202,11 +187,6 @@ public final class NodeProcess implements ServerCommand.Running {
                     loop::users);
             history.start();
             backups.start();
-            warmUp.start(WarmUp.isEnabled()
-                    && openStore.directory().kind() == StoreKind.LOG
-                    && WarmUp.fitsInto(
-                            settings.heap().bytes(),
-                            openStore.directory().disk().usage().usable()));
         } catch (StoreException e) {
             http.close();
             sentinel.close();
@@ -254,7 +234,6 @@ public final class NodeProcess implements ServerCommand.Running {
 
     /** Stops without handing off the slots, which then fail over. Everything is on disk when this returns. */
     public void close() {
-        warmUp.close();
         backups.close();
         history.close();
         http.close();

@@ -1,4 +1,4 @@
-package io.ringkv.node.warmup;
+package io.ringkv.server;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.codec.RespArray;
@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
-/** Sends the commands that applications use most to a scratch node, from several connections, with and without pipelining. */
-final class ScratchClients implements AutoCloseable {
+/** Sends the commands that applications use most to the scratch server, from several connections, with and without pipelining. */
+final class TrainingLoad implements AutoCloseable {
     private static final int CONNECTIONS = 12;
     private static final int PIPELINE_DEPTH = 16;
     private static final int TIMEOUT_MILLIS = 10_000;
@@ -40,14 +40,8 @@ final class ScratchClients implements AutoCloseable {
     private final List<Client> clients = new ArrayList<>();
     private final SplittableRandom random = new SplittableRandom(1);
 
-    /** Keys of the slots that the scratch cluster has. Most keys of applications have no hash tag. */
-    private final List<String> keys = IntStream.iterate(0, number -> number + 1)
-            .mapToObj(number -> "key:" + number)
-            .filter(key -> Slots.of(bytes(key)) < ScratchCluster.SLOTS)
-            .limit(KEYS)
-            .toList();
 
-    void connect(int port, String password) throws IOException {
+    void connect(int port) throws IOException {
         for (int i = 0; i < CONNECTIONS; i++) {
             Socket socket = new Socket(InetAddress.getAllByName(Address.LOOPBACK)[0], port);
             Client client = new Client(
@@ -57,8 +51,7 @@ final class ScratchClients implements AutoCloseable {
             clients.add(client);
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(TIMEOUT_MILLIS);
-            socket.getOutputStream().write(encode("AUTH " + password));
-            readReply(client);
+            
         }
     }
 
@@ -81,14 +74,14 @@ final class ScratchClients implements AutoCloseable {
     }
 
     private String nextCommand() {
-        String key = keys.get(random.nextInt(KEYS));
+        String key = "key:" + random.nextInt(KEYS);
         int percentile = random.nextInt(100);
         if (percentile < 90) {
             return percentile < 65 ? "SET " + key + " value" : "GET " + key;
         }
         return OTHER_COMMANDS
                 .get(random.nextInt(OTHER_COMMANDS.size()))
-                .replace("@", "{" + keys.get(random.nextInt(3)) + "}")
+                .replace("@", "collection" + random.nextInt(3))
                 .replace("#", Integer.toString(random.nextInt(KEYS)));
     }
 
@@ -107,7 +100,7 @@ final class ScratchClients implements AutoCloseable {
     private static void readReply(Client client) throws IOException {
         String line = client.replies.readLine();
         if (line == null || line.startsWith("-")) {
-            throw new IOException("a scratch node "
+            throw new IOException("the scratch server "
                     + (line == null ? "has closed its connection" : "replies " + line));
         }
         if (line.startsWith("$") && !line.equals("$-1")) {
