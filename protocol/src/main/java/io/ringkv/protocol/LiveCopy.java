@@ -1,5 +1,7 @@
 package io.ringkv.protocol;
 
+import io.ringkv.protocol.view.Address;
+
 import java.util.List;
 import java.util.Locale;
 
@@ -33,7 +35,7 @@ public record LiveCopy(
     }
 
     public String address() {
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        return new Address(host, port).toString();
     }
 
     public Item toItem() {

@@ -28,7 +28,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                     Stream.of("config"),
                     layer("storage", "rows", "slot", "transfer"),
                     layer("cluster", "peer", "coordinator", "gossip", "pubsub"),
-                    layer("request", "retry", "model", "codec", "upgrade", "forward", "pending"),
+                    layer("request", "retry", "model", "codec", "forward", "pending"),
                     layer("replication", "replica", "primary", "scrub", "recovery", "move"),
                     layer(
                             "execution",
@@ -40,6 +40,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "serving"),
                     layer(
                             "service",
+                            "rounds",
                             "scan",
                             "index",
                             "search",
@@ -64,6 +65,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                     "io.ringkv.coordinator.core",
                     List.of(
                             "metadata",
+                            "legacy",
                             "connection",
                             "placement",
                             "liveness",

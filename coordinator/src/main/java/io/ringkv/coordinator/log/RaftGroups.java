@@ -1,8 +1,9 @@
 package io.ringkv.coordinator.log;
 
 import io.ringkv.coordinator.port.LogMember;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Coordinator;
-import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.Lookups;
 
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
@@ -87,7 +88,7 @@ final class RaftGroups {
     private static boolean isSame(String known, String configured) {
         return known.equals(configured)
                 || !known.endsWith(":0")
-                        && Address.parse(known).isSameAs(Address.parse(configured));
+                        && Lookups.isSame(Address.parse(known), Address.parse(configured));
     }
 
     /** Returns the members in the log of this directory; none if there is no log or it has no members yet. */

@@ -12,8 +12,9 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.RequestEncoder;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Coordinator;
-import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.Lookups;
 import io.ringkv.runtime.tls.ServerTls;
 
 import java.io.IOException;
@@ -75,7 +76,7 @@ final class CoordinatorClient implements AutoCloseable {
         }
 
         private CoordinatorClient open(Coordinator to, Request hello) throws IOException {
-            Socket socket = new Address(to.host(), to.port()).connect(CONNECT_MILLIS);
+            Socket socket = Lookups.connect(new Address(to.host(), to.port()), CONNECT_MILLIS);
             try {
                 socket.setSoTimeout(REPLY_TIMEOUT_MILLIS);
                 return new CoordinatorClient(tls.wrap(socket, to.host(), to.port()), hello, tls);

@@ -1,9 +1,9 @@
 package io.ringkv.coordinator.server;
 
 import io.ringkv.coordinator.server.upgrade.UpgradingCoordinator;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.UsersGate;
-import io.ringkv.runtime.process.Address;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.LogSetup;
 import io.ringkv.runtime.process.Problems;

@@ -5,9 +5,9 @@ import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.protocol.Port;
 import io.ringkv.protocol.access.CrossSlot;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.runtime.process.Address;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 import io.ringkv.runtime.process.Problems;
 

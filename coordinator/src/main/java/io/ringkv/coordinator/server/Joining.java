@@ -7,10 +7,11 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.RepeatedLogFilter;
 import io.ringkv.protocol.codec.ProtocolException;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
-import io.ringkv.runtime.process.Address;
+import io.ringkv.runtime.process.Lookups;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -156,7 +157,7 @@ final class Joining {
 
     private void requireSameAddress(Coordinator listed) throws IOException {
         Address own = Address.parse(self.coordinator().address());
-        if (!Address.parse(listed.address()).isSameAs(own)) {
+        if (!Lookups.isSame(Address.parse(listed.address()), own)) {
             throw new IOException("the others know coordinator " + listed.id() + " at "
                     + listed.address() + ", but it is configured at " + own
                     + ". Give each coordinator its own --id. To move one, "

@@ -5,9 +5,9 @@ import io.ringkv.coordinator.log.LocalLog;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.runtime.ServerLoop;
-import io.ringkv.runtime.process.Address;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.server;
 
 import io.ringkv.coordinator.port.LogMember;
-import io.ringkv.runtime.process.Address;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.Problems;
 
 import org.jspecify.annotations.Nullable;

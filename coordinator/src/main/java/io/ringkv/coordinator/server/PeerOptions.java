@@ -2,8 +2,8 @@ package io.ringkv.coordinator.server;
 
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.protocol.Port;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Coordinator;
-import io.ringkv.runtime.process.Address;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.Problems;
 

@@ -2,6 +2,7 @@ package io.ringkv.protocol.access;
 
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The command names and categories that ACL rules may use: those of Redis 8.8 with its modules and of Valkey 9.1, and
@@ -15,7 +16,7 @@ public final class AclNames {
             blocking dangerous connection transaction scripting json bloom array cms cuckoo search tdigest timeseries topk
             """);
 
-    private static final Set<String> COMMANDS = Set.copyOf(words("""
+    private static final Set<String> COMMANDS = new TreeSet<>(words("""
             @array @bloom @cms @cuckoo @json @search @tdigest @timeseries @topk _ft._aliasaddifnx _ft._aliasdelifx
             _ft._alterifnx _ft._createifnx _ft._dropifx _ft._dropindexifx _ft._restoreifnx _ft._restoreifnx|schema
             _ft.aggregate _ft.aliasadd _ft.aliasdel _ft.aliasupdate _ft.alter _ft.config _ft.config|get _ft.config|help

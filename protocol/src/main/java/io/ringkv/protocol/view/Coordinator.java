@@ -16,7 +16,7 @@ public record Coordinator(String id, String host, int port) {
 
     /** Returns {@code host:port}, with an IPv6 host in brackets. */
     public String address() {
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        return new Address(host, port).toString();
     }
 
     /** Whether both have the same address. */

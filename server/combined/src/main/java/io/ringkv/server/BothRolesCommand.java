@@ -5,7 +5,7 @@ import io.ringkv.coordinator.server.Peer;
 import io.ringkv.node.server.NodeOptions;
 import io.ringkv.node.server.NodeSettings;
 import io.ringkv.protocol.Port;
-import io.ringkv.runtime.process.Address;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 import io.ringkv.runtime.process.LogSetup;

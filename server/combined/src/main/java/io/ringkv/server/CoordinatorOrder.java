@@ -1,8 +1,7 @@
 package io.ringkv.server;
 
 import io.ringkv.coordinator.server.Peer;
-import io.ringkv.node.core.config.NodeConfig.Endpoint;
-import io.ringkv.runtime.process.Address;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 
 import org.jspecify.annotations.Nullable;
@@ -22,13 +21,13 @@ final class CoordinatorOrder {
      * @param local where the local coordinator listens
      * @param self the local coordinator's entry in the peers, or null if it is the only one
      */
-    static List<Endpoint> of(Listen local, List<Peer> all, @Nullable Peer self) {
-        List<Endpoint> ordered = new ArrayList<>();
-        ordered.add(new Endpoint(
+    static List<Address> of(Listen local, List<Peer> all, @Nullable Peer self) {
+        List<Address> ordered = new ArrayList<>();
+        ordered.add(new Address(
                 Address.isWildcard(local.host()) ? Address.LOOPBACK : local.host(), local.port()));
         for (Peer peer : all) {
             if (!peer.equals(self)) {
-                ordered.add(new Endpoint(
+                ordered.add(new Address(
                         peer.coordinator().host(), peer.coordinator().port()));
             }
         }

@@ -1,8 +1,7 @@
 package io.ringkv.server;
 
-import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.codec.RespArray;
-import io.ringkv.runtime.process.Address;
+import io.ringkv.protocol.view.Address;
 
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
@@ -14,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
 
 /** Sends the commands that applications use most to the scratch server, from several connections, with and without pipelining. */
 final class TrainingLoad implements AutoCloseable {
@@ -40,7 +38,6 @@ final class TrainingLoad implements AutoCloseable {
     private final List<Client> clients = new ArrayList<>();
     private final SplittableRandom random = new SplittableRandom(1);
 
-
     void connect(int port) throws IOException {
         for (int i = 0; i < CONNECTIONS; i++) {
             Socket socket = new Socket(InetAddress.getAllByName(Address.LOOPBACK)[0], port);
@@ -51,7 +48,6 @@ final class TrainingLoad implements AutoCloseable {
             clients.add(client);
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(TIMEOUT_MILLIS);
-            
         }
     }
 

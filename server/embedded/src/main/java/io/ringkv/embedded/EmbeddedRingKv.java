@@ -1,6 +1,6 @@
 package io.ringkv.embedded;
 
-import io.ringkv.runtime.process.Address;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.OwnerOnlyFiles;
 import io.ringkv.runtime.process.ServerSecret;
 

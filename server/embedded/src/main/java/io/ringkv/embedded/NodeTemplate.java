@@ -1,10 +1,9 @@
 package io.ringkv.embedded;
 
-import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.server.Heap;
 import io.ringkv.node.server.NodeOptions;
 import io.ringkv.node.server.NodeSettings;
-import io.ringkv.runtime.process.Address;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.LogFormat;
 import io.ringkv.runtime.process.Problems;
@@ -85,7 +84,7 @@ final class NodeTemplate {
                         SlowLog.SLOW_AFTER,
                         new ListenOptions.Http(Address.LOOPBACK, 0, List.of()),
                         null),
-                List.of(new NodeConfig.Endpoint(Address.LOOPBACK, coordinatorPort)));
+                List.of(new Address(Address.LOOPBACK, coordinatorPort)));
         if (!problems.isEmpty()) {
             throw new IllegalArgumentException(String.join("; ", problems.all()));
         }

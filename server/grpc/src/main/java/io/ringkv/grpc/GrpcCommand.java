@@ -17,7 +17,7 @@ import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ConnectionOptions;
 import io.ringkv.protocol.Port;
-import io.ringkv.runtime.process.Address;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.LogFormat;
 import io.ringkv.runtime.process.LogSetup;
 import io.ringkv.runtime.process.Problems;

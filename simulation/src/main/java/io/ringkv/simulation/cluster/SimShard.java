@@ -11,6 +11,7 @@ import io.ringkv.node.core.config.NodeTiming.Housekeeping;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.shared.SharedState;
 import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.ViewCodec;
 import io.ringkv.simulation.settings.SimSettings;
@@ -119,8 +120,7 @@ final class SimShard {
                 start.sentinelPort,
                 0,
                 start.coordinators.stream()
-                        .map(coordinator ->
-                                new NodeConfig.Endpoint(coordinator.name(), coordinator.port()))
+                        .map(coordinator -> new Address(coordinator.name(), coordinator.port()))
                         .toList(),
                 start.site.zone(),
                 start.site.weight(),

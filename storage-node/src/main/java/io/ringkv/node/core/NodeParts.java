@@ -80,6 +80,7 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.memory.MemoryAccount;
+import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
 
@@ -481,7 +482,7 @@ final class NodeParts {
         searches.indexes().use(changed.indexes());
     }
 
-    private NodeConfig.@Nullable Endpoint knownCoordinator() {
+    private @Nullable Address knownCoordinator() {
         return coordinator.knownCoordinator();
     }
 

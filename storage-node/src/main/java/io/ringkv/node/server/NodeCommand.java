@@ -1,7 +1,6 @@
 package io.ringkv.node.server;
 
-import io.ringkv.node.core.config.NodeConfig;
-import io.ringkv.runtime.process.Address;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.LogSetup;
 import io.ringkv.runtime.process.Problems;
@@ -61,8 +60,8 @@ public final class NodeCommand implements ServerCommand {
                 coordinators(problems));
     }
 
-    private List<NodeConfig.Endpoint> coordinators(Problems problems) {
-        List<NodeConfig.Endpoint> all = new ArrayList<>();
+    private List<Address> coordinators(Problems problems) {
+        List<Address> all = new ArrayList<>();
         if (coordinator == null || coordinator.isBlank()) {
             problems.add(
                     "--coordinator is missing: a node needs it to join its cluster; give HOST:PORT,"
@@ -71,7 +70,7 @@ public final class NodeCommand implements ServerCommand {
         }
         for (String entry : coordinator.split(",", -1)) {
             Address address = problems.address("--coordinator", entry.strip());
-            all.add(new NodeConfig.Endpoint(address.host(), address.port()));
+            all.add(new Address(address.host(), address.port()));
         }
         return all;
     }

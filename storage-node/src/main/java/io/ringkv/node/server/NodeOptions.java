@@ -5,13 +5,13 @@ import io.ringkv.hashing.Shards;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.GossipSettings;
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.access.BackupDestination;
 import io.ringkv.protocol.access.Eviction;
 import io.ringkv.protocol.access.Setting;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 import io.ringkv.runtime.process.Problems;
 
@@ -179,10 +179,7 @@ public final class NodeOptions {
      * @param id null to use the directory's id, or a new one
      */
     public NodeSettings read(
-            Problems problems,
-            @Nullable String id,
-            Listen listen,
-            List<NodeConfig.Endpoint> coordinators) {
+            Problems problems, @Nullable String id, Listen listen, List<Address> coordinators) {
         String location = Locations.of(
                 Objects.requireNonNullElse(problems.name("--region", region), ""),
                 Objects.requireNonNullElse(problems.name("--zone", zone), ""));

@@ -3,13 +3,13 @@ package io.ringkv.node.server;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.GossipSettings;
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.access.BackupDestination;
 import io.ringkv.protocol.access.Eviction;
 import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ public record NodeSettings(
         Listen listen,
         RedisPorts.Requested redisPorts,
         SentinelPort.Requested sentinel,
-        List<NodeConfig.Endpoint> coordinators,
+        List<Address> coordinators,
         String zone,
         int weight,
         @Nullable StoreKind store,

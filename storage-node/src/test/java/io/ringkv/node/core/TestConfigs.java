@@ -7,6 +7,7 @@ import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.port.StoreHealth;
+import io.ringkv.protocol.view.Address;
 
 import java.util.List;
 
@@ -109,9 +110,7 @@ public final class TestConfigs {
                 0,
                 0,
                 0,
-                coordinators.stream()
-                        .map(host -> new NodeConfig.Endpoint(host, 5000))
-                        .toList(),
+                coordinators.stream().map(host -> new Address(host, 5000)).toList(),
                 "",
                 1,
                 "",

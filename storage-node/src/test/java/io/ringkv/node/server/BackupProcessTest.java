@@ -2,7 +2,7 @@ package io.ringkv.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.runtime.process.Address;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.BackupJob;
 import io.ringkv.runtime.process.NodeAccess;
 

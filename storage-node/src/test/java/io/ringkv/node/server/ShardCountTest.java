@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringkv.node.directory.ShardDirectories;
-import io.ringkv.runtime.process.Address;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.Problems;
 

@@ -4,7 +4,7 @@ import io.ringkv.client.Credentials;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
 import io.ringkv.client.core.HostAndPort;
-import io.ringkv.runtime.process.Address;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.text.WhiteSpace;
 
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,7 @@
 package io.ringkv.runtime.process;
 
+import io.ringkv.protocol.view.Address;
+
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.ringkv.runtime.process;
 
+import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.text.TextLines;
 import io.ringkv.runtime.text.WhiteSpace;
 

@@ -1,7 +1,7 @@
 package io.ringkv.runtime.upgrade;
 
 import io.ringkv.protocol.access.Users;
-import io.ringkv.runtime.process.Address;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 import io.ringkv.runtime.process.ServerMain;
 

@@ -2,6 +2,7 @@ package io.ringkv.runtime.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.KubernetesNames;
 
 import org.junit.jupiter.api.Test;
@@ -11,11 +12,11 @@ class AddressTest {
     @Test
     void aliases_of_one_host_are_the_same_address_and_other_ports_are_not() {
         Address here = Address.parse("127.0.0.1:5000");
-        assertThat(here.isSameAs(Address.parse("127.0.0.1:5000"))).isTrue();
-        assertThat(here.isSameAs(Address.parse("localhost:5000"))).isTrue();
-        assertThat(here.isSameAs(Address.parse("127.0.0.1:5001"))).isFalse();
-        assertThat(here.isSameAs(Address.parse("127.0.0.2:5000"))).isFalse();
-        assertThat(here.isSameAs(Address.parse("nowhere.invalid:5000"))).isFalse();
+        assertThat(Lookups.isSame(here, Address.parse("127.0.0.1:5000"))).isTrue();
+        assertThat(Lookups.isSame(here, Address.parse("localhost:5000"))).isTrue();
+        assertThat(Lookups.isSame(here, Address.parse("127.0.0.1:5001"))).isFalse();
+        assertThat(Lookups.isSame(here, Address.parse("127.0.0.2:5000"))).isFalse();
+        assertThat(Lookups.isSame(here, Address.parse("nowhere.invalid:5000"))).isFalse();
     }
 
     @Test
@@ -29,8 +30,10 @@ class AddressTest {
     void a_pod_is_the_same_with_and_without_its_namespace() {
         Address pod = Address.parse("ringkv-0.ringkv:5100");
 
-        assertThat(pod.isSameAs(Address.parse("ringkv-0.ringkv.shop.svc:5100"))).isTrue();
-        assertThat(pod.isSameAs(Address.parse("ringkv-0.ringkv.shop.svc:5101"))).isFalse();
+        assertThat(Lookups.isSame(pod, Address.parse("ringkv-0.ringkv.shop.svc:5100")))
+                .isTrue();
+        assertThat(Lookups.isSame(pod, Address.parse("ringkv-0.ringkv.shop.svc:5101")))
+                .isFalse();
         assertThat(KubernetesNames.isSameHost("a.kv.shop.svc.cluster.local", "a.kv"))
                 .isTrue();
         assertThat(KubernetesNames.isSameHost("a.kv.shop.svc", "a.kv.test.svc")).isFalse();

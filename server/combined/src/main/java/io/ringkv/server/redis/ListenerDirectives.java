@@ -1,7 +1,7 @@
 package io.ringkv.server.redis;
 
 import io.ringkv.protocol.access.RedisParameter;
-import io.ringkv.runtime.process.Address;
+import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
 

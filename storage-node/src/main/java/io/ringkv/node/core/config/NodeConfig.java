@@ -2,9 +2,8 @@ package io.ringkv.node.core.config;
 
 import io.ringkv.hashing.Shards;
 import io.ringkv.node.port.StoreHealth;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Disk;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
@@ -38,7 +37,7 @@ public record NodeConfig(
         int clusterPort,
         int sentinelPort,
         int replicaPort,
-        List<Endpoint> coordinators,
+        List<Address> coordinators,
         String zone,
         int weight,
         String clusterId,
@@ -50,26 +49,6 @@ public record NodeConfig(
         NodeBounds bounds,
         StoreLimit storeLimit,
         Rules rules) {
-
-    /** An address to connect to. */
-    public record Endpoint(String host, int port) {
-        /** Parses {@code host:port}, with an IPv6 host in brackets. Returns null for other text. */
-        public static @Nullable Endpoint parseOrNull(@Nullable String text) {
-            int colon = text == null ? -1 : text.lastIndexOf(':');
-            if (text == null || colon < 1 || !text.substring(colon + 1).matches("[0-9]{1,5}")) {
-                return null;
-            }
-            boolean bracketed = text.charAt(0) == '[' && text.charAt(colon - 1) == ']';
-            return new Endpoint(
-                    bracketed ? text.substring(1, colon - 1) : text.substring(0, colon),
-                    Integer.parseInt(text.substring(colon + 1)));
-        }
-
-        @Override
-        public String toString() {
-            return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
-        }
-    }
 
     public NodeConfig {
         coordinators = List.copyOf(coordinators);

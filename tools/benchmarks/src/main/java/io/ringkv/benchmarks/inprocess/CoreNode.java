@@ -24,6 +24,7 @@ import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.message.Message;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewReplies;
 
@@ -81,7 +82,7 @@ final class CoreNode implements Network, NodeDisk {
                 0,
                 0,
                 0,
-                List.of(new NodeConfig.Endpoint("coordinator", 5000)),
+                List.of(new Address("coordinator", 5000)),
                 "",
                 1,
                 "",

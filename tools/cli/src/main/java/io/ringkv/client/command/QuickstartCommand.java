@@ -12,7 +12,7 @@ import io.ringkv.client.quickstart.LocalStatus;
 import io.ringkv.client.quickstart.Quickstart;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
-import io.ringkv.runtime.process.Address;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.FileProblem;
 import io.ringkv.runtime.process.OptionValue;
 import io.ringkv.runtime.process.Problems;

@@ -1,7 +1,7 @@
 package io.ringkv.client.quickstart;
 
 import io.ringkv.client.core.HostAndPort;
-import io.ringkv.runtime.process.Address;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.DirectoryTrees;
 
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.ringkv.client.quickstart;
 
 import io.ringkv.client.core.Health;
 import io.ringkv.protocol.Reply;
-import io.ringkv.runtime.process.Address;
+import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
 

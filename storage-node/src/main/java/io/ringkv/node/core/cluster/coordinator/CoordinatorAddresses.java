@@ -1,7 +1,7 @@
 package io.ringkv.node.core.cluster.coordinator;
 
-import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.View;
 
@@ -21,28 +21,29 @@ import java.util.function.Supplier;
 final class CoordinatorAddresses {
     private static final int REDIRECTS_MAX = 3;
 
-    private final List<NodeConfig.Endpoint> configured;
+    private final List<Address> configured;
     private final Supplier<View> view;
-    private NodeConfig.@Nullable Endpoint leader;
-    private NodeConfig.@Nullable Endpoint current;
+    private @Nullable Address leader;
+    private @Nullable Address current;
     private int next;
     private int redirects;
     private int referrals;
-    private final Set<NodeConfig.Endpoint> unresponsive = new LinkedHashSet<>();
+    private final Set<Address> unresponsive = new LinkedHashSet<>();
     private boolean responded;
 
     /** @param view returns the newest known view; {@link View#none} names no coordinators */
-    CoordinatorAddresses(List<NodeConfig.Endpoint> configured, Supplier<View> view) {
+    CoordinatorAddresses(List<Address> configured, Supplier<View> view) {
         this.configured = configured;
         this.view = view;
     }
 
     /** Returns the coordinator to contact next; null if none is known. */
-    NodeConfig.@Nullable Endpoint next() {
-        NodeConfig.Endpoint named = leader;
+    @Nullable
+    Address next() {
+        Address named = leader;
         leader = null;
         if (named == null) {
-            List<NodeConfig.Endpoint> all = all();
+            List<Address> all = all();
             named = all.isEmpty() ? null : all.get(next % all.size());
         }
         current = named;
@@ -56,22 +57,23 @@ final class CoordinatorAddresses {
      * @param currentIsLeader whether the current coordinator is the leader; otherwise the coordinators of the view are returned
      *     round-robin
      */
-    NodeConfig.@Nullable Endpoint forRedirect(boolean currentIsLeader) {
+    @Nullable
+    Address forRedirect(boolean currentIsLeader) {
         if (currentIsLeader) {
             return current;
         }
-        List<NodeConfig.Endpoint> named = new ArrayList<>();
+        List<Address> named = new ArrayList<>();
         for (Coordinator coordinator : view.get().coordinators()) {
-            named.add(new NodeConfig.Endpoint(coordinator.host(), coordinator.port()));
+            named.add(new Address(coordinator.host(), coordinator.port()));
         }
-        List<NodeConfig.Endpoint> known = named.isEmpty() ? configured : named;
+        List<Address> known = named.isEmpty() ? configured : named;
         return known.isEmpty() ? null : known.get(referrals++ % known.size());
     }
 
-    List<NodeConfig.Endpoint> all() {
-        Set<NodeConfig.Endpoint> all = new LinkedHashSet<>(configured);
+    List<Address> all() {
+        Set<Address> all = new LinkedHashSet<>(configured);
         for (Coordinator coordinator : view.get().coordinators()) {
-            all.add(new NodeConfig.Endpoint(coordinator.host(), coordinator.port()));
+            all.add(new Address(coordinator.host(), coordinator.port()));
         }
         return new ArrayList<>(all);
     }
@@ -101,13 +103,13 @@ final class CoordinatorAddresses {
      */
     boolean followRedirection(Reply reply) {
         next++;
-        leader = NodeConfig.Endpoint.parseOrNull(reply.field("addr"));
+        leader = Address.orNull(reply.field("addr"));
         return leader != null && ++redirects <= REDIRECTS_MAX;
     }
 
     /** Describes a NOT_LEADER reply, for logs. */
     String describeRedirection(Reply reply) {
-        NodeConfig.Endpoint named = NodeConfig.Endpoint.parseOrNull(reply.field("addr"));
+        Address named = Address.orNull(reply.field("addr"));
         if (named == null) {
             return "no coordinator leads, as far as " + current
                     + " knows; start the coordinators that are down";

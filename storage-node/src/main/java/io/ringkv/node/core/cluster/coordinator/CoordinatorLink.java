@@ -21,6 +21,7 @@ import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.actor.RepeatedLogFilter;
 import io.ringkv.protocol.legacy.OldFormats;
 import io.ringkv.protocol.request.NodeRegistration;
+import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
 
@@ -117,12 +118,12 @@ public final class CoordinatorLink {
     }
 
     /** Returns all known addresses: the configured ones, which may belong to storage nodes, and those in the view. */
-    public List<NodeConfig.Endpoint> all() {
+    public List<Address> all() {
         return addresses.all();
     }
 
     /** Returns a coordinator, the leader if it is known; null if none is known. */
-    public NodeConfig.@Nullable Endpoint knownCoordinator() {
+    public @Nullable Address knownCoordinator() {
         return addresses.forRedirect(registered);
     }
 
@@ -418,7 +419,7 @@ public final class CoordinatorLink {
     }
 
     private void connect(long now) {
-        NodeConfig.Endpoint to = now >= retryAt ? addresses.next() : null;
+        Address to = now >= retryAt ? addresses.next() : null;
         if (to != null) {
             lastReceivedAt = now;
             connection = network.connect(to.host(), to.port());

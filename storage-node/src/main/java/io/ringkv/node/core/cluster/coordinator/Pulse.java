@@ -9,6 +9,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.actor.ClientActor;
 import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.request.Heartbeat;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.View;
 
 import java.util.function.LongSupplier;
@@ -66,7 +67,7 @@ public final class Pulse implements ClientActor {
     }
 
     private void connect(long now) {
-        NodeConfig.Endpoint to = now >= retryAt ? addresses.next() : null;
+        Address to = now >= retryAt ? addresses.next() : null;
         if (to != null) {
             lastReceivedAt = now;
             connection = network.connect(to.host(), to.port());

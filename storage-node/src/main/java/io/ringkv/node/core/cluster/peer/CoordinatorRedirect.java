@@ -4,6 +4,7 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.request.Hello;
+import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +22,10 @@ public final class CoordinatorRedirect {
     public static final String ANY_COORDINATOR = "coordinator";
 
     private final NodeConfig config;
-    private final Supplier<NodeConfig.@Nullable Endpoint> coordinator;
+    private final Supplier<@Nullable Address> coordinator;
 
     /** @param coordinator returns a known coordinator, the leader if possible */
-    public CoordinatorRedirect(
-            NodeConfig config, Supplier<NodeConfig.@Nullable Endpoint> coordinator) {
+    public CoordinatorRedirect(NodeConfig config, Supplier<@Nullable Address> coordinator) {
         this.config = config;
         this.coordinator = coordinator;
     }
@@ -35,7 +35,7 @@ public final class CoordinatorRedirect {
     }
 
     Reply redirect() {
-        NodeConfig.Endpoint to = coordinator.get();
+        Address to = coordinator.get();
         String message = "this is node " + config.node() + " and not a coordinator";
         return to == null
                 ? Reply.error(ErrorCode.NOT_LEADER, message + "; it does not know one yet")

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.cluster.peer.Peer;
+import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -84,19 +85,17 @@ final class MessageStream {
             switch (in.readByte()) {
                 case 'S' ->
                     reader.subscription(
-                            new Topic(Topic.Kind.values()[in.readByte()], readField(in)),
+                            new Topic(Topic.Kind.values()[in.readByte()], WireFields.readBytes(in)),
                             in.readInt());
                 case 'C' -> reader.complete();
                 case 'M' ->
                     reader.message(new Message(
-                            Message.Kind.values()[in.readByte()], readField(in), readField(in)));
+                            Message.Kind.values()[in.readByte()],
+                            WireFields.readBytes(in),
+                            WireFields.readBytes(in)));
                 default -> throw new IllegalArgumentException("a record has an unknown kind");
             }
         }
-    }
-
-    private static byte[] readField(ByteBuf in) {
-        return ByteBufUtil.getBytes(in.readSlice(in.readInt()));
     }
 
     void addSubscription(long now, Topic topic, int count) {

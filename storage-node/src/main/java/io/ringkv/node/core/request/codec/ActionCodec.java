@@ -1,18 +1,17 @@
 package io.ringkv.node.core.request.codec;
 
-import static io.ringkv.node.core.request.codec.WireFields.flag;
-import static io.ringkv.node.core.request.codec.WireFields.isSet;
-import static io.ringkv.node.core.request.codec.WireFields.readCount;
-import static io.ringkv.node.core.request.codec.WireFields.readText;
-import static io.ringkv.node.core.request.codec.WireFields.readVersion;
-import static io.ringkv.node.core.request.codec.WireFields.readWords;
-import static io.ringkv.node.core.request.codec.WireFields.writeText;
-import static io.ringkv.node.core.request.codec.WireFields.writeVersion;
-import static io.ringkv.node.core.request.codec.WireFields.writeWords;
-import static io.ringkv.node.core.request.retry.BinaryReplies.readField;
-import static io.ringkv.node.core.request.retry.BinaryReplies.writeField;
+import static io.ringkv.node.core.cluster.peer.WireFields.flag;
+import static io.ringkv.node.core.cluster.peer.WireFields.isSet;
+import static io.ringkv.node.core.cluster.peer.WireFields.readCount;
+import static io.ringkv.node.core.cluster.peer.WireFields.readNullableText;
+import static io.ringkv.node.core.cluster.peer.WireFields.readNullableVersion;
+import static io.ringkv.node.core.cluster.peer.WireFields.readWords;
+import static io.ringkv.node.core.cluster.peer.WireFields.writeNullableText;
+import static io.ringkv.node.core.cluster.peer.WireFields.writeNullableVersion;
+import static io.ringkv.node.core.cluster.peer.WireFields.writeWords;
 
 import io.netty.buffer.ByteBuf;
+import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.BatchAction;
 import io.ringkv.node.core.request.model.CommandAction;
@@ -137,45 +136,45 @@ final class ActionCodec {
                 | flag(!options.isEmpty(), HAS_OPTIONS)
                 | flag(options.returnsOldValue(), RETURNS_OLD_VALUE)
                 | flag(options.keepsTtl(), KEEPS_TTL);
-        writeField(verb.key(), out.writeByte(flags));
+        WireFields.writeBytes(verb.key(), out.writeByte(flags));
         if (isSet(flags, HAS_OPERAND)) {
-            writeField(verb.operand(), out);
+            WireFields.writeBytes(verb.operand(), out);
         }
         if (isSet(flags, HAS_OPTIONS)) {
-            writeText(options.condition().text(), out);
+            writeNullableText(options.condition().text(), out);
             out.writeLong(options.ttlMs()).writeLong(options.untilMs()).writeLong(options.offset());
-            writeText(options.increment(), out);
-            writeText(options.expiryConditions(), out);
-            writeVersion(options.since(), out);
+            writeNullableText(options.increment(), out);
+            writeNullableText(options.expiryConditions(), out);
+            writeNullableVersion(options.since(), out);
         }
     }
 
     private static VerbAction readVerb(Verb verb, int flags, ByteBuf in) {
         return new VerbAction(
                 verb,
-                readField(in),
-                isSet(flags, HAS_OPERAND) ? readField(in) : VerbAction.NO_OPERAND,
+                WireFields.readBytes(in),
+                isSet(flags, HAS_OPERAND) ? WireFields.readBytes(in) : VerbAction.NO_OPERAND,
                 isSet(flags, HAS_OPTIONS) ? readOptions(flags, in) : VerbOptions.NONE);
     }
 
     private static VerbOptions readOptions(int flags, ByteBuf in) {
         return new VerbOptions(
-                Condition.parse(readText(in)),
+                Condition.parse(readNullableText(in)),
                 isSet(flags, RETURNS_OLD_VALUE),
                 isSet(flags, KEEPS_TTL),
                 in.readLong(),
                 in.readLong(),
                 in.readLong(),
-                readText(in),
-                readText(in),
-                readVersion(in));
+                readNullableText(in),
+                readNullableText(in),
+                readNullableVersion(in));
     }
 
     private static void writeCommand(CommandAction command, ByteBuf out) {
         out.writeByte(flag(command.resp3(), RESP3) | flag(command.cursor() != null, HAS_CURSOR));
         writeWords(command.args().words(), out);
         if (command.cursor() != null) {
-            writeText(command.cursor(), out);
+            writeNullableText(command.cursor(), out);
         }
     }
 
@@ -185,7 +184,7 @@ final class ActionCodec {
             return new CommandAction(
                     CallRequests.lookUp(readWords(in), true),
                     isSet(flags, RESP3),
-                    isSet(flags, HAS_CURSOR) ? readText(in) : null);
+                    isSet(flags, HAS_CURSOR) ? readNullableText(in) : null);
         } catch (RespException e) {
             throw new IllegalArgumentException("a forwarded command is invalid", e);
         }
@@ -206,19 +205,19 @@ final class ActionCodec {
                 | flag(hasOtherKey, HAS_OTHER_KEY));
         out.writeByte(REPORTS.indexOf(options.report()));
 
-        writeField(call.script(), out);
+        WireFields.writeBytes(call.script(), out);
         writeWords(call.keys(), out);
         writeWords(call.arguments(), out);
-        writeText(call.function(), out);
+        writeNullableText(call.function(), out);
         if (hasOtherKey) {
-            writeField(script.key(), out);
+            WireFields.writeBytes(script.key(), out);
             undeclaredKey = script.key();
         }
         if (hasOtherRules) {
-            writeText(rules, out);
+            writeNullableText(rules, out);
             permissions = script.permissions();
         }
-        writeText(script.pinnedDigest(), out);
+        writeNullableText(script.pinnedDigest(), out);
     }
 
     private byte[] impliedKey(ScriptCall call) {
@@ -239,20 +238,20 @@ final class ActionCodec {
 
         ScriptCall call = new ScriptCall(
                 isSet(flags, SOURCE_IS_DIGEST),
-                new ScriptSource(readField(in)),
+                new ScriptSource(WireFields.readBytes(in)),
                 readWords(in),
                 readWords(in),
-                readText(in));
+                readNullableText(in));
         byte[] key = impliedKey(call);
         if (isSet(flags, HAS_OTHER_KEY)) {
-            key = readField(in);
+            key = WireFields.readBytes(in);
             undeclaredKey = key;
         }
         if (isSet(flags, HAS_OTHER_RULES)) {
-            String rules = readText(in);
+            String rules = readNullableText(in);
             permissions = rules == null ? null : cache.of(rules);
         }
-        return new ScriptAction(key, call, options, permissions, readText(in));
+        return new ScriptAction(key, call, options, permissions, readNullableText(in));
     }
 
     private BatchAction readBatch(BatchAction.Mode mode, ByteBuf in, PermissionCache cache) {

@@ -1,15 +1,16 @@
 package io.ringkv.node.core.request.codec;
 
-import static io.ringkv.node.core.request.codec.WireFields.flag;
-import static io.ringkv.node.core.request.codec.WireFields.isSet;
-import static io.ringkv.node.core.request.codec.WireFields.readText;
-import static io.ringkv.node.core.request.codec.WireFields.readVersion;
-import static io.ringkv.node.core.request.codec.WireFields.writeText;
-import static io.ringkv.node.core.request.codec.WireFields.writeVersion;
+import static io.ringkv.node.core.cluster.peer.WireFields.flag;
+import static io.ringkv.node.core.cluster.peer.WireFields.isSet;
+import static io.ringkv.node.core.cluster.peer.WireFields.readNullableText;
+import static io.ringkv.node.core.cluster.peer.WireFields.readNullableVersion;
+import static io.ringkv.node.core.cluster.peer.WireFields.writeNullableText;
+import static io.ringkv.node.core.cluster.peer.WireFields.writeNullableVersion;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.BatchAction;
 import io.ringkv.node.core.request.model.DataRequest;
@@ -198,9 +199,10 @@ public record RequestFrame(long firstId, List<Entry> entries, long size) impleme
                     .writeLong(deduplication.settled());
         }
         if (waiter != null) {
-            writeVersion(waiter.since(), out.writeLong(waiter.id()).writeLong(waiter.ticket()));
+            writeNullableVersion(
+                    waiter.since(), out.writeLong(waiter.id()).writeLong(waiter.ticket()));
         }
-        writeText(origin.trace(), out);
+        writeNullableText(origin.trace(), out);
         out.writeLong(origin.writer());
     }
 
@@ -214,9 +216,13 @@ public record RequestFrame(long firstId, List<Entry> entries, long size) impleme
                         isSet(flags, STORES_WITHOUT_WRITE))
                 : null;
         WaiterAttempt waiter = isSet(flags, HAS_WAITER)
-                ? new WaiterAttempt(in.readLong(), in.readLong(), readVersion(in))
+                ? new WaiterAttempt(in.readLong(), in.readLong(), readNullableVersion(in))
                 : null;
         return new Origin(
-                deduplication, waiter, readText(in), in.readLong(), isSet(flags, TOUCHES_KEYS));
+                deduplication,
+                waiter,
+                readNullableText(in),
+                in.readLong(),
+                isSet(flags, TOUCHES_KEYS));
     }
 }

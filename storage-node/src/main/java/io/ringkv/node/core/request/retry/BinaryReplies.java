@@ -3,6 +3,7 @@ package io.ringkv.node.core.request.retry;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.protocol.Fields;
 import io.ringkv.protocol.Limits;
@@ -20,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The binary format of replies between nodes. The reply of a Redis command stays in RESP.
@@ -157,13 +157,15 @@ public final class BinaryReplies {
                 (flags & HAS_LAST_COMMIT) == 0 ? null : new Version(in.readLong(), in.readLong());
         String acks = (flags & HAS_ACKS) == 0
                 ? null
-                : new String(readField(in), StandardCharsets.US_ASCII);
+                : new String(WireFields.readBytes(in), StandardCharsets.US_ASCII);
         if (version != null && acks != null && flags == (HAS_VERSION | HAS_ACKS)) {
             return Reply.acknowledged(version, acks);
         }
         Reply reply = (flags & VALUE) != 0
-                ? Reply.value(readField(in))
-                : (flags & HAS_BLOCK) != 0 ? Reply.ok().withBlock(readField(in)) : Reply.ok();
+                ? Reply.value(WireFields.readBytes(in))
+                : (flags & HAS_BLOCK) != 0
+                        ? Reply.ok().withBlock(WireFields.readBytes(in))
+                        : Reply.ok();
         reply = version == null ? reply : reply.with("v", version);
         reply = lastCommit == null ? reply : reply.with(LAST_COMMIT, lastCommit);
         return acks == null ? reply : reply.with("acks", acks);
@@ -184,15 +186,5 @@ public final class BinaryReplies {
             return List.of();
         }
         return replies;
-    }
-
-    public static void writeField(byte[] bytes, ByteBuf out) {
-        out.writeInt(bytes.length).writeBytes(bytes);
-    }
-
-    public static byte[] readField(ByteBuf in) {
-        byte[] field = new byte[Objects.checkIndex(in.readInt(), in.readableBytes() + 1)];
-        in.readBytes(field);
-        return field;
     }
 }

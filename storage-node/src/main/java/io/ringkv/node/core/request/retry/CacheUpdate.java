@@ -3,6 +3,7 @@ package io.ringkv.node.core.request.retry;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.CachedReply;
@@ -25,7 +26,7 @@ public record CacheUpdate(List<Released> released, List<SlotReplies> slots) {
         ByteBuf out = Unpooled.buffer();
         for (Released each : released) {
             out.writeByte(RELEASED).writeLong(each.session()).writeLong(each.through());
-            BinaryReplies.writeField(each.open().toByteArray(), out);
+            WireFields.writeBytes(each.open().toByteArray(), out);
         }
         for (SlotReplies each : slots) {
             out.writeByte(SLOT)
@@ -33,7 +34,7 @@ public record CacheUpdate(List<Released> released, List<SlotReplies> slots) {
                     .writeLong(each.term())
                     .writeLong(each.position())
                     .writeLong(each.since());
-            BinaryReplies.writeField(CachedReply.join(each.replies()), out);
+            WireFields.writeBytes(CachedReply.join(each.replies()), out);
         }
         return ByteBufUtil.getBytes(out);
     }
@@ -45,14 +46,14 @@ public record CacheUpdate(List<Released> released, List<SlotReplies> slots) {
         while (in.isReadable()) {
             if (in.readByte() == RELEASED) {
                 update.released.add(new Released(
-                        in.readLong(), in.readLong(), BitSet.valueOf(BinaryReplies.readField(in))));
+                        in.readLong(), in.readLong(), BitSet.valueOf(WireFields.readBytes(in))));
             } else {
                 update.slots.add(new SlotReplies(
                         in.readShort(),
                         in.readLong(),
                         in.readLong(),
                         in.readLong(),
-                        CachedReply.split(BinaryReplies.readField(in))));
+                        CachedReply.split(WireFields.readBytes(in))));
             }
         }
         return update;

@@ -7,8 +7,8 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
+import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.service.scan.MultiSlotReadBarrier;
-import io.ringkv.node.core.service.scan.Primaries;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -137,7 +137,6 @@ public final class Backups {
         while (!retries.isEmpty() && retries.element().dueAt <= now) {
             attempt(now, retries.remove().wanted);
         }
-        pending.forEach(backup -> backup.snapshot.tick(now));
     }
 
     /**
@@ -146,9 +145,7 @@ public final class Backups {
      */
     public void beginTurnEnd(long now) {
         for (PendingBackup backup : pending) {
-            while (backup.snapshot.isReady()) {
-                backup.snapshot.advance(now);
-            }
+            backup.snapshot.advance(now);
         }
     }
 

@@ -6,7 +6,8 @@ import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.execution.serving.WritePauses;
 import io.ringkv.node.core.service.follow.Positions;
-import io.ringkv.node.core.service.scan.Primaries;
+import io.ringkv.node.core.service.rounds.CommonSnapshot;
+import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
@@ -41,6 +42,8 @@ final class CopyRelay {
     private static final int REPLIES_MAX = 8;
 
     private static final long REPLY_TIMEOUT_NANOS = 15_000_000_000L;
+
+    private static final long SNAPSHOT_TIMEOUT_NANOS = 4_000_000_000L;
 
     /** Each round takes a snapshot, which costs a few milliseconds under load. */
     private static final long ROUND_INTERVAL_NANOS = 100_000_000L;
@@ -210,16 +213,29 @@ final class CopyRelay {
             Map<String, Request> preparations = new LinkedHashMap<>();
             upstreams.forEach(each -> preparations.put(each.node, request(CopyStep.PREPARE, each)));
             snapshot = new CommonSnapshot(
-                    now, primaries, preparations, step -> request(step).build());
+                    now,
+                    SNAPSHOT_TIMEOUT_NANOS,
+                    primaries,
+                    List.copyOf(preparations.keySet()),
+                    (step, node) -> switch (step) {
+                        case PREPARE -> Objects.requireNonNull(preparations.get(node));
+                        case PAUSE -> request(CopyStep.PAUSE).build();
+                        case FREEZE -> request(CopyStep.CAPTURE).build();
+                        case ABORT -> request(CopyStep.RESUME).build();
+                    });
         }
         CommonSnapshot taken = snapshot;
-        if (taken == null || !taken.advance(now)) {
+        if (taken == null) {
+            return;
+        }
+        taken.advance(now);
+        if (!taken.hasEnded()) {
             return;
         }
         snapshot = null;
         for (Upstream upstream : upstreams) {
-            upstream.knowsPositions = !taken.hasFailed();
-            upstream.isInRound = !taken.hasFailed();
+            upstream.knowsPositions = taken.failure() == null;
+            upstream.isInRound = taken.failure() == null;
             upstream.roundAt = taken.startedAt();
             upstream.nextRoundAt = taken.startedAt()
                     + Math.max(

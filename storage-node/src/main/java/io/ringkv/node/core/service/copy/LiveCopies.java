@@ -5,7 +5,7 @@ import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.service.backup.Backups;
-import io.ringkv.node.core.service.scan.Primaries;
+import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;

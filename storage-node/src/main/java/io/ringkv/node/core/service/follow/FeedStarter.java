@@ -1,13 +1,16 @@
 package io.ringkv.node.core.service.follow;
 
-import io.ringkv.node.core.service.scan.Primaries;
+import io.ringkv.node.core.service.rounds.Primaries;
+import io.ringkv.node.core.service.rounds.Round;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.SlotSet;
 
-import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+import java.util.Objects;
 
 /**
  * Starts the change feed of a new subscriber on all primaries. The client gets its OK only when all of them have
@@ -19,13 +22,8 @@ final class FeedStarter {
     private final Primaries primaries;
     private final Scope scope;
     private final String id;
-    private final Positions positions = new Positions();
-    private long epoch = -1;
-    private int round;
-    private int pendingReplies;
-    private boolean requestsSent;
+    private @Nullable Round round;
     private long retryAt;
-    private String failureReason = "this node has no view of the cluster yet";
 
     /** @param id unique among the feeds of the cluster */
     FeedStarter(Primaries primaries, Scope scope, String id) {
@@ -34,57 +32,40 @@ final class FeedStarter {
         this.id = id;
     }
 
+    /** Call it once the feed has started. */
     Positions positions() {
+        Positions positions = new Positions();
+        for (Reply reply : Objects.requireNonNull(round).replies()) {
+            SlotSet unused = positions.update(Objects.requireNonNull(reply.block()));
+        }
         return positions;
     }
 
     /** Returns the human-readable reason why the feed has not started. */
     String failureReason() {
-        return failureReason;
+        return Objects.requireNonNullElse(
+                round == null ? null : round.failure(), "not all primaries answered in time");
     }
 
     /** Whether all primaries have started the feed in this epoch. */
     boolean hasStartedIn(long currentEpoch) {
-        return requestsSent && pendingReplies == 0 && epoch == currentEpoch;
+        return round != null && round.hasSucceeded() && round.epoch() == currentEpoch;
     }
 
     void sendStart(long now) {
-        if (requestsSent && epoch == primaries.epoch() || now < retryAt) {
+        if (round != null
+                && (round.error() == null ? round.epoch() == primaries.epoch() : now < retryAt)) {
             return;
         }
-        List<String> nodes = primaries.of(scope.slots());
-        if (nodes.isEmpty()) {
-            return;
-        }
-        requestsSent = true;
-        epoch = primaries.epoch();
-        pendingReplies = nodes.size();
-        int sentRound = ++round;
         Request start = Request.builder(Verb.FOLLOW)
                 .option(Option.FORWARDED)
-                .option(Option.EPOCH, epoch)
+                .option(Option.EPOCH, primaries.epoch())
                 .argument(PrimaryFeeds.START)
                 .argument(id)
                 .argument(scope.prefix())
                 .build()
                 .in(scope.database());
-        for (String node : nodes) {
-            primaries.send(now, node, start, reply -> onReply(now, sentRound, node, reply));
-        }
-    }
-
-    private void onReply(long sentAt, int sentRound, String node, Reply reply) {
-        byte[] encodedPositions = reply.block();
-        if (sentRound != round || !requestsSent) {
-            return;
-        }
-        if (reply.isError() || encodedPositions == null) {
-            failureReason = node + ": " + reply.text();
-            requestsSent = false;
-            retryAt = sentAt + RETRY_NANOS;
-        } else {
-            SlotSet unused = positions.update(encodedPositions);
-            pendingReplies--;
-        }
+        retryAt = now + RETRY_NANOS;
+        round = primaries.ask(now, primaries.of(scope.slots()), node -> start);
     }
 }

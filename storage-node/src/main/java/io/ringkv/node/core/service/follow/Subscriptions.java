@@ -7,7 +7,7 @@ import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
-import io.ringkv.node.core.service.scan.Primaries;
+import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;

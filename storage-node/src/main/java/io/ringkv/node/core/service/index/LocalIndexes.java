@@ -8,7 +8,7 @@ import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.execution.serving.DataRequests;
 import io.ringkv.node.core.request.pending.Operation;
-import io.ringkv.node.core.service.scan.Primaries;
+import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.index.IndexDefinition;

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.service.scan;
 
+import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.request.ScanRequest;
 

@@ -1,6 +1,8 @@
 package io.ringkv.node.core.service.scan;
 
 import io.ringkv.node.core.config.InvariantViolation;
+import io.ringkv.node.core.service.rounds.Primaries;
+import io.ringkv.node.core.service.rounds.Round;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
@@ -9,7 +11,6 @@ import io.ringkv.protocol.request.ScanRequest;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -31,12 +32,10 @@ abstract class ScatterGatherRequest {
     final Primaries primaries;
     final ScanRequest request;
     private final long deadline;
-    private final List<Reply> replies = new ArrayList<>();
+
     private final KeySetCheck keySet = new KeySetCheck();
     private State state = State.READY;
-    private long roundEpoch;
     private int nodesQueried;
-    private int pendingReplies;
     private @Nullable Reply error;
     private @Nullable Reply result;
 
@@ -119,33 +118,28 @@ abstract class ScatterGatherRequest {
             return;
         }
         state = State.IN_FLIGHT;
-        replies.clear();
+
         error = null;
         nodesQueried = nodes.size();
-        pendingReplies = nodesQueried;
-        roundEpoch = primaries.epoch();
-        ScanRequest part = request.forwarded(roundEpoch, deadline - now);
+
+        ScanRequest part = request.forwarded(primaries.epoch(), deadline - now);
         Request subRequest = subRequest(part, nodes.size()).toBuilder().build();
-        for (String node : nodes) {
-            primaries.send(now, node, subRequest, this::onReply);
-        }
+        Round unused = primaries.ask(now, nodes, node -> subRequest, this::onReply);
     }
 
-    private void onReply(Reply reply) {
-        if (reply.isError()) {
-            error = reply;
-        } else {
-            replies.add(reply);
+    private void onReply(Round round, Reply reply) {
+        error = round.error();
+        if (!reply.isError()) {
             recordPart(reply);
         }
-        pendingReplies--;
-        if (pendingReplies > 0 || state == State.ENDED) {
+        if (!round.isComplete() || state == State.ENDED) {
             return;
         }
         if (error == null) {
             state = State.READY;
-            Reply merged =
-                    request.mode() == ScanRequest.Mode.ATOMIC ? mergeIfAtomic() : merge(replies);
+            Reply merged = request.mode() == ScanRequest.Mode.ATOMIC
+                    ? mergeIfAtomic(round)
+                    : merge(round.replies());
             if (merged != null) {
                 finish(merged);
             }
@@ -157,9 +151,9 @@ abstract class ScatterGatherRequest {
         }
     }
 
-    private @Nullable Reply mergeIfAtomic() {
-        return switch (keySet.afterRound(roundEpoch, replies)) {
-            case HOLDS -> keySet.stamped(merge(replies));
+    private @Nullable Reply mergeIfAtomic(Round round) {
+        return switch (keySet.afterRound(round.epoch(), round.replies())) {
+            case HOLDS -> keySet.stamped(merge(round.replies()));
             case REPEAT -> null;
             case FAILED -> Reply.conflict();
         };

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.service.scan;
 
 import io.ringkv.node.core.config.NodeBounds;
+import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.storage.rows.ScanCursor;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;

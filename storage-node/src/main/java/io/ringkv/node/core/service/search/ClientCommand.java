@@ -2,7 +2,7 @@ package io.ringkv.node.core.service.search;
 
 import io.ringkv.node.core.service.index.LocalIndex;
 import io.ringkv.node.core.service.index.Outcome;
-import io.ringkv.node.core.service.scan.Primaries;
+import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;

@@ -1,9 +1,10 @@
 package io.ringkv.node.core.service.search;
 
 import io.netty.buffer.ByteBuf;
+import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.node.core.service.index.LocalIndex;
 import io.ringkv.node.core.service.index.Outcome;
-import io.ringkv.node.core.service.scan.Primaries;
+import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -44,7 +45,7 @@ final class Cursors {
         }
 
         Request toRequest() {
-            byte[] block = Wire.encode(out ->
+            byte[] block = WireFields.encode(out ->
                     out.writeLong(cursor).writeLong(index).writeInt(count).writeBoolean(isResp3));
             return Request.builder(Verb.SEARCH).argument(NAME).value(block).build();
         }
@@ -190,8 +191,8 @@ final class Cursors {
 
     private static Reply encode(Read read, Consumer<RespWriter> writer) {
         return Reply.ok()
-                .withBlock(
-                        Wire.encode(out -> writer.accept(new RespWriter().to(out, read.isResp3))));
+                .withBlock(WireFields.encode(
+                        out -> writer.accept(new RespWriter().to(out, read.isResp3))));
     }
 
     private void close(long id, OpenCursor cursor) {

@@ -1,6 +1,8 @@
 package io.ringkv.node.core.service.search;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.node.core.service.index.LocalIndex;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.search.command.IndexInfo;
@@ -45,8 +47,7 @@ final class IndexReports {
                 (parts, at) -> command.reply(at, out -> {
                     Set<String> tags = new TreeSet<>();
                     for (byte[] part : parts) {
-                        List<String> ofPart =
-                                Wire.readList(Unpooled.wrappedBuffer(part), Wire::readText);
+                        List<String> ofPart = readNames(Unpooled.wrappedBuffer(part));
                         command.budget().reserve((long) NamedValue.BYTES * ofPart.size());
                         tags.addAll(ofPart);
                     }
@@ -61,5 +62,9 @@ final class IndexReports {
             throw new RespException(field == null ? "No such field" : "Not a tag field");
         }
         return field;
+    }
+
+    private static List<String> readNames(ByteBuf in) {
+        return WireFields.readList(in, () -> WireFields.readText(in));
     }
 }

@@ -2,6 +2,7 @@ package io.ringkv.node.core.service.search;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.search.document.Budget;
 import io.ringkv.search.document.NamedValue;
 import io.ringkv.search.ranking.Hit;
@@ -34,15 +35,15 @@ final class MergedHits implements Iterator<Hit> {
     }
 
     static byte[] encodePart(long total, List<Hit> hits) {
-        return Wire.encode(out -> {
+        return WireFields.encode(out -> {
             out.writeLong(total);
-            hits.forEach(hit -> Wire.writeHit(hit, out));
+            hits.forEach(hit -> SearchFields.writeHit(hit, out));
         });
     }
 
     private void advance(ByteBuf in) {
         if (in.isReadable()) {
-            heads.add(new Head(Wire.readHit(in), in));
+            heads.add(new Head(SearchFields.readHit(in), in));
         }
     }
 

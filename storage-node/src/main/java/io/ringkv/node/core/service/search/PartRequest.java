@@ -1,6 +1,7 @@
 package io.ringkv.node.core.service.search;
 
 import io.netty.buffer.ByteBuf;
+import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.wire.RespException;
@@ -58,16 +59,16 @@ record PartRequest(
     }
 
     Request toRequest(Header header) {
-        byte[] block = Wire.encode(out -> {
+        byte[] block = WireFields.encode(out -> {
             out.writeLong(header.id)
                     .writeLong(header.revision)
                     .writeLong(header.epoch)
                     .writeLong(header.timeoutNanos);
             out.writeByte(kind.ordinal()).writeBoolean(isAggregation);
-            Wire.writeList(arguments, Wire::writeBytes, out);
+            WireFields.writeWords(arguments, out);
             out.writeInt(limit).writeBoolean(readsKeys);
-            Wire.writeOptional(statistics, Wire::writeStatistics, out);
-            Wire.writeOptional(after, Wire::writeHit, out);
+            WireFields.writeOptional(statistics, SearchFields::writeStatistics, out);
+            WireFields.writeOptional(after, SearchFields::writeHit, out);
         });
         return Request.builder(Verb.SEARCH).argument(NAME).value(block).build();
     }
@@ -75,7 +76,7 @@ record PartRequest(
     static Request cancellation(long id) {
         return Request.builder(Verb.SEARCH)
                 .argument(CANCEL)
-                .value(Wire.encode(out -> out.writeLong(id)))
+                .value(WireFields.encode(out -> out.writeLong(id)))
                 .build();
     }
 
@@ -84,11 +85,11 @@ record PartRequest(
         return new PartRequest(
                 Kind.values()[in.readByte()],
                 in.readBoolean(),
-                Wire.readList(in, Wire::readBytes),
+                WireFields.readWords(in),
                 in.readInt(),
                 in.readBoolean(),
-                Wire.readOptional(in, Wire::readStatistics),
-                Wire.readOptional(in, Wire::readHit));
+                WireFields.readOptional(in, SearchFields::readStatistics),
+                WireFields.readOptional(in, SearchFields::readHit));
     }
 
     Plan plan(Schema schema) throws RespException {

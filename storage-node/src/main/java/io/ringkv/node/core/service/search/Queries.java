@@ -94,7 +94,7 @@ final class Queries {
         }
         command.gather(now, request(PartRequest.Kind.STATISTICS, 0, false, null), (parts, at) -> {
             statistics = parts.stream()
-                    .map(part -> Wire.readStatistics(Unpooled.wrappedBuffer(part)))
+                    .map(part -> SearchFields.readStatistics(Unpooled.wrappedBuffer(part)))
                     .reduce(Statistics::plus)
                     .orElseThrow();
             next.accept(at);

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.service.search;
 
+import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.node.core.service.index.LocalIndex;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
@@ -84,7 +85,7 @@ final class SearchParts {
                 Ranking ranking = request.plan(schema).ranking();
                 yield new SummaryPart(
                         setup,
-                        (snapshot, scope, budget, out) -> Wire.writeStatistics(
+                        (snapshot, scope, budget, out) -> SearchFields.writeStatistics(
                                 new Searcher(
                                                 snapshot,
                                                 ranking,
@@ -98,10 +99,10 @@ final class SearchParts {
                 Field field = IndexReports.tagField(schema, request.arguments());
                 yield new SummaryPart(
                         setup,
-                        (snapshot, scope, budget, out) -> Wire.writeList(
+                        (snapshot, scope, budget, out) -> WireFields.writeList(
+                                out,
                                 Listings.tags(snapshot, scope, field, budget),
-                                Wire::writeText,
-                                out));
+                                name -> WireFields.writeText(name, out)));
             }
         };
     }

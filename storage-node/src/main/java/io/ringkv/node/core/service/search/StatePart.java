@@ -2,6 +2,7 @@ package io.ringkv.node.core.service.search;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.node.core.service.index.Outcome;
 import io.ringkv.search.ranking.Census;
 import io.ringkv.search.ranking.Scope;
@@ -21,10 +22,10 @@ final class StatePart extends SearchPart {
             long diskBytes,
             boolean awaitsDiskSpace) {
         byte[] encode() {
-            return Wire.encode(out -> {
+            return WireFields.encode(out -> {
                 out.writeLong(census.documents()).writeLong(census.failures());
-                Wire.writeText(census.lastError(), out);
-                Wire.writeBytes(census.lastErrorKey(), out);
+                WireFields.writeText(census.lastError(), out);
+                WireFields.writeBytes(census.lastErrorKey(), out);
                 out.writeBoolean(isBuilding).writeDouble(progress).writeLong(diskBytes);
                 if (awaitsDiskSpace) {
                     out.writeBoolean(true);
@@ -34,8 +35,11 @@ final class StatePart extends SearchPart {
 
         static State decode(byte[] bytes) {
             ByteBuf in = Unpooled.wrappedBuffer(bytes);
-            Census census =
-                    new Census(in.readLong(), in.readLong(), Wire.readText(in), Wire.readBytes(in));
+            Census census = new Census(
+                    in.readLong(),
+                    in.readLong(),
+                    WireFields.readText(in),
+                    WireFields.readBytes(in));
             return new State(
                     census,
                     in.readBoolean(),

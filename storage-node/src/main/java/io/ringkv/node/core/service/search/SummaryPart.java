@@ -1,6 +1,7 @@
 package io.ringkv.node.core.service.search;
 
 import io.netty.buffer.ByteBuf;
+import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.search.document.Budget;
 import io.ringkv.search.index.Snapshot;
 import io.ringkv.search.ranking.Scope;
@@ -25,7 +26,7 @@ final class SummaryPart extends SearchPart {
     void begin(long now, Scope scope) {
         read(
                 scope,
-                snapshot -> Wire.encode(out -> summary.write(snapshot, scope, work, out)),
+                snapshot -> WireFields.encode(out -> summary.write(snapshot, scope, work, out)),
                 (encoded, at) -> complete(encoded, List.of()));
     }
 }

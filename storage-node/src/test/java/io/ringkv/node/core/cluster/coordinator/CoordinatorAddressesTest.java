@@ -2,9 +2,9 @@ package io.ringkv.node.core.cluster.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.EpochGaps;
 import io.ringkv.protocol.view.View;
@@ -18,8 +18,7 @@ class CoordinatorAddressesTest {
 
     private View view = View.none();
     private final CoordinatorAddresses addresses = new CoordinatorAddresses(
-            List.of(new NodeConfig.Endpoint("c1", 5000), new NodeConfig.Endpoint("c2", 5000)),
-            () -> view);
+            List.of(new Address("c1", 5000), new Address("c2", 5000)), () -> view);
 
     private void viewWithCoordinators(String... hosts) {
         List<Coordinator> coordinators = List.of(hosts).stream()
@@ -62,7 +61,7 @@ class CoordinatorAddressesTest {
         Reply redirect = NOBODY_LEADS.with("addr", "[::1]:77");
         for (int i = 0; i < 3; i++) {
             assertThat(addresses.followRedirection(redirect)).isTrue();
-            assertThat(addresses.next()).isEqualTo(new NodeConfig.Endpoint("::1", 77));
+            assertThat(addresses.next()).isEqualTo(new Address("::1", 77));
         }
         assertThat(addresses.followRedirection(redirect)).isFalse();
         addresses.leaderFound();

@@ -1,7 +1,8 @@
 package io.ringkv.client.command.cluster;
 
 import io.ringkv.client.core.HostAndPort;
-import io.ringkv.runtime.process.Address;
+import io.ringkv.protocol.view.Address;
+import io.ringkv.runtime.process.Lookups;
 
 import java.io.IOException;
 
@@ -16,8 +17,7 @@ public final class PortProbe {
 
     public static boolean acceptsConnections(HostAndPort address) {
         try {
-            new Address(address.host(), address.port())
-                    .connect(CONNECT_MILLIS_MAX)
+            Lookups.connect(new Address(address.host(), address.port()), CONNECT_MILLIS_MAX)
                     .close();
             return true;
         } catch (IOException e) {

@@ -1,6 +1,17 @@
 package io.ringkv.client.command.output;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.SerializableString;
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.core.io.CharacterEscapes;
+import com.fasterxml.jackson.core.io.SerializedString;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+
 import io.ringkv.runtime.text.Utf8;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.StringWriter;
@@ -11,12 +22,39 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/** Writes maps, lists, numbers, booleans and text as JSON (RFC 8259), on one line. */
+/** Writes maps, lists, numbers, booleans and text as JSON, on one line. */
 public final class Json {
     /** Stands for JSON's null. */
     static final Object NULL = new Object();
 
-    private static final int CHUNK_CHARS = 8_192;
+    private static final JsonFactory FACTORY = new JsonFactoryBuilder()
+            .characterEscapes(new ControlEscapes())
+            .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+            .disable(
+                    StreamWriteFeature.AUTO_CLOSE_TARGET, StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
+            .build();
+
+    /** JSON allows the control characters above ASCII, but a terminal would obey them. */
+    private static final class ControlEscapes extends CharacterEscapes {
+        private static final long serialVersionUID = 1;
+        private static final int[] ASCII = standardAsciiEscapesForJSON();
+
+        static {
+            ASCII[0x7f] = ESCAPE_STANDARD;
+        }
+
+        @Override
+        public int[] getEscapeCodesForAscii() {
+            return ASCII;
+        }
+
+        @Override
+        public @Nullable SerializableString getEscapeSequence(int character) {
+            return Character.isISOControl(character)
+                    ? new SerializedString("\\u00" + Integer.toHexString(character))
+                    : null;
+        }
+    }
 
     private Json() {}
 
@@ -39,66 +77,31 @@ public final class Json {
 
     /** Streams the output, because escapes can make a value six times as long. */
     public static void write(Object value, Writer out) throws IOException {
+        try (JsonGenerator json = FACTORY.createGenerator(out)) {
+            write(value, json);
+        }
+    }
+
+    private static void write(Object value, JsonGenerator json) throws IOException {
         if (value instanceof Map<?, ?> map) {
-            writeMap(map, out);
+            json.writeStartObject();
+            for (Map.Entry<?, ?> entry : map.entrySet()) {
+                json.writeFieldName(String.valueOf(entry.getKey()));
+                write(entry.getValue(), json);
+            }
+            json.writeEndObject();
         } else if (value instanceof List<?> list) {
-            String separator = "[";
+            json.writeStartArray();
             for (Object element : list) {
-                out.write(separator);
-                write(element, out);
-                separator = ",";
+                write(element, json);
             }
-            out.write(list.isEmpty() ? "[]" : "]");
+            json.writeEndArray();
         } else if (NULL.equals(value)) {
-            out.write("null");
+            json.writeNull();
         } else if (value instanceof Number || value instanceof Boolean) {
-            out.write(value.toString());
+            json.writeRawValue(value.toString());
         } else {
-            writeText(value.toString(), out);
-        }
-    }
-
-    private static void writeMap(Map<?, ?> map, Writer out) throws IOException {
-        String separator = "{";
-        for (Map.Entry<?, ?> entry : map.entrySet()) {
-            out.write(separator);
-            writeText(String.valueOf(entry.getKey()), out);
-            out.write(':');
-            write(entry.getValue(), out);
-            separator = ",";
-        }
-        out.write(map.isEmpty() ? "{}" : "}");
-    }
-
-    private static void writeText(String text, Writer out) throws IOException {
-        // Buffered, because one writer call per character is several times slower.
-        StringBuilder chunk = new StringBuilder().append('"');
-        for (int i = 0; i < text.length(); i++) {
-            append(chunk, text.charAt(i));
-            if (chunk.length() >= CHUNK_CHARS) {
-                out.append(chunk);
-                chunk.setLength(0);
-            }
-        }
-        out.append(chunk.append('"'));
-    }
-
-    private static void append(StringBuilder out, char c) {
-        switch (c) {
-            case '"' -> out.append("\\\"");
-            case '\\' -> out.append("\\\\");
-            case '\n' -> out.append("\\n");
-            case '\r' -> out.append("\\r");
-            case '\t' -> out.append("\\t");
-            default -> {
-                if (Character.isISOControl(c)) {
-                    out.append("\\u00")
-                            .append(Character.forDigit(c >> 4, 16))
-                            .append(Character.forDigit(c & 15, 16));
-                } else {
-                    out.append(c);
-                }
-            }
+            json.writeString(value.toString());
         }
     }
 }

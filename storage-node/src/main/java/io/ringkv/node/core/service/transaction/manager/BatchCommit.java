@@ -10,7 +10,7 @@ import io.ringkv.node.core.service.transaction.participant.DurableWrites;
 import io.ringkv.node.core.service.transaction.wire.BatchOutcome;
 import io.ringkv.node.core.service.transaction.wire.Intent;
 import io.ringkv.node.core.service.transaction.wire.Step;
-import io.ringkv.node.core.service.transaction.wire.Wire;
+import io.ringkv.node.core.service.transaction.wire.TransactionFields;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.message.Message;
@@ -318,7 +318,7 @@ final class BatchCommit {
                                         ? prepared.stream()
                                                 .map(Intent.Prepared::slot)
                                                 .toList()
-                                        : Wire.decodeSlots(block)));
+                                        : TransactionFields.decodeSlots(block)));
     }
 
     private byte[] intentOf(LockedSlot slot) {

@@ -6,7 +6,7 @@ import io.ringkv.node.core.service.transaction.participant.TransactionLog;
 import io.ringkv.node.core.service.transaction.wire.BatchOutcome;
 import io.ringkv.node.core.service.transaction.wire.Intent;
 import io.ringkv.node.core.service.transaction.wire.Step;
-import io.ringkv.node.core.service.transaction.wire.Wire;
+import io.ringkv.node.core.service.transaction.wire.TransactionFields;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Assignment;
@@ -111,7 +111,7 @@ final class GroupDecision {
     }
 
     private void accept(List<Intent.Prepared> slots, byte @Nullable [] block) {
-        List<Integer> numbers = block == null ? List.of() : Wire.decodeNumbers(block);
+        List<Integer> numbers = block == null ? List.of() : TransactionFields.decodeNumbers(block);
         for (int i = 0; i < numbers.size(); i++) {
             synced.put(slots.get(i).slot(), numbers.get(i));
             unsynced.remove(slots.get(i).slot());

@@ -10,7 +10,7 @@ import io.ringkv.node.core.service.transaction.wire.BatchOutcome;
 import io.ringkv.node.core.service.transaction.wire.LockRequest;
 import io.ringkv.node.core.service.transaction.wire.LockResult;
 import io.ringkv.node.core.service.transaction.wire.Step;
-import io.ringkv.node.core.service.transaction.wire.Wire;
+import io.ringkv.node.core.service.transaction.wire.TransactionFields;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -188,7 +188,7 @@ public final class Participants {
         for (String node : nodes) {
             if (!node.equals(self())) {
                 Request.Builder request = (outcome.commits() ? Step.COMMIT : Step.ABORT)
-                        .request(batch, Wire.encodeSlots(reserved));
+                        .request(batch, TransactionFields.encodeSlots(reserved));
                 if (outcome.lastCommitted() > 0) {
                     request.option(Option.COUNT, outcome.lastCommitted());
                 }

@@ -8,7 +8,7 @@ import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.service.transaction.wire.BatchOutcome;
 import io.ringkv.node.core.service.transaction.wire.Step;
-import io.ringkv.node.core.service.transaction.wire.Wire;
+import io.ringkv.node.core.service.transaction.wire.TransactionFields;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -79,7 +79,10 @@ public final class OutcomeQueries {
         }
         slotsByBatch.forEach((batch, slots) -> send(
                 Step.OUTCOME
-                        .request(batch, Wire.encodeSlots(slots.stream().boxed().toList()))
+                        .request(
+                                batch,
+                                TransactionFields.encodeSlots(
+                                        slots.stream().boxed().toList()))
                         .build(),
                 true,
                 reply -> received.add(new Outcome(batch, slots, reply))));
@@ -90,8 +93,8 @@ public final class OutcomeQueries {
         if (RELAY.equals(query.option(Option.MODE))) {
             send(query.toBuilder().tag(null).without(Option.MODE).build(), false, respond);
         } else {
-            respond.accept(
-                    log.outcome(Step.batchOf(query), Wire.decodeSlots(query.requiredValue())));
+            respond.accept(log.outcome(
+                    Step.batchOf(query), TransactionFields.decodeSlots(query.requiredValue())));
         }
     }
 
@@ -121,7 +124,7 @@ public final class OutcomeQueries {
             Predicate<SlotLock> isQueried = lock ->
                     lock.batch.equals(outcome.batch) && outcome.slots.get(lock.role.slotNumber());
             if (block != null) {
-                Set<Integer> committed = new LinkedHashSet<>(Wire.decodeSlots(block));
+                Set<Integer> committed = new LinkedHashSet<>(TransactionFields.decodeSlots(block));
                 locks.resolve(
                         now,
                         isQueried.and(lock -> committed.contains(lock.role.slotNumber())),

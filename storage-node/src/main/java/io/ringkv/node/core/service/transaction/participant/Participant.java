@@ -12,7 +12,7 @@ import io.ringkv.node.core.service.transaction.wire.LockReply;
 import io.ringkv.node.core.service.transaction.wire.LockRequest;
 import io.ringkv.node.core.service.transaction.wire.LockResult;
 import io.ringkv.node.core.service.transaction.wire.Step;
-import io.ringkv.node.core.service.transaction.wire.Wire;
+import io.ringkv.node.core.service.transaction.wire.TransactionFields;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
@@ -118,7 +118,7 @@ public final class Participant {
                 BatchOutcome outcome = step == Step.COMMIT
                         ? new BatchOutcome((int) request.longOption(Option.COUNT, 0), false)
                         : BatchOutcome.ABORTED;
-                end(now, batch, outcome, Wire.decodeSlots(request.requiredValue()));
+                end(now, batch, outcome, TransactionFields.decodeSlots(request.requiredValue()));
                 respond.accept(Reply.ok());
             }
         }
@@ -195,7 +195,9 @@ public final class Participant {
 
     private void vote(long now, Version batch, Request request, Consumer<Reply> respond) {
         Vote vote = new Vote(
-                batch, refused -> respond.accept(Reply.ok().withBlock(Wire.encodeSlots(refused))));
+                batch,
+                refused -> respond.accept(
+                        Reply.ok().withBlock(TransactionFields.encodeSlots(refused))));
         boolean stages = Step.of(request) == Step.STAGE;
         boolean publishes = Step.PUBLISHES.equals(request.option(Option.MODE));
         for (Intent.Prepared prepared : Intent.Prepared.decode(request.requiredValue())) {
@@ -250,7 +252,7 @@ public final class Participant {
                 group,
                 refused -> respond.accept(
                         refused.isEmpty()
-                                ? Reply.ok().withBlock(Wire.encodeNumbers(numbers))
+                                ? Reply.ok().withBlock(TransactionFields.encodeNumbers(numbers))
                                 : NOT_SERVING));
         for (Intent.Prepared queried : Intent.Prepared.decode(request.requiredValue())) {
             PrimaryRole role = roles.of(queried.slot());

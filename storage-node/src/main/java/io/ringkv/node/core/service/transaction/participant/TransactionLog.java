@@ -3,12 +3,13 @@ package io.ringkv.node.core.service.transaction.participant;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.node.core.execution.buffer.PageWrite;
 import io.ringkv.node.core.execution.write.SlotChanges;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
-import io.ringkv.node.core.service.transaction.wire.Wire;
+import io.ringkv.node.core.service.transaction.wire.TransactionFields;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
@@ -44,12 +45,12 @@ public final class TransactionLog {
 
     private record BatchSlots(Version batch, List<Integer> slots) {
         void write(ByteBuf out) {
-            Wire.writeVersion(out, batch);
-            Wire.writeList(out, slots, out::writeShort);
+            WireFields.writeVersion(batch, out);
+            WireFields.writeList(out, slots, out::writeShort);
         }
 
         static BatchSlots read(ByteBuf in) {
-            return new BatchSlots(Wire.readVersion(in), Wire.readSlots(in));
+            return new BatchSlots(WireFields.readVersion(in), TransactionFields.readSlots(in));
         }
     }
 
@@ -115,7 +116,7 @@ public final class TransactionLog {
         if (inSharedRow) {
             put(changes, SHARED_KEY, sharedRowWith(new BatchSlots(batch, slots)));
         } else {
-            byte[] name = Wire.encode(out -> Wire.writeVersion(out, batch));
+            byte[] name = WireFields.encode(out -> WireFields.writeVersion(batch, out));
             slots.forEach(slot -> put(changes, keyOf(slot), name));
         }
         writes.internal.write(role, changes);
@@ -127,8 +128,8 @@ public final class TransactionLog {
         SlotChanges changes = new SlotChanges();
         Set<Integer> slots = new LinkedHashSet<>();
         group.batches.subList(0, committed).forEach(slots::addAll);
-        byte[] decision = Wire.encode(out -> {
-            Wire.writeVersion(out, group.id);
+        byte[] decision = WireFields.encode(out -> {
+            WireFields.writeVersion(group.id, out);
             out.writeShort(committed);
         });
         slots.forEach(slot -> put(changes, keyOf(slot), decision));
@@ -172,12 +173,13 @@ public final class TransactionLog {
         all.forEach(older -> older.slots.removeAll(replaced));
         all.removeIf(older -> older.slots.isEmpty());
         all.add(newest);
-        return Wire.encode(out -> Wire.writeList(out, all, decision -> decision.write(out)));
+        return WireFields.encode(
+                out -> WireFields.writeList(out, all, decision -> decision.write(out)));
     }
 
     private List<BatchSlots> sharedDecisions() {
         ByteBuf in = read(SHARED_KEY);
-        return in == null ? new ArrayList<>() : Wire.readList(in, () -> BatchSlots.read(in));
+        return in == null ? new ArrayList<>() : WireFields.readList(in, () -> BatchSlots.read(in));
     }
 
     /** Call this method once the open batch is durably committed, or will never be. */
@@ -206,7 +208,7 @@ public final class TransactionLog {
         int batches = 0;
         for (int slot : slots) {
             ByteBuf decision = isShared ? null : read(keyOf(slot));
-            if (isShared || decision != null && batch.equals(Wire.readVersion(decision))) {
+            if (isShared || decision != null && batch.equals(WireFields.readVersion(decision))) {
                 committed.add(slot);
                 batches = decision != null && decision.isReadable() ? decision.readShort() : 0;
             }
@@ -214,7 +216,7 @@ public final class TransactionLog {
         return Reply.ok()
                 .with(TERM, term)
                 .with(BATCHES, batches)
-                .withBlock(Wire.encodeSlots(committed));
+                .withBlock(TransactionFields.encodeSlots(committed));
     }
 
     private boolean isRecoveredOnDisk(PrimaryRole role) {

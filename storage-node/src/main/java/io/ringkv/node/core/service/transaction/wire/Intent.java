@@ -2,6 +2,7 @@ package io.ringkv.node.core.service.transaction.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.node.core.execution.write.SlotChanges;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.message.Message;
@@ -37,19 +38,21 @@ public record Intent(Version batch, SlotChanges changes, boolean isPublishedByMa
         public static final byte[] NO_INTENT = {};
 
         public static byte[] encode(List<Prepared> slots) {
-            return Wire.encode(out -> Wire.writeList(out, slots, prepared -> {
+            return WireFields.encode(out -> WireFields.writeList(out, slots, prepared -> {
                 out.writeShort(prepared.slot);
-                Wire.writeVersion(out, prepared.position);
-                Wire.writeBytes(out, prepared.intent);
+                WireFields.writeVersion(prepared.position, out);
+                WireFields.writeBytes(prepared.intent, out);
             }));
         }
 
         public static List<Prepared> decode(byte[] block) {
             ByteBuf in = Unpooled.wrappedBuffer(block);
-            return Wire.readList(
+            return WireFields.readList(
                     in,
                     () -> new Prepared(
-                            Wire.readSlot(in), Wire.readVersion(in), Wire.readBytes(in)));
+                            TransactionFields.readSlot(in),
+                            WireFields.readVersion(in),
+                            WireFields.readBytes(in)));
         }
     }
 
@@ -58,21 +61,21 @@ public record Intent(Version batch, SlotChanges changes, boolean isPublishedByMa
     }
 
     public byte[] encode() {
-        return Wire.encode(out -> {
-            Wire.writeVersion(out, batch);
-            Wire.writeList(out, changes.rows().entrySet(), entry -> {
-                Wire.writeBytes(out, entry.getKey().bytes());
-                Wire.writeBytes(out, entry.getValue().bytes());
+        return WireFields.encode(out -> {
+            WireFields.writeVersion(batch, out);
+            WireFields.writeList(out, changes.rows().entrySet(), entry -> {
+                WireFields.writeBytes(entry.getKey().bytes(), out);
+                WireFields.writeBytes(entry.getValue().bytes(), out);
             });
-            Wire.writeList(out, changes.results(), result -> {
-                Wire.writeBytes(out, result.key().bytes());
-                Wire.writeId(out, result.id());
-                Wire.writeBytes(out, result.reply());
+            WireFields.writeList(out, changes.results(), result -> {
+                WireFields.writeBytes(result.key().bytes(), out);
+                TransactionFields.writeId(out, result.id());
+                WireFields.writeBytes(result.reply(), out);
             });
-            Wire.writeList(out, changes.messages(), message -> {
+            WireFields.writeList(out, changes.messages(), message -> {
                 out.writeByte(message.kind().ordinal());
-                Wire.writeBytes(out, message.channel());
-                Wire.writeBytes(out, message.payload());
+                WireFields.writeBytes(message.channel(), out);
+                WireFields.writeBytes(message.payload(), out);
             });
             int flags = (isPublishedByManager ? PUBLISHED : 0) | (changes.flushes() ? FLUSHES : 0);
             if (flags != 0) {
@@ -83,21 +86,24 @@ public record Intent(Version batch, SlotChanges changes, boolean isPublishedByMa
 
     public static Intent decode(int slot, byte[] content) {
         ByteBuf in = Unpooled.wrappedBuffer(content);
-        Version batch = Wire.readVersion(in);
+        Version batch = WireFields.readVersion(in);
         SlotChanges changes = new SlotChanges();
         for (int left = in.readInt(); left > 0; left--) {
-            changes.rows().put(new Key(slot, Wire.readBytes(in)), Row.of(Wire.readBytes(in)));
+            changes.rows()
+                    .put(new Key(slot, WireFields.readBytes(in)), Row.of(WireFields.readBytes(in)));
         }
-        List<SlotChanges.StoredResult> results = Wire.readList(
+        List<SlotChanges.StoredResult> results = WireFields.readList(
                 in,
                 () -> new SlotChanges.StoredResult(
-                        new Key(slot, Wire.readBytes(in)), Wire.readId(in), Wire.readBytes(in)));
-        List<Message> messages = Wire.readList(
+                        new Key(slot, WireFields.readBytes(in)),
+                        TransactionFields.readId(in),
+                        WireFields.readBytes(in)));
+        List<Message> messages = WireFields.readList(
                 in,
                 () -> new Message(
                         Message.Kind.values()[in.readByte()],
-                        Wire.readBytes(in),
-                        Wire.readBytes(in)));
+                        WireFields.readBytes(in),
+                        WireFields.readBytes(in)));
         changes.results().addAll(results);
         changes.messages().addAll(messages);
         int flags = in.isReadable() ? in.readByte() : 0;

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.service.transaction.wire;
 
 import io.netty.buffer.ByteBuf;
+import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.protocol.record.Version;
 
 import java.util.List;
@@ -24,22 +25,22 @@ public record LockReply(
 
     void write(ByteBuf out) {
         out.writeShort(slot);
-        Wire.writeVersion(out, position);
-        Wire.writeVersion(out, purged);
+        WireFields.writeVersion(position, out);
+        WireFields.writeVersion(purged, out);
         out.writeLong(floorMs).writeBoolean(hasSpace);
-        Wire.writeList(out, rows, row -> Wire.writeBytes(out, row));
-        Wire.writeList(out, results, result -> Wire.writeBytes(out, result));
+        WireFields.writeList(out, rows, row -> WireFields.writeBytes(row, out));
+        WireFields.writeList(out, results, result -> WireFields.writeBytes(result, out));
     }
 
     static LockReply read(ByteBuf in) {
         return new LockReply(
-                Wire.readSlot(in),
-                Wire.readVersion(in),
-                Wire.readVersion(in),
+                TransactionFields.readSlot(in),
+                WireFields.readVersion(in),
+                WireFields.readVersion(in),
                 in.readLong(),
                 in.readBoolean(),
-                Wire.readList(in, () -> Wire.readBytes(in)),
-                Wire.readList(in, () -> Wire.readBytes(in)));
+                WireFields.readList(in, () -> WireFields.readBytes(in)),
+                WireFields.readList(in, () -> WireFields.readBytes(in)));
     }
 
     public LockReply withoutRows() {

@@ -2,6 +2,7 @@ package io.ringkv.node.core.service.transaction.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.record.RequestId;
 
@@ -17,12 +18,12 @@ public record LockRequest(int slot, List<Key> keys, List<IdQuery> ids) {
     public record IdQuery(byte[] key, RequestId id, long settled) {}
 
     public static byte[] encode(List<LockRequest> requests) {
-        return Wire.encode(out -> Wire.writeList(out, requests, request -> {
+        return WireFields.encode(out -> WireFields.writeList(out, requests, request -> {
             out.writeShort(request.slot);
-            Wire.writeList(out, request.keys, key -> Wire.writeBytes(out, key.bytes()));
-            Wire.writeList(out, request.ids, query -> {
-                Wire.writeBytes(out, query.key);
-                Wire.writeId(out, query.id);
+            WireFields.writeList(out, request.keys, key -> WireFields.writeBytes(key.bytes(), out));
+            WireFields.writeList(out, request.ids, query -> {
+                WireFields.writeBytes(query.key, out);
+                TransactionFields.writeId(out, query.id);
                 out.writeLong(query.settled);
             });
         }));
@@ -30,14 +31,17 @@ public record LockRequest(int slot, List<Key> keys, List<IdQuery> ids) {
 
     public static List<LockRequest> decode(byte[] block) {
         ByteBuf in = Unpooled.wrappedBuffer(block);
-        return Wire.readList(in, () -> {
-            int slot = Wire.readSlot(in);
+        return WireFields.readList(in, () -> {
+            int slot = TransactionFields.readSlot(in);
             return new LockRequest(
                     slot,
-                    Wire.readList(in, () -> new Key(slot, Wire.readBytes(in))),
-                    Wire.readList(
+                    WireFields.readList(in, () -> new Key(slot, WireFields.readBytes(in))),
+                    WireFields.readList(
                             in,
-                            () -> new IdQuery(Wire.readBytes(in), Wire.readId(in), in.readLong())));
+                            () -> new IdQuery(
+                                    WireFields.readBytes(in),
+                                    TransactionFields.readId(in),
+                                    in.readLong())));
         });
     }
 }

@@ -2,6 +2,7 @@ package io.ringkv.node.core.service.transaction.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.cluster.peer.WireFields;
 
 import java.util.List;
 
@@ -14,14 +15,15 @@ public record LockResult(List<LockReply> locked, List<Integer> busy) {
     public static final LockResult NONE = new LockResult(List.of(), List.of());
 
     public byte[] encode() {
-        return Wire.encode(out -> {
-            Wire.writeList(out, locked, reply -> reply.write(out));
-            Wire.writeList(out, busy, out::writeShort);
+        return WireFields.encode(out -> {
+            WireFields.writeList(out, locked, reply -> reply.write(out));
+            WireFields.writeList(out, busy, out::writeShort);
         });
     }
 
     public static LockResult decode(byte[] block) {
         ByteBuf in = Unpooled.wrappedBuffer(block);
-        return new LockResult(Wire.readList(in, () -> LockReply.read(in)), Wire.readSlots(in));
+        return new LockResult(
+                WireFields.readList(in, () -> LockReply.read(in)), TransactionFields.readSlots(in));
     }
 }

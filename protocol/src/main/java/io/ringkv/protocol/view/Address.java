@@ -1,12 +1,6 @@
-package io.ringkv.runtime.process;
+package io.ringkv.protocol.view;
 
-import io.ringkv.protocol.view.KubernetesNames;
-
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.UnknownHostException;
+import org.jspecify.annotations.Nullable;
 
 /** A host and a port, as {@code host:port}; an IPv6 literal is enclosed in brackets. */
 public record Address(String host, int port) {
@@ -37,6 +31,15 @@ public record Address(String host, int port) {
         throw new IllegalArgumentException("'" + text + "' has no port from 1 to 65535");
     }
 
+    /** Parses an address from a server's reply. Returns null if it is absent or malformed. */
+    public static @Nullable Address orNull(@Nullable String text) {
+        try {
+            return text == null ? null : parse(text);
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+    }
+
     /**
      * Whether the host stands for every address of the machine. A server can listen on it, but no client can connect to
      * it.
@@ -52,36 +55,8 @@ public record Address(String host, int port) {
                 || host.matches("127(\\.[0-9]+){1,3}");
     }
 
-    /** Whether both are the same text, or name the same machine and port. May block on a DNS lookup. */
-    public boolean isSameAs(Address other) {
-        if (KubernetesNames.isSameHost(host, other.host) || port != other.port) {
-            return port == other.port;
-        }
-        try {
-            return InetAddress.getByName(host).equals(InetAddress.getByName(other.host));
-        } catch (UnknownHostException e) {
-            return false;
-        }
-    }
-
     @Override
     public String toString() {
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
-    }
-
-    /** Opens a blocking socket to the first address of the host that accepts it within this time. */
-    public Socket connect(int millisEach) throws IOException {
-        IOException failure = new UnknownHostException(host);
-        for (InetAddress address : InetAddress.getAllByName(host)) {
-            Socket socket = new Socket();
-            try {
-                socket.connect(new InetSocketAddress(address, port), millisEach);
-                return socket;
-            } catch (IOException e) {
-                socket.close();
-                failure = e;
-            }
-        }
-        throw failure;
     }
 }

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.service.scan;
+package io.ringkv.node.core.service.rounds;
 
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
@@ -12,12 +12,15 @@ import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The nodes that are primaries of slots, including this node, and a uniform way to send a request to each. */
@@ -95,16 +98,37 @@ public final class Primaries {
         return byPrimary;
     }
 
-    List<String> of(int slot) {
+    public List<String> of(int slot) {
         Assignment assignment = views.accepting() ? views.view().assignment(slot) : null;
         return assignment == null ? List.of() : List.of(assignment.primary());
     }
 
     /** Returns this shard, and the other shards of this node that are primaries. */
-    List<String> ofThisNode() {
+    public List<String> ofThisNode() {
         return Stream.concat(Stream.of(config.id()), all().stream().filter(config::isOfThisNode))
                 .distinct()
                 .toList();
+    }
+
+    /** Sends a request to each of these nodes. */
+    public Round ask(long now, Collection<String> nodes, Function<String, Request> requests) {
+        return ask(now, nodes, requests, (round, reply) -> {});
+    }
+
+    /** @param afterReply runs once the round has each reply, which may be before this returns */
+    public Round ask(
+            long now,
+            Collection<String> nodes,
+            Function<String, Request> requests,
+            BiConsumer<Round, Reply> afterReply) {
+        Round round = new Round(epoch(), List.copyOf(nodes));
+        for (String node : round.nodes()) {
+            send(now, node, requests.apply(node), reply -> {
+                round.add(node, reply);
+                afterReply.accept(round, reply);
+            });
+        }
+        return round;
     }
 
     /** @param onReply receives the reply, or an error if the node cannot be reached */
