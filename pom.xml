@@ -25,6 +25,7 @@
     <module>distribution/bom</module>
     <module>hashing</module>
     <module>protocol</module>
+    <module>model</module>
     <module>redis/resp</module>
     <module>redis/commands</module>
     <module>search/engine</module>
@@ -54,15 +55,15 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.0</awaitility.version>
-    <grpc.version>1.85.1</grpc.version>
+    <grpc.version>1.86.0</grpc.version>
     <hash4j.version>0.31.0</hash4j.version>
     <re2j.version>1.8</re2j.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.22.1</jackson.version>
+    <jackson.version>2.22.4</jackson.version>
     <japicmp.version>0.27.0</japicmp.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <aws.version>2.59.7</aws.version>
+    <aws.version>2.61.7</aws.version>
     <fastcsv.version>4.1.0</fastcsv.version>
     <jedis.version>8.0.2</jedis.version>
     <jline.version>4.5.0</jline.version>
@@ -73,9 +74,9 @@
     <luaj.version>3.0.1</luaj.version>
     <!-- The last line for Java 17. -->
     <lucene.version>9.12.3</lucene.version>
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
-    <prometheus.version>1.9.0</prometheus.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <!-- The one that gRPC is built with, for its generated classes need a runtime of the same line. -->
     <protobuf.version>3.25.9</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
@@ -244,6 +245,11 @@
       <dependency>
         <groupId>io.ringkv</groupId>
         <artifactId>ringkv-protocol</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ringkv</groupId>
+        <artifactId>ringkv-model</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

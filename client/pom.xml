@@ -77,6 +77,11 @@
         <!-- The scripted server. -->
         <dependency>
           <groupId>io.ringkv</groupId>
+          <artifactId>ringkv-model</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.ringkv</groupId>
           <artifactId>ringkv-runtime</artifactId>
           <scope>test</scope>
         </dependency>

@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>
+      <artifactId>ringkv-model</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ringkv</groupId>
       <artifactId>ringkv-transport</artifactId>
     </dependency>
     <dependency>
@@ -110,7 +114,7 @@
       <dependencies>
         <dependency>
           <groupId>io.ringkv</groupId>
-          <artifactId>ringkv-protocol</artifactId>
+          <artifactId>ringkv-model</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

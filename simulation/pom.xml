@@ -22,6 +22,10 @@
       <groupId>io.ringkv</groupId>
       <artifactId>ringkv-protocol</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.ringkv</groupId>
+      <artifactId>ringkv-model</artifactId>
+    </dependency>
     <!-- Its package of text alone, for histories. -->
     <dependency>
       <groupId>io.ringkv</groupId>

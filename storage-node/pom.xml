@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>
+      <artifactId>ringkv-model</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ringkv</groupId>
       <artifactId>ringkv-scripting</artifactId>
     </dependency>
     <dependency>
@@ -75,7 +79,7 @@
       <dependencies>
         <dependency>
           <groupId>io.ringkv</groupId>
-          <artifactId>ringkv-protocol</artifactId>
+          <artifactId>ringkv-model</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -21,6 +21,10 @@
     </dependency>
     <dependency>
       <groupId>io.ringkv</groupId>
+      <artifactId>ringkv-model</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ringkv</groupId>
       <artifactId>ringkv-redis</artifactId>
     </dependency>
     <dependency>
@@ -105,7 +109,7 @@
       <dependencies>
         <dependency>
           <groupId>io.ringkv</groupId>
-          <artifactId>ringkv-protocol</artifactId>
+          <artifactId>ringkv-model</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -116,7 +116,7 @@
                       <excludes>
                         <exclude>%regex[META-INF/services/(?!org[.]apache[.]lucene[.]).*]</exclude>
                         <exclude>META-INF/native-image/**</exclude>
-                        <exclude>META-INF/versions/**</exclude>
+                        <exclude>%regex[META-INF/versions/(?![0-9]+/org/apache/lucene/).*]</exclude>
                         <exclude>META-INF/maven/**</exclude>
                         <exclude>META-INF/*.properties</exclude>
                         <exclude>*.class</exclude>
@@ -134,6 +134,12 @@
                     </filter>
                   </filters>
                   <transformers>
+                    <!-- From Java 19 on, Lucene maps its files with the classes in META-INF/versions. -->
+                    <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                      <manifestEntries>
+                        <Multi-Release>true</Multi-Release>
+                      </manifestEntries>
+                    </transformer>
                     <!-- Lucene finds its file formats as services. -->
                     <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer" />
                     <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">

@@ -139,7 +139,7 @@ public final class ClassList {
     private Process kv(String command) throws IOException {
         List<String> all = new ArrayList<>(List.of(command.split(" ")));
         all.addAll(List.of("--server=127.0.0.1:" + port, "--timeout=1m"));
-        return start(listOf(command), "io.ringkv.client.command.Kv", all.toArray(String[]::new));
+        return start(listOf(command), "io.ringkv.cli.command.Kv", all.toArray(String[]::new));
     }
 
     private void require(String command, int exitCode) throws IOException {

@@ -5,7 +5,7 @@ import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.record.Row;
+import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
@@ -87,11 +87,11 @@ public final class Following implements AutoCloseable {
     }
 
     private static Value value(Push push) {
-        long until = push.longField("until-ms", Row.NEVER);
+        long until = push.longField("until-ms", ListedKey.NEVER);
         return new Value(
                 block(push),
                 version(push),
-                until == Row.NEVER
+                until == ListedKey.NEVER
                         ? Optional.empty()
                         : Optional.of(Duration.ofMillis(
                                 Math.max(0, until - System.currentTimeMillis()))));

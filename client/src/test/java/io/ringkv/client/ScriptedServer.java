@@ -1,12 +1,13 @@
 package io.ringkv.client;
 
 import io.ringkv.client.core.HostAndPort;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.cluster.ViewReplies;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
@@ -15,7 +16,6 @@ import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
-import io.ringkv.protocol.view.ViewReplies;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.tls.ServerTls;
 
@@ -82,8 +82,8 @@ public final class ScriptedServer implements Actor, AutoCloseable {
     }
 
     /** Replaces the ACL users. */
-    public ScriptedServer withUsers(Users users) {
-        loop.execute(actor -> loop.network().enforceUsers(users));
+    public ScriptedServer withUsers(Catalog catalog) {
+        loop.execute(actor -> loop.network().enforceCatalog(catalog));
         return this;
     }
 

@@ -1,6 +1,6 @@
 package io.ringkv.simulation;
 
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.record.Row;
 import io.ringkv.simulation.check.SafetyViolation;
 import io.ringkv.simulation.check.StoredValues;
 import io.ringkv.simulation.check.StoredValues.Stored;

@@ -1,9 +1,9 @@
 package io.ringkv.simulation;
 
+import io.ringkv.model.settings.Eviction;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.access.Eviction;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.check.NoEarlyExpiry;
 import io.ringkv.simulation.check.SafetyViolation;
@@ -286,7 +286,7 @@ public final class Simulation {
     private boolean usersAreEverywhere() {
         return cluster.members().stream()
                 .filter(node -> node.actor() != null)
-                .allMatch(node -> cluster.core(node).usersVersion() > 0);
+                .allMatch(node -> cluster.core(node).catalogVersion() > 0);
     }
 
     /**

@@ -86,6 +86,7 @@ final class CoreBans {
                     "io.ringkv..core..",
                     "io.ringkv.hashing..",
                     "io.ringkv.protocol..",
+                    "io.ringkv.model..",
                     "io.ringkv.redis..",
                     "io.ringkv.search..")
             .and()
@@ -110,7 +111,7 @@ final class CoreBans {
 
     /** The shards of a process share its memory budget. In the simulator they have one thread, so a run is still deterministic. */
     private static boolean isBudgetCounter(JavaClass origin, Ban.Use use) {
-        return origin.getPackageName().equals("io.ringkv.protocol.memory")
+        return origin.getPackageName().equals("io.ringkv.model.memory")
                 && use.type()
                         .matches(
                                 "java\\.util\\.concurrent\\.(atomic\\.AtomicLong(Array)?|CopyOnWriteArrayList)");

@@ -20,6 +20,7 @@ class FoldersTest {
     private static final List<String> FOLDERS = List.of(
             "hashing",
             "protocol",
+            "model",
             "redis",
             "search",
             "network",

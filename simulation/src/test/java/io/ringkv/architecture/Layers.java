@@ -26,69 +26,70 @@ final class Layers {
     private static final DescribedPredicate<JavaClass> NETTY_REDIS =
             resideInAPackage("io.netty.handler.codec.redis..").as("Netty's codec for Redis");
 
-    /** The Java library. The other packages below {@code io.ringkv.client} are the command line. */
-    private static final DescribedPredicate<JavaClass> LIBRARY = resideInAnyPackage(
-            "io.ringkv.client", "io.ringkv.client.core..", "io.ringkv.client.blocking..");
-
     static final List<ArchRule> RULES = List.of(
             mayDependOn("hashing"),
             mayDependOn("protocol", "hashing"),
+            mayDependOn("model", "hashing", "protocol"),
             mayDependOn("redis", "hashing", "protocol"),
-            mayDependOn("search", "protocol", "redis"),
+            mayDependOn("search", "protocol", "model", "redis"),
             mayDependOn("transport", "protocol"),
-            mayDependOn("runtime", "protocol", "redis", "transport"),
-            mayDependOn("http", "protocol", "transport", "runtime"),
-            mayDependOn("coordinator", "hashing", "protocol", "transport", "runtime", "http"),
+            mayDependOn("runtime", "protocol", "model", "redis", "transport"),
+            mayDependOn("http", "protocol", "model", "transport", "runtime"),
+            mayDependOn(
+                    "coordinator", "hashing", "protocol", "model", "transport", "runtime", "http"),
             mayDependOn("script"),
             mayDependOn(
                     "node",
                     "hashing",
                     "protocol",
+                    "model",
                     "redis",
                     "script",
                     "search",
                     "transport",
                     "runtime",
                     "http"),
+            mayDependOn("client", "hashing", "protocol", "redis.wire", "redis.call", "transport"),
             mayDependOn(
+                    "cli",
                     "client",
                     "hashing",
                     "protocol",
+                    "model",
                     "redis",
                     "search",
                     "transport",
                     "runtime",
                     "options"),
-            mayDependOn("options", "protocol", "runtime", "client"),
-            mayDependOn("grpc", "protocol", "transport", "runtime", "client", "options"),
+            mayDependOn("options", "protocol", "model", "runtime", "client"),
+            mayDependOn("grpc", "protocol", "model", "transport", "runtime", "client", "options"),
             mayDependOn(
                     "simulation",
                     "hashing",
                     "protocol",
+                    "model",
                     "redis",
                     "search",
                     "runtime.text",
                     "coordinator",
                     "node",
                     "client"),
-            libraryNeedsNoServerCode(),
-            gatewayNeedsNoCommandLine(),
             coresUseNoIo(),
             onlyIn("io.ringkv.node.store.rocksdb..", resideInAPackage("org.rocksdb..")),
             onlyIn("io.ringkv.search.lucene..", resideInAPackage("org.apache.lucene..")),
             onlyIn("io.ringkv.coordinator.log..", resideInAPackage("org.apache.ratis..")),
             onlyIn("io.ringkv.http..", resideInAPackage("io.prometheus..")),
-            onlyIn("io.ringkv.client..", resideInAPackage("org.jline..")),
-            onlyIn("io.ringkv.client.command.storage..", resideInAPackage("software.amazon..")),
+            onlyIn("io.ringkv.cli..", resideInAPackage("org.jline..")),
+            onlyIn("io.ringkv.cli.command.storage..", resideInAPackage("software.amazon..")),
             onlyIn("io.ringkv.grpc..", resideInAPackage("io.grpc..")),
             onlyIn("io.ringkv.script.lua..", resideInAPackage("org.luaj..")),
-            onlyIn("io.ringkv.client.command.redis..", NETTY_REDIS),
+            onlyIn("io.ringkv.cli.command.transfer.redis..", NETTY_REDIS),
             onlyIn(
                     List.of(
                             "io.ringkv.transport..",
                             "io.ringkv.runtime..",
                             "io.ringkv.http..",
-                            "io.ringkv.client.command.redis.."),
+                            "io.ringkv.cli.command.transfer.redis.."),
                     resideInAPackage("io.netty..")
                             .and(not(NETTY_BUFFER))
                             .as("Netty beyond netty-buffer")));
@@ -107,30 +108,6 @@ final class Layers {
                         resideInAPackage("io.ringkv..").and(not(resideInAnyPackage(allowed))))
                 .as(module + " may depend on these RingKV modules: "
                         + (others.length == 0 ? "nothing" : List.of(others)));
-    }
-
-    private static ArchRule libraryNeedsNoServerCode() {
-        return noClasses()
-                .that(LIBRARY)
-                .should()
-                .dependOnClassesThat(resideInAPackage("io.ringkv..")
-                        .and(not(LIBRARY))
-                        .and(not(resideInAnyPackage(
-                                packagesOf("hashing"),
-                                packagesOf("protocol"),
-                                packagesOf("redis.wire"),
-                                packagesOf("redis.call"),
-                                packagesOf("transport")))))
-                .as("the Java library needs neither the commands nor the runtime of a server");
-    }
-
-    private static ArchRule gatewayNeedsNoCommandLine() {
-        return noClasses()
-                .that()
-                .resideInAnyPackage(packagesOf("grpc"), packagesOf("options"))
-                .should()
-                .dependOnClassesThat(resideInAPackage(packagesOf("client")).and(not(LIBRARY)))
-                .as("the gRPC gateway and its options use the Java library, not the command line");
     }
 
     private static ArchRule coresUseNoIo() {

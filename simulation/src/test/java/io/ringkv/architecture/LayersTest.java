@@ -22,6 +22,7 @@ class LayersTest {
             .importClasses(
                     io.ringkv.hashing.Trespasser.class,
                     io.ringkv.protocol.Trespasser.class,
+                    io.ringkv.model.Trespasser.class,
                     io.ringkv.redis.wire.Trespasser.class,
                     io.ringkv.script.Trespasser.class,
                     io.ringkv.search.schema.Trespasser.class,
@@ -37,7 +38,7 @@ class LayersTest {
                     io.ringkv.node.port.Trespasser.class,
                     io.ringkv.node.core.config.Trespasser.class,
                     io.ringkv.coordinator.core.metadata.Trespasser.class,
-                    io.ringkv.client.command.output.Trespasser.class,
+                    io.ringkv.cli.command.output.Trespasser.class,
                     io.ringkv.simulation.settings.Trespasser.class);
 
     @ParameterizedTest

@@ -5,5 +5,5 @@ public interface Trespasser {
 
     void sees(io.ringkv.node.core.Trespasser node);
 
-    void sees(io.ringkv.client.command.Kv commandLine);
+    void sees(io.ringkv.cli.command.Kv commandLine);
 }

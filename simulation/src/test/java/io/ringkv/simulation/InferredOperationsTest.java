@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.simulation.check.Invariants;

@@ -1,5 +1,6 @@
 package io.ringkv.client.core;
 
+import io.ringkv.model.cluster.ViewReplies;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -13,7 +14,6 @@ import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
-import io.ringkv.protocol.view.ViewReplies;
 
 import org.jspecify.annotations.Nullable;
 

@@ -7,13 +7,13 @@ import io.ringkv.coordinator.core.metadata.LogEntry;
 import io.ringkv.coordinator.core.status.ViewChanges;
 import io.ringkv.coordinator.port.LogEvents;
 import io.ringkv.coordinator.port.MetadataLog;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.actor.WallClock;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.actor.WallClock;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.View;
 
@@ -184,11 +184,11 @@ public final class CoordinatorCore implements Actor, LogEvents {
         parts.now = at;
         View before = parts.metadata.view();
         parts.metadata.restore(snapshot);
-        enforceUsers();
+        enforceCatalog();
         publishChange(before);
     }
 
-    private void enforceUsers() {
+    private void enforceCatalog() {
         parts.enforcedUsers.metadataChanged(
                 parts.proposals.leading() && parts.rebuilding() == null);
     }
@@ -209,11 +209,11 @@ public final class CoordinatorCore implements Actor, LogEvents {
         LogEntry entry = LogEntry.decode(bytes);
         View before = parts.metadata.view();
         boolean created = parts.metadata.created();
-        long usersBefore = parts.metadata.users().version();
+        long usersBefore = parts.metadata.catalog().version();
         boolean applied = parts.metadata.apply(entry);
-        enforceUsers();
-        if (parts.metadata.users().version() != usersBefore) {
-            parts.subscribers.announceUsers(parts.metadata.users().version());
+        enforceCatalog();
+        if (parts.metadata.catalog().version() != usersBefore) {
+            parts.subscribers.announceUsers(parts.metadata.catalog().version());
         }
         if (!created && parts.metadata.created()) {
             // Members of a rebuilt cluster need time to register again.
@@ -248,7 +248,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
             parts.ringMembership.becameLeader();
             parts.colocator.becameLeader(parts.now);
             if (parts.accessWarnings.isUnrestricted()) {
-                parts.journal.accept(Users.NO_USERS_WARNING);
+                parts.journal.accept(Catalog.NO_USERS_WARNING);
             }
             if (parts.rebuildRequested() && parts.metadata.created()) {
                 parts.journal.accept(
@@ -258,7 +258,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
             }
         }
         parts.proposals.leading(nowLeading);
-        enforceUsers();
+        enforceCatalog();
     }
 
     @Override

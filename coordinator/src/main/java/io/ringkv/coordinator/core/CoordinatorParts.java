@@ -40,8 +40,8 @@ import io.ringkv.coordinator.core.users.EnforcedUsers;
 import io.ringkv.coordinator.core.users.UserChanges;
 import io.ringkv.coordinator.core.users.UserPropagation;
 import io.ringkv.coordinator.port.MetadataLog;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.actor.WallClock;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.actor.WallClock;
 
 import org.jspecify.annotations.Nullable;
 

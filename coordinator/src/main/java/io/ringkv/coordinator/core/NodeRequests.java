@@ -8,13 +8,13 @@ import io.ringkv.coordinator.core.membership.Registration;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.Proposals;
 import io.ringkv.coordinator.core.metadata.RegistrationValidator;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.actor.NodesOnly;
+import io.ringkv.model.request.Heartbeat;
+import io.ringkv.model.request.NodeRegistration;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.actor.NodesOnly;
-import io.ringkv.protocol.request.Heartbeat;
-import io.ringkv.protocol.request.NodeRegistration;
 
 import org.jspecify.annotations.Nullable;
 

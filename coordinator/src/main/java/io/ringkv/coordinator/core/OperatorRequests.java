@@ -9,11 +9,11 @@ import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.Proposals;
 import io.ringkv.coordinator.core.move.Rebalance;
 import io.ringkv.coordinator.core.move.RingMembership;
+import io.ringkv.model.actor.Network;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.Network;
 
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;

@@ -8,14 +8,14 @@ import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.coordinator.core.status.ClusterStatus;
 import io.ringkv.coordinator.core.status.SafeToStop;
 import io.ringkv.coordinator.core.users.AccessWarnings;
+import io.ringkv.model.actor.WallClock;
+import io.ringkv.model.cluster.ViewReplies;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.WallClock;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
-import io.ringkv.protocol.view.ViewReplies;
 
 /** Handles read-only queries from the current state of this coordinator. */
 final class Queries {
@@ -63,11 +63,11 @@ final class Queries {
             case LIST_NODES -> ViewReplies.nodes(view);
             case STATUS ->
                 accessWarnings.addedTo(formatUpgrade.addedTo(waitingCoordinators.addedTo(
-                        colocator.addedTo(metadata.users()
+                        colocator.addedTo(metadata.catalog()
                                 .settings()
                                 .backups()
                                 .addedTo(
-                                        metadata.users().settings().addedTo(status.status()),
+                                        metadata.catalog().settings().addedTo(status.status()),
                                         clock.millis())))));
             case EXPLAIN -> status.explain(request);
             case SAFE_TO_STOP -> safeToStop.check(request.argument(0));

@@ -2,14 +2,14 @@ package io.ringkv.coordinator.core;
 
 import io.ringkv.coordinator.core.group.CoordinatorGroup;
 import io.ringkv.coordinator.core.group.RebuildViewCollector;
+import io.ringkv.model.access.UserReplies;
+import io.ringkv.model.cluster.ViewReplies;
+import io.ringkv.model.request.Hello;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.UserReplies;
-import io.ringkv.protocol.request.Hello;
 import io.ringkv.protocol.view.View;
-import io.ringkv.protocol.view.ViewReplies;
 
 /** Dispatches each request to the component that handles it, or forwards it to the leading coordinator. */
 final class RequestRouter {
@@ -57,13 +57,13 @@ final class RequestRouter {
                 parts.network.sendReply(
                         connection,
                         sequence,
-                        UserReplies.list(parts.enforcedUsers.users(), request));
+                        UserReplies.list(parts.enforcedUsers.catalog(), request));
             case GET_USERS ->
                 parts.network.sendReply(
                         connection,
                         sequence,
                         UserReplies.fullTable(
-                                parts.enforcedUsers.users(),
+                                parts.enforcedUsers.catalog(),
                                 parts.handshakes.isNode(connection)
                                         || parts.handshakes.isCoordinator(connection)));
             case SUBSCRIBE_VIEW -> {

@@ -1,6 +1,6 @@
 package io.ringkv.coordinator.port;
 
-import io.ringkv.protocol.Port;
+import io.ringkv.model.cluster.Port;
 import io.ringkv.protocol.view.Coordinator;
 
 /**

@@ -14,12 +14,12 @@ import io.ringkv.http.NoKeysEndpoint;
 import io.ringkv.http.console.CommandRelay;
 import io.ringkv.http.metrics.CertificateMetrics;
 import io.ringkv.http.metrics.LoopMetrics;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.runtime.AccessPolicy;
@@ -162,7 +162,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
 
     /** A starting coordinator replays old epochs, which are no news. So only a leader's count as events. */
     private void journal(String event) {
-        if (access.usersGate().isClosed() && event.equals(Users.NO_USERS_WARNING)) {
+        if (access.usersGate().isClosed() && event.equals(Catalog.NO_USERS_WARNING)) {
             // The server's configuration may be about to create them.
             return;
         }

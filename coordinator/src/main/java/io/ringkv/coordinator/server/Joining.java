@@ -1,11 +1,11 @@
 package io.ringkv.coordinator.server;
 
 import io.ringkv.coordinator.port.LogMember;
+import io.ringkv.model.actor.RepeatedLogFilter;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.RepeatedLogFilter;
 import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Coordinator;

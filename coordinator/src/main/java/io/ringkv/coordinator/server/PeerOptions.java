@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.server;
 
 import io.ringkv.coordinator.port.LogMember;
-import io.ringkv.protocol.Port;
+import io.ringkv.model.cluster.Port;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.runtime.process.ListenOptions;

@@ -3,12 +3,12 @@ package io.ringkv.coordinator.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.model.settings.Setting;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Setting;
 
 import org.junit.jupiter.api.Test;
 
@@ -31,8 +31,9 @@ class InitialLoadTest {
         assertThat(announce(coordinator, "s1").isOk()).isTrue();
         assertThat(coordinator.view().format()).isEqualTo(Formats.CURRENT);
         assertThat(coordinator.log.appended.stream().flatMap(entry -> entry.records().stream()))
-                .filteredOn(MetadataRecord.UsersChanged.class::isInstance)
-                .map(record -> ((MetadataRecord.UsersChanged) record).users().settings())
+                .filteredOn(MetadataRecord.CatalogChanged.class::isInstance)
+                .map(record ->
+                        ((MetadataRecord.CatalogChanged) record).catalog().settings())
                 .isNotEmpty()
                 .allMatch(settings -> settings.find(Setting.CROSS_SLOT) != null);
         assertThat(announce(coordinator, "s2").text()).contains("s1 is loading");

@@ -2,9 +2,9 @@ package io.ringkv.coordinator.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.scripted.RandomRequests;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.scripted.RandomRequests;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -3,19 +3,19 @@ package io.ringkv.coordinator.core;
 import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.LogEntry;
+import io.ringkv.model.cluster.ViewReplies;
+import io.ringkv.model.request.Hello;
+import io.ringkv.model.scripted.ScriptedNetwork;
+import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.CrossSlot;
-import io.ringkv.protocol.request.Hello;
-import io.ringkv.protocol.scripted.ScriptedNetwork;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
-import io.ringkv.protocol.view.ViewReplies;
 
 import org.jspecify.annotations.Nullable;
 

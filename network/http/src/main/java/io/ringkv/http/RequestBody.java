@@ -1,9 +1,9 @@
 package io.ringkv.http;
 
 import io.netty.buffer.ByteBuf;
+import io.ringkv.model.memory.Reservation;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.memory.Reservation;
 
 import org.jspecify.annotations.Nullable;
 

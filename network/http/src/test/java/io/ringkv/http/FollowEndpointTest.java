@@ -2,13 +2,13 @@ package io.ringkv.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.actor.Network;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.TestPorts;
 import io.ringkv.runtime.process.ListenOptions.Http;

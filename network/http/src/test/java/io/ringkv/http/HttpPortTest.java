@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringkv.http.metrics.LoopMetrics;
 import io.ringkv.http.metrics.RequestMetrics;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.memory.Purpose;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.TestPorts;
 import io.ringkv.runtime.process.ListenOptions.Http;
@@ -202,10 +202,10 @@ class HttpPortTest {
         Path caFile = certificate.writeCertificate(dir.resolve("cert.pem"));
         Tls withClientCa =
                 new Tls(caFile, certificate.writeKey(dir.resolve("key.pem")), false, caFile);
-        Users users = Users.NONE
+        Catalog catalog = Catalog.NONE
                 .with("app", List.of("on", "~*", "+@all"))
                 .with("default", List.of("-@all"));
-        loop.execute(actor -> loop.network().enforceUsers(users));
+        loop.execute(actor -> loop.network().enforceCatalog(catalog));
         http.close();
         try (ServerTls tls = ServerTls.open(withClientCa, "")) {
             port = TestPorts.next();

@@ -1,12 +1,12 @@
 package io.ringkv.http;
 
+import io.ringkv.model.actor.Network;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.actor.Network;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

@@ -3,6 +3,8 @@ package io.ringkv.runtime;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.actor.ClientInfo;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
@@ -10,9 +12,7 @@ import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.actor.ClientInfo;
 import io.ringkv.redis.Sequencer;
 import io.ringkv.redis.VerbPermissions;
 import io.ringkv.redis.session.ClientState;
@@ -89,7 +89,7 @@ final class AcceptedConnection extends PausableConnection {
         this.clientPause = owner.pause();
         this.connectionLimit = owner.shards().connectionLimit();
         this.inputShare = owner.inputBudget().share(this);
-        this.admission = new Admission(owner.shards().access(), owner.users(), port, loopback);
+        this.admission = new Admission(owner.shards().access(), owner.catalog(), port, loopback);
         RequestTimes times = owner.requestTimes(clientAddress);
         this.negotiator = new ProtocolNegotiator(
                 clusterMode -> {
@@ -126,9 +126,9 @@ final class AcceptedConnection extends PausableConnection {
     }
 
     /** Applies a changed user list, and closes the connection if its user was deleted, or may no longer run its FOLLOW or its blocking command. */
-    void updateUsers(Users users) {
+    void updateUsers(Catalog catalog) {
         Request blocked = responder.blocked();
-        boolean isAllowed = admission.updateUsers(users)
+        boolean isAllowed = admission.updateUsers(catalog)
                 && (blocked == null || VerbPermissions.refusal(admission.login(), blocked) == null);
         if (!isAllowed && !isServer) {
             closeGracefully();

@@ -1,9 +1,9 @@
 package io.ringkv.runtime;
 
-import io.ringkv.protocol.access.AnonymousAccess;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.actor.ClusterSecret;
+import io.ringkv.model.access.AnonymousAccess;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.Login;
+import io.ringkv.model.actor.ClusterSecret;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 import io.ringkv.runtime.process.ServerSecret;
 import io.ringkv.runtime.upgrade.ServersWithoutSecret;
@@ -44,7 +44,7 @@ public record AccessPolicy(
     }
 
     /** @param ofPort null if the port has no rule of its own */
-    Login newLogin(Users users, @Nullable AnonymousAccess ofPort, boolean isLocal) {
-        return new Login(users, ofPort == null ? anonymous : ofPort, isLocal);
+    Login newLogin(Catalog catalog, @Nullable AnonymousAccess ofPort, boolean isLocal) {
+        return new Login(catalog, ofPort == null ? anonymous : ofPort, isLocal);
     }
 }

@@ -1,11 +1,11 @@
 package io.ringkv.runtime;
 
 import io.netty.channel.Channel;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.Login;
+import io.ringkv.model.request.Hello;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.request.Hello;
 import io.ringkv.redis.VerbPermissions;
 import io.ringkv.runtime.upgrade.ServersWithoutSecret;
 
@@ -33,8 +33,8 @@ final class Admission {
     /** The request, such as FOLLOW or PSYNC, with which this client subscribed to changes; null if there is none. */
     private @Nullable Request followRequest;
 
-    Admission(AccessPolicy access, Users users, ClientPort port, boolean isLocal) {
-        this.login = access.newLogin(users, port.anonymous(), isLocal);
+    Admission(AccessPolicy access, Catalog catalog, ClientPort port, boolean isLocal) {
+        this.login = access.newLogin(catalog, port.anonymous(), isLocal);
         this.olderServers = access.olderServers();
         this.isLocal = isLocal;
     }
@@ -72,7 +72,7 @@ final class Admission {
             Future<?> unused = channel.eventLoop()
                     .schedule(closeUnlessServer, HANDSHAKE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
-        if (!login.users().areKnown()) {
+        if (!login.catalog().areKnown()) {
             login.waitForUsers(true);
             Runnable stopWaiting = () -> {
                 login.waitForUsers(false);
@@ -104,8 +104,8 @@ final class Admission {
     }
 
     /** Applies a changed user list. Returns false if the user was deleted, or may no longer receive its changes. */
-    boolean updateUsers(Users users) {
-        return login.updateUsers(users)
+    boolean updateUsers(Catalog catalog) {
+        return login.updateUsers(catalog)
                 && (followRequest == null || VerbPermissions.refusal(login, followRequest) == null);
     }
 }

@@ -1,6 +1,6 @@
 package io.ringkv.runtime;
 
-import io.ringkv.protocol.access.AnonymousAccess;
+import io.ringkv.model.access.AnonymousAccess;
 import io.ringkv.runtime.tls.ServerTls;
 import io.ringkv.transport.Sockets;
 

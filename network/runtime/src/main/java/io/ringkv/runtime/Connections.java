@@ -3,21 +3,21 @@ package io.ringkv.runtime;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.actor.BusyScript;
+import io.ringkv.model.actor.ClientInfo;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.settings.Setting;
+import io.ringkv.model.settings.Settings;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.access.Settings;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.actor.BusyScript;
-import io.ringkv.protocol.actor.ClientInfo;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.LastCommits;
@@ -93,8 +93,8 @@ final class Connections implements Network {
     /** Other loops read this and the users. */
     private volatile boolean isDrained;
 
-    private volatile Users users;
-    private volatile Users receivedUsers = Users.UNKNOWN;
+    private volatile Catalog catalog;
+    private volatile Catalog receivedUsers = Catalog.UNKNOWN;
     private @Nullable ServerTls tls;
 
     Connections(
@@ -117,7 +117,7 @@ final class Connections implements Network {
         this.table = actorLoop.network();
         this.siblings = new SiblingClients(this, table::newId);
         this.shards = shards;
-        this.users = shards.access().usersGate().filter(Users.NONE);
+        this.catalog = shards.access().usersGate().filter(Catalog.NONE);
         this.links = new ShardLinks(loop, turns, shards, table::newId);
         this.memory = shards.memory().openAccount();
         this.connectionMemory = memory.reservation(Purpose.CONNECTIONS);
@@ -208,19 +208,19 @@ final class Connections implements Network {
         return passwordRequests;
     }
 
-    Users users() {
-        return users;
+    Catalog catalog() {
+        return catalog;
     }
 
-    Users receivedUsers() {
+    Catalog receivedUsers() {
         return receivedUsers;
     }
 
     @Override
-    public void enforceUsers(Users received) {
+    public void enforceCatalog(Catalog received) {
         receivedUsers = received;
-        Users changed = shards.access().usersGate().filter(received);
-        users = changed;
+        Catalog changed = shards.access().usersGate().filter(received);
+        catalog = changed;
         inProcess.updateUsers(changed);
         accepted().forEach(connection -> connection.updateUsers(changed));
     }
@@ -279,9 +279,9 @@ final class Connections implements Network {
         clientCounts.tick(now);
         connectionMemory.resize((long) clientCounts.clients() * ClientState.IDLE_BYTES);
         resumeIfDue(now);
-        if (!users.areKnown()
+        if (!catalog.areKnown()
                 && shards.access().usersGate().filter(receivedUsers).areKnown()) {
-            later(actor -> enforceUsers(receivedUsers));
+            later(actor -> enforceCatalog(receivedUsers));
         }
         if (idleNanosMax > 0 && now - idleCheckedAt >= TimeUnit.SECONDS.toNanos(1)) {
             idleCheckedAt = now;

@@ -1,10 +1,10 @@
 package io.ringkv.runtime;
 
+import io.ringkv.model.access.Catalog;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 
 import java.util.function.Consumer;
@@ -35,7 +35,7 @@ final class InProcessClients {
         return subscriptions;
     }
 
-    void updateUsers(Users changed) {
+    void updateUsers(Catalog changed) {
         subscriptions.updateUsers(changed);
         typed.updateUsers(changed);
     }
@@ -58,7 +58,7 @@ final class InProcessClients {
                 caller,
                 login -> done.accept(Reply.ok()
                         .with("user", login.user().name())
-                        .with("users-version", login.users().version())),
+                        .with("users-version", login.catalog().version())),
                 done);
     }
 

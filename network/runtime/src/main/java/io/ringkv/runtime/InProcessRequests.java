@@ -1,10 +1,10 @@
 package io.ringkv.runtime;
 
+import io.ringkv.model.access.Login;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Login;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.redis.VerbPermissions;
 import io.ringkv.runtime.stats.RequestTimes;
@@ -43,7 +43,7 @@ final class InProcessRequests {
     /** Authenticates an HTTP caller, and checks whether its user is allowed to send the request. */
     void authorize(
             Request request, HttpCaller caller, Consumer<Login> allowed, Consumer<Reply> refused) {
-        Login login = owner.shards().access().newLogin(owner.users(), null, caller.isLocal());
+        Login login = owner.shards().access().newLogin(owner.catalog(), null, caller.isLocal());
         login.logInByCertificate(caller.certificateUser());
         Request auth = caller.auth();
         if (auth == null) {

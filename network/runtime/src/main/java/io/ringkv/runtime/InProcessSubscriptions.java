@@ -1,10 +1,10 @@
 package io.ringkv.runtime;
 
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.Login;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.redis.VerbPermissions;
 
@@ -55,10 +55,10 @@ final class InProcessSubscriptions {
     }
 
     /** Applies a changed user list, and closes the subscriptions of users who have lost the permission. */
-    void updateUsers(Users users) {
+    void updateUsers(Catalog catalog) {
         for (Map.Entry<Long, ActiveSubscription> entry : List.copyOf(byConnection.entrySet())) {
             ActiveSubscription open = entry.getValue();
-            if (!open.login.updateUsers(users)
+            if (!open.login.updateUsers(catalog)
                     || VerbPermissions.refusal(open.login, open.request) != null) {
                 open.subscriber.pushed(Push.of("END").withText("this user may no longer follow"));
                 open.subscriber.ended();

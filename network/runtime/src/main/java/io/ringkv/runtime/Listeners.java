@@ -17,7 +17,7 @@ import io.netty.channel.socket.SocketProtocolFamily;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.unix.DomainSocketAddress;
-import io.ringkv.protocol.access.AnonymousAccess;
+import io.ringkv.model.access.AnonymousAccess;
 import io.ringkv.runtime.process.FileProblem;
 import io.ringkv.transport.Connection;
 import io.ringkv.transport.Sockets;

@@ -1,16 +1,16 @@
 package io.ringkv.runtime;
 
+import io.ringkv.model.actor.NodesOnly;
+import io.ringkv.model.cluster.LiveCopy;
+import io.ringkv.model.settings.Setting;
+import io.ringkv.model.settings.Settings;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
-import io.ringkv.protocol.LiveCopy;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.VerbHelp;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.access.Settings;
-import io.ringkv.protocol.actor.NodesOnly;
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.command.Command;
 import io.ringkv.runtime.auth.PasswordHash;

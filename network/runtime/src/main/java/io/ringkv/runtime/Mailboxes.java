@@ -1,9 +1,9 @@
 package io.ringkv.runtime;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.transport.Connection;
 

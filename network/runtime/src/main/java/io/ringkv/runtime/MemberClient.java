@@ -1,9 +1,9 @@
 package io.ringkv.runtime;
 
+import io.ringkv.model.request.Hello;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.request.Hello;
 import io.ringkv.runtime.tls.ServerTls;
 
 import org.jspecify.annotations.Nullable;

@@ -1,14 +1,14 @@
 package io.ringkv.runtime;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
 

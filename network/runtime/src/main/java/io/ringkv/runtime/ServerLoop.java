@@ -1,13 +1,13 @@
 package io.ringkv.runtime;
 
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.runtime.stats.Activity;
 import io.ringkv.runtime.stats.LoopStats;
 import io.ringkv.runtime.stats.SlowLog;
@@ -155,12 +155,12 @@ public final class ServerLoop implements AutoCloseable {
     }
 
     /** Returns the users that the actor enforces; callable from any thread. */
-    public Users users() {
-        return connections.users();
+    public Catalog catalog() {
+        return connections.catalog();
     }
 
     /** Like {@link #users}, but also while the {@link UsersGate} is closed. */
-    public Users receivedUsers() {
+    public Catalog receivedUsers() {
         return connections.receivedUsers();
     }
 

@@ -1,7 +1,7 @@
 package io.ringkv.runtime;
 
+import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.runtime.stats.Activity;
 
 import org.jspecify.annotations.Nullable;

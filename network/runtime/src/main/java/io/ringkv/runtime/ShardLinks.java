@@ -1,11 +1,11 @@
 package io.ringkv.runtime;
 
 import io.netty.channel.EventLoop;
+import io.ringkv.model.actor.ReplyOrder;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.actor.ReplyOrder;
 import io.ringkv.transport.Turns;
 
 import java.util.ArrayList;

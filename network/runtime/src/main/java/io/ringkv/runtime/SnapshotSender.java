@@ -1,6 +1,6 @@
 package io.ringkv.runtime;
 
-import io.ringkv.protocol.request.SyncHandshake;
+import io.ringkv.model.request.SyncHandshake;
 
 /** Answers {@code SYNC} and {@code PSYNC}, whose replies are too long for the pipeline of a connection. */
 public interface SnapshotSender {

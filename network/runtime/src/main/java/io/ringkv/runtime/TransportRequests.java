@@ -1,14 +1,14 @@
 package io.ringkv.runtime;
 
 import io.netty.channel.Channel;
+import io.ringkv.model.access.Login;
+import io.ringkv.model.access.User;
+import io.ringkv.model.request.SyncHandshake;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.request.SyncHandshake;
 import io.ringkv.runtime.auth.PasswordRequests;
 
 import java.util.Objects;

@@ -4,6 +4,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.util.concurrent.Future;
+import io.ringkv.model.access.AnonymousAccess;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.Login;
+import io.ringkv.model.access.User;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
@@ -12,10 +16,6 @@ import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.AnonymousAccess;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.redis.TextCodec;
@@ -49,10 +49,11 @@ final class TypedRequests {
 
     /** @param done gets all replies, concatenated */
     void start(long connection, Request runAs, Consumer<Reply> done) {
-        Users users = owner.users();
+        Catalog catalog = owner.catalog();
         // A server with older users may have accepted a password that is no longer valid.
-        boolean isCurrent = users.areKnown() && runAs.longOption(Option.POS, -1) >= users.version();
-        User user = isCurrent ? users.find(runAs.argument(0)) : null;
+        boolean isCurrent =
+                catalog.areKnown() && runAs.longOption(Option.POS, -1) >= catalog.version();
+        User user = isCurrent ? catalog.find(runAs.argument(0)) : null;
         if (user == null || !user.on()) {
             done.accept(
                     Reply.error(
@@ -68,7 +69,7 @@ final class TypedRequests {
             return;
         }
         // Only this user was admitted. RESET or AUTH must not lead to one without a password.
-        Login login = new Login(users, AnonymousAccess.NOBODY, false);
+        Login login = new Login(catalog, AnonymousAccess.NOBODY, false);
         login.logInAs(user);
         Lines lines = new Lines(
                 connection, login, runAs.argument(1), Objects.requireNonNull(runAs.value()), done);
@@ -77,7 +78,7 @@ final class TypedRequests {
     }
 
     /** The remaining lines of a deleted user are refused, because its login is no longer authenticated. */
-    void updateUsers(Users changed) {
+    void updateUsers(Catalog changed) {
         byConnection.values().forEach(lines -> lines.login.updateUsers(changed));
     }
 

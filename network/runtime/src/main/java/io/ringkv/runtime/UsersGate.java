@@ -1,6 +1,6 @@
 package io.ringkv.runtime;
 
-import io.ringkv.protocol.access.Users;
+import io.ringkv.model.access.Catalog;
 
 /**
  * Makes a starting server treat its users as unknown, and so admit nobody, until it has those that its configuration
@@ -38,7 +38,7 @@ public final class UsersGate {
         return versionMin == Long.MAX_VALUE;
     }
 
-    Users filter(Users received) {
-        return received.version() >= versionMin ? received : Users.UNKNOWN;
+    Catalog filter(Catalog received) {
+        return received.version() >= versionMin ? received : Catalog.UNKNOWN;
     }
 }

@@ -2,9 +2,9 @@ package io.ringkv.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.access.Settings;
-import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.settings.Setting;
+import io.ringkv.model.settings.Settings;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,9 +2,9 @@ package io.ringkv.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -2,11 +2,11 @@ package io.ringkv.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.runtime.stats.Activity;
 import io.ringkv.runtime.stats.ClientCounts;
 import io.ringkv.runtime.stats.CommandCounts;

@@ -2,9 +2,9 @@ package io.ringkv.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.PasswordRule;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.access.PasswordRule;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.runtime.auth.PasswordHash;
 
 import org.junit.jupiter.api.AfterEach;
@@ -24,12 +24,12 @@ class LoginTest {
     private static final int TIMEOUT_MILLIS = 30_000;
 
     private final ServerLoop loop = ServerLoop.create("test", Limits.DEFAULT, failure -> {});
-    private Users users = Users.NONE;
+    private Catalog catalog = Catalog.NONE;
 
     @BeforeEach
     void start() throws Exception {
         PasswordRule rule = PasswordRule.of(">pw");
-        users = Users.NONE
+        catalog = Catalog.NONE
                 .with(
                         "alice",
                         List.of(
@@ -40,7 +40,7 @@ class LoginTest {
                 .with("default", List.of("off"));
         loop.bind("127.0.0.1", 0);
         loop.run(new TestActor(loop.network(), 0));
-        enforceUsers(users);
+        enforceCatalog(catalog);
     }
 
     @AfterEach
@@ -48,8 +48,8 @@ class LoginTest {
         loop.close();
     }
 
-    private void enforceUsers(Users changed) {
-        loop.execute(actor -> loop.network().enforceUsers(changed));
+    private void enforceCatalog(Catalog changed) {
+        loop.execute(actor -> loop.network().enforceCatalog(changed));
     }
 
     private Socket send(String text) throws IOException {
@@ -97,7 +97,7 @@ class LoginTest {
     void the_connection_of_a_deleted_user_is_closed() throws IOException {
         try (Socket socket = send("AUTH alice pw\n")) {
             assertThat(socket.getInputStream().read()).isEqualTo('O');
-            enforceUsers(users.without(List.of("alice")));
+            enforceCatalog(catalog.without(List.of("alice")));
             assertThat(socket.getInputStream().readAllBytes()).isNotEmpty();
         }
     }
@@ -111,19 +111,19 @@ class LoginTest {
     })
     void requests_wait_until_the_users_are_known_and_are_then_authorized(String sent, String reply)
             throws IOException {
-        enforceUsersAndWait(Users.UNKNOWN);
+        enforceUsersAndWait(Catalog.UNKNOWN);
         try (Socket socket = send(sent.translateEscapes())) {
             socket.shutdownOutput();
             // The loop has read the first connection once it has replied on a later one.
             assertThat(replies("QUIT\n")).containsExactly("OK");
-            enforceUsers(users);
+            enforceCatalog(catalog);
             assertThat(socket.getInputStream().readAllBytes()).asString().startsWith(reply);
         }
     }
 
-    private void enforceUsersAndWait(Users changed) {
+    private void enforceUsersAndWait(Catalog changed) {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
-        enforceUsers(changed);
+        enforceCatalog(changed);
         loop.execute(actor -> done.complete(true));
         done.join();
     }

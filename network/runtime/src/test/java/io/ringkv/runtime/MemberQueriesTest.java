@@ -2,11 +2,11 @@ package io.ringkv.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.scripted.ScriptedNetwork;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.scripted.ScriptedNetwork;
 import io.ringkv.runtime.MemberClient.Target;
 
 import org.junit.jupiter.api.Test;

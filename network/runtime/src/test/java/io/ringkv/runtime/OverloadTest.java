@@ -2,10 +2,10 @@ package io.ringkv.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.memory.Purpose;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.runtime.flow.GlobalInFlightLimit;
 import io.ringkv.runtime.flow.Pipeline;
 import io.ringkv.transport.ReadSlice;

@@ -1,12 +1,12 @@
 package io.ringkv.runtime;
 
+import io.ringkv.model.actor.Network;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.actor.Network;
 
 import org.jspecify.annotations.Nullable;
 

@@ -14,7 +14,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.actor.Network;
+import io.ringkv.protocol.actor.ClientNetwork;
 import io.ringkv.transport.tls.HandshakeGate;
 import io.ringkv.transport.tls.HandshakeProblem;
 import io.ringkv.transport.tls.Outgoing;
@@ -187,7 +187,7 @@ final class Dialer implements AutoCloseable {
 
     private static String describeFailure(@Nullable Throwable cause) {
         if (cause instanceof ConnectTimeoutException) {
-            return Network.TIMEOUT_REASON;
+            return ClientNetwork.TIMEOUT_REASON;
         }
         return cause instanceof NoRouteToHostException
                 ? "there is no route to it"

@@ -6,7 +6,7 @@ import io.ringkv.protocol.Request;
 
 /**
  * The event interface of a process: one method for each event that can reach it. Implementations are deterministic.
- * {@code now} is a monotonic clock in nanoseconds, and all output goes through {@link Network}. All calls come from one
+ * {@code now} is a monotonic clock in nanoseconds, and all output goes through a {@link ClientNetwork}. All calls come from one
  * thread. An event loop turn is any number of calls, followed by {@link #endTurn}.
  */
 public interface Actor extends ScriptKeys {
@@ -16,7 +16,7 @@ public interface Actor extends ScriptKeys {
     /** Another process opened a connection to this one. */
     default void accepted(long now, long connection) {}
 
-    /** A request arrived. The actor replies through {@link Network#sendReply}, with the same connection and sequence. */
+    /** A request arrived. The actor replies through its network, with the same connection and sequence. */
     void request(long now, long connection, long sequence, Request request);
 
     /**

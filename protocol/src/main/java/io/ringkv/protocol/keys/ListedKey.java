@@ -1,6 +1,5 @@
 package io.ringkv.protocol.keys;
 
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
 
@@ -11,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * value, unless it is longer than the nodes' {@code --max-value-bytes}.
  *
  * @param version {@link Version#NONE} in a scan without values
- * @param expiryMs when the key expires, or {@link Row#NEVER}
+ * @param expiryMs when the key expires, or {@link #NEVER}
  * @param type null in a scan without values
  */
 public record ListedKey(
@@ -20,6 +19,7 @@ public record ListedKey(
         long expiryMs,
         byte @Nullable [] value,
         @Nullable ValueType type) {
+    public static final long NEVER = 0;
 
     /** A string, or a key without details. */
     public ListedKey(byte[] key, Version version, long expiryMs, byte @Nullable [] value) {
@@ -28,17 +28,7 @@ public record ListedKey(
 
     /** Returns a key without a version, expiry or value. */
     public static ListedKey of(byte[] key) {
-        return new ListedKey(key, Version.NONE, Row.NEVER, null);
-    }
-
-    /** The row must not hold a paged string. */
-    public static ListedKey of(byte[] key, Row row) {
-        return of(key, row, row.type() == ValueType.STRING ? row.value() : null);
-    }
-
-    /** Returns a key with the version, expiry and type of its row. */
-    public static ListedKey of(byte[] key, Row row, byte @Nullable [] value) {
-        return new ListedKey(key, row.version(), row.expiryMs(), value, row.type());
+        return new ListedKey(key, Version.NONE, NEVER, null);
     }
 
     /** Returns the type of a key that must be read in parts; null if it has its value, and in a scan without values. */

@@ -78,14 +78,14 @@ public final class ListedKeys {
                 : new ListedKey(key, version, expiryMs, take(from, from.getInt()));
     }
 
-    static ValueType collectionType(int ordinal) {
+    public static ValueType collectionType(int ordinal) {
         if (ordinal < 0 || ordinal >= ValueType.values().length) {
             throw new IllegalArgumentException("a key has a type that this version does not know");
         }
         return ValueType.values()[ordinal];
     }
 
-    static byte[] take(ByteBuffer from, int length) {
+    public static byte[] take(ByteBuffer from, int length) {
         if (length < 0 || length > from.remaining()) {
             throw new BufferUnderflowException();
         }

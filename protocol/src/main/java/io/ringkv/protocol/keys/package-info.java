@@ -1,4 +1,4 @@
-/** Key listings: ranges, patterns, and the encoding of a batch of keys. */
+/** Key listings, and their encoding. */
 @NullMarked
 package io.ringkv.protocol.keys;
 

@@ -1,4 +1,4 @@
-/** Pub/sub: topics, messages and keyspace notifications. */
+/** The messages of pub/sub. */
 @NullMarked
 package io.ringkv.protocol.message;
 

@@ -1,4 +1,4 @@
-/** Versions, rows and replicated records: the bytes that travel from a primary to its replicas and their disks. */
+/** Versions, request ids and the types of values. */
 @NullMarked
 package io.ringkv.protocol.record;
 

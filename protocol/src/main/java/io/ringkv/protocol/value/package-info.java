@@ -1,4 +1,4 @@
-/** The content of values: numbers, the extents of long strings, and JSON text. */
+/** Whole numbers, as Redis writes them. */
 @NullMarked
 package io.ringkv.protocol.value;
 

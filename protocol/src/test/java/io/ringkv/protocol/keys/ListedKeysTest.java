@@ -3,7 +3,6 @@ package io.ringkv.protocol.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import org.junit.jupiter.api.Test;
@@ -30,7 +29,7 @@ class ListedKeysTest {
         assertThat(read.get(1).value()).isEqualTo(VALUE);
         assertThat(read.get(1).version()).isEqualTo(new Version(7, 9));
         assertThat(read.get(1).expiryMs()).isEqualTo(12);
-        assertThat(read.get(2).expiryMs()).isEqualTo(Row.NEVER);
+        assertThat(read.get(2).expiryMs()).isEqualTo(ListedKey.NEVER);
     }
 
     @Test

@@ -1,12 +1,12 @@
 package io.ringkv.redis;
 
 import io.netty.buffer.ByteBuf;
+import io.ringkv.model.access.Login;
+import io.ringkv.model.actor.WallClock;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.actor.WallClock;
 import io.ringkv.protocol.codec.ClientCodec;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.sentinel.SentinelCommands;

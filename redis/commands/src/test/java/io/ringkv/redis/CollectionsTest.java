@@ -2,10 +2,10 @@ package io.ringkv.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.access.BadRuleException;
+import io.ringkv.model.access.User;
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.access.BadRuleException;
-import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandExecutor;

@@ -2,8 +2,8 @@ package io.ringkv.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.index.IndexDefinition;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.index.IndexDefinition;
 import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.rdb.RdbException;
 import io.ringkv.redis.rdb.RdbReader;

@@ -2,9 +2,9 @@ package io.ringkv.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.protocol.access.BadRuleException;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.access.upgrade.ImpliedRules;
+import io.ringkv.model.access.BadRuleException;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.upgrade.ImpliedRules;
 import io.ringkv.redis.command.CommandPermissions;
 import io.ringkv.redis.wire.RespException;
 
@@ -27,15 +27,15 @@ class ImpliedRulesTest {
             "select 1",
             "select 2");
 
-    private static Users users(String rules) throws BadRuleException {
-        return Users.NONE.with("default", List.of(("reset on nopass " + rules).split(" ", -1)));
+    private static Catalog catalog(String rules) throws BadRuleException {
+        return Catalog.NONE.with("default", List.of(("reset on nopass " + rules).split(" ", -1)));
     }
 
-    private static List<String> denied(Users users) throws RespException {
+    private static List<String> denied(Catalog catalog) throws RespException {
         List<String> denied = new ArrayList<>();
         for (String command : COMMANDS) {
             if (CommandPermissions.denial(
-                            users.defaultUser(),
+                            catalog.defaultUser(),
                             RedisCommands.TABLE.parse(MapKeyStore.words(command)),
                             0)
                     != null) {
@@ -62,8 +62,8 @@ class ImpliedRulesTest {
             """)
     void the_added_rules_deny_only_what_was_denied(String rules, String expected)
             throws BadRuleException, RespException {
-        Users added = ImpliedRules.addTo(users(rules));
-        Users stored = Users.decode(ImpliedRules.raised(users(rules)).encode());
+        Catalog added = ImpliedRules.addTo(catalog(rules));
+        Catalog stored = Catalog.decode(ImpliedRules.raised(catalog(rules)).encode());
 
         assertThat(String.join(",", denied(added))).isEqualTo(expected);
         assertThat(ImpliedRules.addTo(added)).isEqualTo(added);
@@ -72,16 +72,16 @@ class ImpliedRulesTest {
 
     @Test
     void a_raise_stores_a_new_version_only_if_it_adds_rules() throws BadRuleException {
-        Users reader = users("+@read");
+        Catalog reader = catalog("+@read");
 
         assertThat(ImpliedRules.raised(reader).version()).isGreaterThan(reader.version());
-        assertThat(ImpliedRules.raised(Users.NONE)).isEqualTo(Users.NONE);
+        assertThat(ImpliedRules.raised(Catalog.NONE)).isEqualTo(Catalog.NONE);
     }
 
     @Test
     void a_user_of_format_6_gains_nothing_in_a_backup() throws BadRuleException, RespException {
-        Users saved = Users.decode(
-                ImpliedRules.markedExplicit(users("+@read")).forBackup().encode());
+        Catalog saved = Catalog.decode(
+                ImpliedRules.markedExplicit(catalog("+@read")).forBackup().encode());
 
         assertThat(denied(ImpliedRules.addTo(saved))).contains("info", "select 1");
     }

@@ -1,10 +1,10 @@
 package io.ringkv.redis;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredValue;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.command.KeyFilter;

@@ -2,8 +2,8 @@ package io.ringkv.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.collection.StringLimits;
 
 import org.junit.jupiter.api.Test;

@@ -3,11 +3,11 @@ package io.ringkv.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.ringkv.model.access.AclNames;
+import io.ringkv.model.access.BadRuleException;
+import io.ringkv.model.access.Denial;
+import io.ringkv.model.access.User;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.access.AclNames;
-import io.ringkv.protocol.access.BadRuleException;
-import io.ringkv.protocol.access.Denial;
-import io.ringkv.protocol.access.User;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandExecutor;

@@ -3,9 +3,9 @@ package io.ringkv.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringkv.model.keys.CollectionPart;
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.codec.RespArray;
-import io.ringkv.protocol.keys.CollectionPart;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.collection.CollectionDiff;
 import io.ringkv.redis.rdb.RdbTarget;
 import io.ringkv.redis.rdb.ReplicaCommands;

@@ -2,9 +2,9 @@ package io.ringkv.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.index.IndexDefinition;
+import io.ringkv.model.index.Indexes;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.protocol.index.Indexes;
 import io.ringkv.redis.collection.CommandSink;
 import io.ringkv.redis.rdb.IndexCommands;
 import io.ringkv.redis.rdb.RdbReader;

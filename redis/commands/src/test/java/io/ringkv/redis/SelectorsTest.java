@@ -3,16 +3,16 @@ package io.ringkv.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
+import io.ringkv.model.access.BadRuleException;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.Denial;
+import io.ringkv.model.access.Login;
+import io.ringkv.model.access.User;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.BadRuleException;
-import io.ringkv.protocol.access.Denial;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.codec.RequestDecoder;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandPermissions;
@@ -29,8 +29,8 @@ import java.util.Objects;
 
 /** The root permissions or one selector must allow a whole request. The last column is what is denied. */
 class SelectorsTest {
-    private static Users users(String rules) throws BadRuleException {
-        return Users.NONE.with(User.DEFAULT, List.of(("reset on nopass " + rules).split(" ")));
+    private static Catalog catalog(String rules) throws BadRuleException {
+        return Catalog.NONE.with(User.DEFAULT, List.of(("reset on nopass " + rules).split(" ")));
     }
 
     private static String text(@Nullable Denial denial) {
@@ -76,14 +76,14 @@ class SelectorsTest {
             """)
     void a_command_is_checked_alike_for_a_client_and_its_scripts(
             String rules, String command, String denied) throws BadRuleException, RespException {
-        Users users = users(rules);
-        Request script = new Login(users)
+        Catalog catalog = catalog(rules);
+        Request script = new Login(catalog)
                 .withPermissions(Request.builder(Verb.EVAL)
                         .argument("a")
                         .value(new byte[1])
                         .build());
         User ofScript = User.forScript(Objects.requireNonNull(script.option(Option.RIGHTS)));
-        for (User user : List.of(users.defaultUser(), ofScript)) {
+        for (User user : List.of(catalog.defaultUser(), ofScript)) {
             Args args = RedisCommands.TABLE.parse(MapKeyStore.words(command));
             assertThat(text(CommandPermissions.denial(user, args, 0))).isEqualTo(denied);
         }
@@ -120,7 +120,7 @@ class SelectorsTest {
             throws BadRuleException {
         List<Denial> denials = new ArrayList<>();
         Reply refusal =
-                VerbPermissions.refusal(new Login(users(rules)), request(line), denials::add);
+                VerbPermissions.refusal(new Login(catalog(rules)), request(line), denials::add);
         assertThat(text(refusal == null ? null : denials.get(0))).isEqualTo(denied);
     }
 

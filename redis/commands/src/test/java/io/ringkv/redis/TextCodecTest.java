@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.model.access.BadRuleException;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.Login;
+import io.ringkv.model.access.User;
+import io.ringkv.model.record.StoredValue;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Limits;
@@ -11,11 +16,6 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.BadRuleException;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.command.Keyspace;
@@ -35,7 +35,7 @@ import java.util.Objects;
 class TextCodecTest {
     private final MapKeyStore keys = new MapKeyStore();
     private final CommandExecutor executor = new CommandExecutor(Limits.DEFAULT);
-    private final Login login = new Login(Users.NONE);
+    private final Login login = new Login(Catalog.NONE);
     private final CommandMonitor monitor = new CommandMonitor(() -> 0);
     private final TextCodec codec = new TextCodec(
             new ClientState(1, "", "", false, monitor, null, () -> 0),
@@ -90,13 +90,13 @@ class TextCodecTest {
     void a_monitor_sees_no_password_and_nothing_that_is_refused() throws BadRuleException {
         List<String> seen = new ArrayList<>();
         monitor.sendTo(line -> seen.add(new String(line, StandardCharsets.UTF_8)));
-        Users users = Users.NONE.with("app", List.of("on", "~a", "+get", "+strlen"));
-        login.updateUsers(users.with("default", List.of("off")));
+        Catalog catalog = Catalog.NONE.with("app", List.of("on", "~a", "+get", "+strlen"));
+        login.updateUsers(catalog.with("default", List.of("off")));
 
         type("CALL AUTH app s3cret", "CALL HELLO 2 AUTH app s3cret", "GET a");
         assertThat(seen).isEmpty();
 
-        login.logInAs(Objects.requireNonNull(users.find("app")));
+        login.logInAs(Objects.requireNonNull(catalog.find("app")));
         type("GET b", "STRLEN b", "GET a", "STRLEN a", "CALL AUTH app s3cret");
         assertThat(seen)
                 .map(line -> line.substring(line.indexOf('"')))
@@ -259,7 +259,7 @@ class TextCodecTest {
             })
     void permissions_apply_however_a_command_is_sent(String line) throws BadRuleException {
         assertThat(login.updateUsers(
-                        Users.NONE.with(User.DEFAULT, List.of("resetkeys", "~a", "-flushall"))))
+                        Catalog.NONE.with(User.DEFAULT, List.of("resetkeys", "~a", "-flushall"))))
                 .isTrue();
         assertThat(type(line)).singleElement().asString().startsWith("ERR AUTH NOT_AUTHORIZED");
         assertThat(received).isEmpty();

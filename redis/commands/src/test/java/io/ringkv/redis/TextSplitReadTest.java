@@ -6,12 +6,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.Login;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.LastCommits;
@@ -29,7 +29,7 @@ class TextSplitReadTest {
     private final TextCodec codec = new TextCodec(
             new ClientState(
                     1, "", "", false, new CommandMonitor(() -> 0), new LastCommits(), () -> 0),
-            new Login(Users.NONE),
+            new Login(Catalog.NONE),
             Limits.DEFAULT,
             any -> true,
             () -> 0);

@@ -2,15 +2,15 @@ package io.ringkv.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.access.BadRuleException;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.Login;
+import io.ringkv.model.access.User;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.BadRuleException;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.redis.wire.RespException;
 
 import org.junit.jupiter.api.Test;
@@ -20,8 +20,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 
 class VerbPermissionsTest {
-    private static Users with(Users users, String name, String... rules) throws BadRuleException {
-        return users.with(name, List.of(rules));
+    private static Catalog with(Catalog catalog, String name, String... rules)
+            throws BadRuleException {
+        return catalog.with(name, List.of(rules));
     }
 
     private static Reply refusal(Login login, Request.Builder request) {
@@ -34,10 +35,10 @@ class VerbPermissionsTest {
 
     @Test
     void all_keys_with_a_prefix_need_a_pattern_that_covers_them() throws BadRuleException {
-        Users users =
-                with(Users.NONE, "app", "on", "~app:*", "~*:log", "~star\\*", "%R~read:*", "+@all");
-        Login login = new Login(users);
-        login.logInAs(users.find("app"));
+        Catalog catalog = with(
+                Catalog.NONE, "app", "on", "~app:*", "~*:log", "~star\\*", "%R~read:*", "+@all");
+        Login login = new Login(catalog);
+        login.logInAs(catalog.find("app"));
         for (Verb verb : List.of(Verb.FOLLOW, Verb.SCAN, Verb.DELETE_ALL)) {
             for (String prefix : List.of("app:", "app:1", "read:")) {
                 boolean isAllowed = verb != Verb.DELETE_ALL || prefix.startsWith("app:");
@@ -59,7 +60,7 @@ class VerbPermissionsTest {
 
     @Test
     void a_delete_in_all_databases_needs_access_to_all() throws BadRuleException {
-        Login login = new Login(with(Users.NONE, User.DEFAULT, "db=0"));
+        Login login = new Login(with(Catalog.NONE, User.DEFAULT, "db=0"));
         Request.Builder delete = Request.builder(Verb.DELETE_ALL);
         assertThat(refusal(login, delete)).isNull();
         assertThat(refusal(login, delete.option(Option.ALL_DATABASES))).isNotNull();
@@ -72,28 +73,28 @@ class VerbPermissionsTest {
 
     @Test
     void an_anonymous_connection_loses_access_once_a_login_is_required() throws BadRuleException {
-        Login login = new Login(Users.NONE);
+        Login login = new Login(Catalog.NONE);
         assertThat(login.isUnrestricted()).isTrue();
-        assertThat(login.updateUsers(with(Users.NONE, User.DEFAULT, "off"))).isTrue();
+        assertThat(login.updateUsers(with(Catalog.NONE, User.DEFAULT, "off"))).isTrue();
         assertThat(refusal(login, get("a")).isError(ErrorCode.NOT_LOGGED_IN)).isTrue();
         assertThat(refusal(login, Request.builder(Verb.HELLO).argument("1"))).isNull();
     }
 
     @Test
     void a_disabled_user_stays_connected_and_a_deleted_user_does_not() throws BadRuleException {
-        Users users = with(Users.NONE, "alice", "on", "nopass", "~a", "+get");
-        Login login = new Login(users);
-        login.logInAs(java.util.Objects.requireNonNull(users.find("alice")));
-        assertThat(login.updateUsers(with(users, "alice", "off"))).isTrue();
+        Catalog catalog = with(Catalog.NONE, "alice", "on", "nopass", "~a", "+get");
+        Login login = new Login(catalog);
+        login.logInAs(java.util.Objects.requireNonNull(catalog.find("alice")));
+        assertThat(login.updateUsers(with(catalog, "alice", "off"))).isTrue();
         assertThat(refusal(login, get("a"))).isNull();
         assertThat(refusal(login, get("b")).isError(ErrorCode.NOT_AUTHORIZED)).isTrue();
-        assertThat(login.updateUsers(users.without(List.of("alice")))).isFalse();
+        assertThat(login.updateUsers(catalog.without(List.of("alice")))).isFalse();
     }
 
     @Test
     void batches_and_scans_of_values_are_checked_against_their_keys() throws BadRuleException {
-        Users users = with(Users.NONE, User.DEFAULT, "resetkeys", "~a", "-@admin");
-        Login login = new Login(users);
+        Catalog catalog = with(Catalog.NONE, User.DEFAULT, "resetkeys", "~a", "-@admin");
+        Login login = new Login(catalog);
         Request.Builder batch =
                 Request.builder(Verb.BATCH).parts(List.of(get("a").build(), get("b").build()));
         assertThat(refusal(login, batch)).isNotNull();
@@ -104,20 +105,20 @@ class VerbPermissionsTest {
 
     @Test
     void a_script_carries_the_permissions_of_its_user() throws BadRuleException {
-        Login login = new Login(with(Users.NONE, User.DEFAULT, "resetkeys", "~a", "-@admin"));
+        Login login = new Login(with(Catalog.NONE, User.DEFAULT, "resetkeys", "~a", "-@admin"));
         Request script =
                 Request.builder(Verb.EVAL).argument("a").value(new byte[1]).build();
         String permissions = login.withPermissions(script).option(Option.RIGHTS);
         assertThat(permissions).isEqualTo("~a &* +@all -@admin");
         assertThat(User.forScript(String.valueOf(permissions)).root().commandRules())
                 .isEqualTo("+@all -@admin");
-        assertThat(new Login(Users.NONE).withPermissions(script)).isSameAs(script);
+        assertThat(new Login(Catalog.NONE).withPermissions(script)).isSameAs(script);
     }
 
     /** A mutating verb that is missing from the permission table would throw instead of being refused. */
     @Test
     void every_verb_has_a_permission_check() throws BadRuleException {
-        Login login = new Login(with(Users.NONE, User.DEFAULT, "-@all"));
+        Login login = new Login(with(Catalog.NONE, User.DEFAULT, "-@all"));
         for (Verb verb : Verb.values()) {
             Request.Builder request = Request.builder(verb);
             for (int i = 0; i < verb.shape().min(); i++) {
@@ -178,9 +179,9 @@ class VerbPermissionsTest {
             """)
     void a_call_needs_the_permission_for_its_command_and_its_keys(
             String rules, String command, boolean allowed) throws BadRuleException, RespException {
-        Users users = with(Users.NONE, "app", rules.split(" "));
-        Login login = new Login(users);
-        login.logInAs(users.find("app"));
+        Catalog catalog = with(Catalog.NONE, "app", rules.split(" "));
+        Login login = new Login(catalog);
+        login.logInAs(catalog.find("app"));
         Request call = Request.call(RedisCommands.TABLE.parse(MapKeyStore.words(command)));
         assertThat(VerbPermissions.refusal(login, call) == null).isEqualTo(allowed);
     }

@@ -1,7 +1,7 @@
 package io.ringkv.search;
 
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredValue;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredValue;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;

@@ -1,8 +1,8 @@
 package io.ringkv.server;
 
 import io.ringkv.coordinator.server.upgrade.UpgradingCoordinator;
+import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.node.server.NodeProcess;
-import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.runtime.UsersGate;
 import io.ringkv.runtime.process.ServerCommand;
 import io.ringkv.server.redis.RedisConfig;

@@ -2,9 +2,9 @@ package io.ringkv.server;
 
 import io.ringkv.coordinator.server.CoordinatorOptions;
 import io.ringkv.coordinator.server.Peer;
+import io.ringkv.model.cluster.Port;
 import io.ringkv.node.server.NodeOptions;
 import io.ringkv.node.server.NodeSettings;
-import io.ringkv.protocol.Port;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.ListenOptions.Listen;

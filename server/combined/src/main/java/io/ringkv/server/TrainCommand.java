@@ -1,8 +1,5 @@
 package io.ringkv.server;
 
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.Objects;
 import io.ringkv.runtime.process.DirectoryTrees;
 import io.ringkv.runtime.process.Version;
 
@@ -19,6 +16,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
@@ -43,7 +43,7 @@ public final class TrainCommand implements Callable<Integer> {
     private static final int JAVA_MIN = 25;
     private static final long STEP_MINUTES_MAX = 5;
     private static final int LOG_LINES_SHOWN = 10;
-private static final int REQUESTS = 300_000;
+    private static final int REQUESTS = 300_000;
 
     /** Java 25 would cache machine code without checking the CPU, and a cache in an image could crash on another machine. */
     private static final String NO_MACHINE_CODE =
@@ -85,7 +85,8 @@ private static final int REQUESTS = 300_000;
         Path work = Files.createDirectory(
                 Path.of(target + "." + ProcessHandle.current().pid()));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(work)));
-        System.err.println("kv train: sending requests to a scratch server; this takes about a minute");
+        System.err.println(
+                "kv train: sending requests to a scratch server; this takes about a minute");
         Map<String, Integer> ports = freePorts();
         List<String> options = new ArrayList<>(List.of("--data-dir=data", "--shards=1"));
         ports.forEach((option, port) -> options.add(option + "=" + port));
@@ -111,8 +112,8 @@ private static final int REQUESTS = 300_000;
     }
 
     /** Returns a port for each option. */
-private static Map<String, Integer> freePorts() throws IOException {
-Map<String, Integer> ports = new TreeMap<>();
+    private static Map<String, Integer> freePorts() throws IOException {
+        Map<String, Integer> ports = new TreeMap<>();
         List<ServerSocket> free = new ArrayList<>();
         for (String option : List.of("--port", "--coordinator-port", "--log-port", "--http-port")) {
             free.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
@@ -121,7 +122,7 @@ Map<String, Integer> ports = new TreeMap<>();
         for (ServerSocket socket : free) {
             socket.close();
         }
-return ports;
+        return ports;
     }
 
     private Process start(Path work, String jvmOptions, List<String> options) throws IOException {
@@ -145,9 +146,7 @@ return ports;
         long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(STEP_MINUTES_MAX);
         while (log(work).stream().noneMatch(line -> line.startsWith("ready server"))) {
             if (server.waitFor(1, TimeUnit.SECONDS) || System.nanoTime() > deadline) {
-                throw failure(
-                        work,
-                        "the scratch server has not started");
+                throw failure(work, "the scratch server has not started");
             }
         }
     }

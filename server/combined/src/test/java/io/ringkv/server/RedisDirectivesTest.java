@@ -2,7 +2,7 @@ package io.ringkv.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.protocol.access.Setting;
+import io.ringkv.model.settings.Setting;
 import io.ringkv.redis.state.SavePoints;
 import io.ringkv.runtime.process.ServerMain;
 import io.ringkv.server.redis.RedisConfig;

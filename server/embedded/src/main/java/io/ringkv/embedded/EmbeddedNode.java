@@ -1,12 +1,12 @@
 package io.ringkv.embedded;
 
+import io.ringkv.model.cluster.StartPhase;
 import io.ringkv.node.server.NodeProcess;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Address;
-import io.ringkv.protocol.view.StartPhase;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 

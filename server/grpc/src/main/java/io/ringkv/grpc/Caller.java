@@ -10,9 +10,9 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.ringkv.client.Credentials;
 import io.ringkv.client.ProtocolAccess;
+import io.ringkv.model.access.User;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.User;
 
 import org.jspecify.annotations.Nullable;
 

@@ -8,8 +8,8 @@ import io.ringkv.client.RingKvClient;
 import io.ringkv.client.ScanOptions;
 import io.ringkv.grpc.v1.Entry;
 import io.ringkv.grpc.v1.Value;
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.keys.ListedKey;
-import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package io.ringkv.simulation.check;
 
+import io.ringkv.model.cluster.Majority;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Disk;
-import io.ringkv.protocol.view.Majority;
 import io.ringkv.protocol.view.View;
 
 import java.util.ArrayDeque;

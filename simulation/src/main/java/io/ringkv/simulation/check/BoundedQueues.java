@@ -1,8 +1,8 @@
 package io.ringkv.simulation.check;
 
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.NodeBacklog;
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.protocol.record.StoredRequestId;
 
 /** A node's in-flight work stays within its limits, except for the one item that crosses a limit. */
 final class BoundedQueues extends Invariant {

@@ -1,9 +1,9 @@
 package io.ringkv.simulation.check;
 
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.node.core.NodeBacklog;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.view.Disk;
-import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.View;
 
 import java.util.List;

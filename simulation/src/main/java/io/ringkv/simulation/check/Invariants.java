@@ -1,5 +1,6 @@
 package io.ringkv.simulation.check;
 
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.node.core.NodeBacklog;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.protocol.Reply;
@@ -7,7 +8,6 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;

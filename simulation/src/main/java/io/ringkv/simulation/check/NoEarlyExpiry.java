@@ -1,6 +1,6 @@
 package io.ringkv.simulation.check;
 
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package io.ringkv.simulation.check;
 
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.View;
 
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.ringkv.simulation.check;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.view.Disk;
 
 import java.nio.charset.StandardCharsets;

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 public final class StoredValues extends Invariant {
     /**
      * @param value for a paged string, its head
-     * @param expiryMs when the value expires, or {@link io.ringkv.protocol.record.Row#NEVER}
+     * @param expiryMs when the value expires, or {@link io.ringkv.model.record.Row#NEVER}
      * @param pagedBytes the length of a paged string; otherwise 0
      */
     public record Stored(String value, long expiryMs, int pagedBytes) {

@@ -1,11 +1,11 @@
 package io.ringkv.simulation.client;
 
+import io.ringkv.model.actor.Network;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimNetwork;

@@ -1,8 +1,8 @@
 package io.ringkv.simulation.client;
 
+import io.ringkv.model.keys.CollectionPart;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
 import io.ringkv.redis.wire.RespCursor;

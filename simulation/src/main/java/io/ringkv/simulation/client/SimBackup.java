@@ -1,10 +1,10 @@
 package io.ringkv.simulation.client;
 
+import io.ringkv.model.actor.Network;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.ClientActor;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
 import io.ringkv.simulation.check.SafetyViolation;

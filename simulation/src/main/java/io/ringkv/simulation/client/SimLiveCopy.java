@@ -1,14 +1,14 @@
 package io.ringkv.simulation.client;
 
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.index.IndexDefinition;
+import io.ringkv.model.request.CopyStep;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.ClientActor;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.protocol.request.CopyStep;
 import io.ringkv.simulation.history.Operation;
 import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.World;
@@ -249,7 +249,7 @@ public final class SimLiveCopy implements ClientActor {
     }
 
     private static Set<String> indexesOf(Reply begun) {
-        return Users.ofBackup(begun).indexes().all().stream()
+        return Catalog.ofBackup(begun).indexes().all().stream()
                 .map(IndexDefinition::name)
                 .collect(Collectors.toSet());
     }

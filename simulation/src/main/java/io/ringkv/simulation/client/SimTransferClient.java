@@ -1,13 +1,13 @@
 package io.ringkv.simulation.client;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.simulation.check.SafetyViolation;
 import io.ringkv.simulation.cluster.Replicas;

@@ -1,5 +1,6 @@
 package io.ringkv.simulation.client;
 
+import io.ringkv.model.actor.Network;
 import io.ringkv.node.core.service.backup.Backups;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
@@ -8,7 +9,6 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.simulation.world.World;
 
 import java.util.ArrayDeque;

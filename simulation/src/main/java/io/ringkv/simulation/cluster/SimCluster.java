@@ -1,6 +1,8 @@
 package io.ringkv.simulation.cluster;
 
 import io.ringkv.hashing.Shards;
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.Rule;
@@ -9,8 +11,6 @@ import io.ringkv.node.shared.SharedState;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;

@@ -6,13 +6,13 @@ import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.LogEntry;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.settings.CrossSlot;
+import io.ringkv.model.settings.Setting;
+import io.ringkv.model.settings.Settings;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.CrossSlot;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.access.Settings;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
@@ -153,7 +153,7 @@ public final class SimCoordinators {
                                 new MetadataRecord.ClusterCreated(
                                         "sim", "", replicas(), VIRTUAL_NODES),
                                 new MetadataRecord.FormatRaised(format),
-                                new MetadataRecord.UsersChanged(Users.NONE.with(stored)),
+                                new MetadataRecord.CatalogChanged(Catalog.NONE.with(stored)),
                                 new MetadataRecord.TargetSet(Target.NONE
                                         .withReplicas(replicas())
                                         .withColocation(colocation()))))

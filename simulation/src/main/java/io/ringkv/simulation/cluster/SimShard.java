@@ -1,6 +1,7 @@
 package io.ringkv.simulation.cluster;
 
 import io.ringkv.hashing.Shards;
+import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.cluster.coordinator.Pulse;
 import io.ringkv.node.core.config.GossipSettings;
@@ -10,7 +11,6 @@ import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.NodeTiming.Housekeeping;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.shared.SharedState;
-import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.ViewCodec;
@@ -148,7 +148,7 @@ final class SimShard {
         if (saved != null) {
             core.restore(ViewCodec.decode(saved));
         }
-        core.restore(disk.users());
+        core.restore(disk.catalog());
         host.boot(core);
         isNew = false;
         pulse.boot(new Pulse(config, network.of(pulse), host::turnAgeNanos, disk::newestView));

@@ -2,11 +2,11 @@ package io.ringkv.simulation.fault;
 
 import static io.ringkv.simulation.fault.NodeFaults.randomDuration;
 
+import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.settings.ClusterSettings;
 import io.ringkv.simulation.world.SimHost;

@@ -1,6 +1,6 @@
 package io.ringkv.simulation.search;
 
-import io.ringkv.protocol.index.Indexes;
+import io.ringkv.model.index.Indexes;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.simulation.check.SafetyViolation;
 import io.ringkv.simulation.client.SimRedisConnection;

@@ -1,7 +1,7 @@
 package io.ringkv.simulation.search;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.index.Indexes;
+import io.ringkv.model.index.Indexes;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.simulation.check.SafetyViolation;
 import io.ringkv.simulation.client.SimRedisConnection;

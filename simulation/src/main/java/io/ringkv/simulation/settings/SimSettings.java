@@ -1,13 +1,13 @@
 package io.ringkv.simulation.settings;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.settings.CrossSlot;
+import io.ringkv.model.settings.Eviction;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.config.StoreLimit;
-import io.ringkv.protocol.access.CrossSlot;
-import io.ringkv.protocol.access.Eviction;
 
 import org.jspecify.annotations.Nullable;
 

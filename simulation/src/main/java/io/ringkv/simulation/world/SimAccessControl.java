@@ -1,12 +1,12 @@
 package io.ringkv.simulation.world;
 
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.Login;
+import io.ringkv.model.access.User;
+import io.ringkv.model.request.Hello;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.request.Hello;
 import io.ringkv.redis.VerbPermissions;
 
 import org.jspecify.annotations.Nullable;
@@ -19,17 +19,17 @@ final class SimAccessControl {
     private Login login;
     private boolean isServerConnection;
 
-    SimAccessControl(Users users) {
-        login = new Login(users);
+    SimAccessControl(Catalog catalog) {
+        login = new Login(catalog);
     }
 
     boolean isServer() {
         return isServerConnection;
     }
 
-    void updateUsers(Users users) {
+    void updateUsers(Catalog catalog) {
         if (!isServerConnection) {
-            boolean unused = login.updateUsers(users);
+            boolean unused = login.updateUsers(catalog);
         }
     }
 
@@ -41,7 +41,7 @@ final class SimAccessControl {
             login = Login.ofServer();
         }
         if (request.verb() == Verb.AUTH && !isServerConnection) {
-            User user = login.users().find(request.argument(0));
+            User user = login.catalog().find(request.argument(0));
             if (user != null && user.on() && user.nopass()) {
                 login.logInAs(user);
                 return Reply.ok();

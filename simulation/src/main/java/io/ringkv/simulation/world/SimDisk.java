@@ -1,5 +1,6 @@
 package io.ringkv.simulation.world;
 
+import io.ringkv.model.access.Catalog;
 import io.ringkv.node.core.StoredRows;
 import io.ringkv.node.core.StoredStates;
 import io.ringkv.node.core.config.Rule;
@@ -12,7 +13,6 @@ import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.store.MemoryStore;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 import io.ringkv.simulation.settings.SimSettings;
@@ -42,7 +42,7 @@ public final class SimDisk implements NodeDisk {
     private final SimIndexes indexes = new SimIndexes();
     private @Nullable View view;
     private @Nullable View delayedView;
-    private Users users = Users.UNKNOWN;
+    private Catalog catalog = Catalog.UNKNOWN;
     private long lastRegistered;
     private long syncDelayNanos;
     private boolean markedSuspect;
@@ -142,7 +142,7 @@ public final class SimDisk implements NodeDisk {
         store.restore(new MemoryStore());
         view = null;
         indexes.wipe();
-        users = Users.UNKNOWN;
+        catalog = Catalog.UNKNOWN;
         lastRegistered = 0;
         markedSuspect = false;
         bootedBefore = false;
@@ -162,20 +162,20 @@ public final class SimDisk implements NodeDisk {
     }
 
     @Override
-    public void saveUsers(Users next) {
+    public void saveCatalog(Catalog next) {
         long generation = host.generation();
         // A fixed time keeps the saves in their order.
         world.after(settings.cluster().syncNanosMax(), () -> {
             if (host.generation() == generation) {
-                users = next;
-                host.deliver(actor -> ((DiskEvents) actor).usersSaved(host.clock(), next));
+                catalog = next;
+                host.deliver(actor -> ((DiskEvents) actor).catalogSaved(host.clock(), next));
             }
         });
     }
 
     /** Returns the users that the next process on this disk enforces from its start. */
-    public Users users() {
-        return users;
+    public Catalog catalog() {
+        return catalog;
     }
 
     /** With rule E3 disabled, promises need not survive a crash: the disk lags one view behind. */

@@ -3,6 +3,12 @@ package io.ringkv.simulation.world;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.hashing.Shards;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.actor.ClientInfo;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.cluster.SlotTerms;
+import io.ringkv.model.settings.Setting;
+import io.ringkv.model.settings.Settings;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
@@ -10,15 +16,9 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.access.Settings;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.actor.ClientInfo;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.PushEncoder;
 import io.ringkv.protocol.codec.RequestEncoder;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.redis.state.CommandMonitor;
 import io.ringkv.redis.state.ServerState;
 import io.ringkv.simulation.check.Invariants;
@@ -53,7 +53,7 @@ public final class SimNetwork {
     private final Map<String, SimHost> byAddress = new TreeMap<>();
     private final Map<Long, ConnectionEnd> endpoints = new TreeMap<>();
     /** The user list that each running process enforces, by host name. */
-    private final Map<String, Users> users = new TreeMap<>();
+    private final Map<String, Catalog> catalog = new TreeMap<>();
 
     private final Map<String, ServerState> servers = new TreeMap<>();
     private final Partitions cuts;
@@ -160,7 +160,7 @@ public final class SimNetwork {
      * Breaks the connections of a process that has died. The peers notice soon, or much later if the machine is off.
      */
     public void died(SimHost host, boolean silently) {
-        users.remove(host.name());
+        catalog.remove(host.name());
         lastRequests.remove(host);
         silenced.remove(host);
         for (ConnectionEnd end : List.copyOf(endpoints.values())) {
@@ -237,7 +237,7 @@ public final class SimNetwork {
 
     private ConnectionEnd newEnd(SimHost owner, boolean initiator) {
         SimAccessControl accessControl =
-                new SimAccessControl(users.getOrDefault(owner.name(), Users.NONE));
+                new SimAccessControl(catalog.getOrDefault(owner.name(), Catalog.NONE));
         return new ConnectionEnd(
                 this,
                 world,
@@ -452,8 +452,8 @@ public final class SimNetwork {
         }
 
         @Override
-        public void enforceUsers(Users changed) {
-            users.put(host.name(), changed);
+        public void enforceCatalog(Catalog changed) {
+            catalog.put(host.name(), changed);
             if (changed.version() > 0) {
                 serverOf(host).use(changed.settings());
             }

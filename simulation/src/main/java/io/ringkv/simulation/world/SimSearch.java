@@ -1,7 +1,7 @@
 package io.ringkv.simulation.world;
 
+import io.ringkv.model.index.IndexDefinition;
 import io.ringkv.node.port.SearchPort;
-import io.ringkv.protocol.index.IndexDefinition;
 import io.ringkv.search.document.Stemmers;
 import io.ringkv.search.index.IndexStore;
 import io.ringkv.search.schema.Schema;

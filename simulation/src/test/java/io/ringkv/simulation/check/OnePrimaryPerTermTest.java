@@ -2,10 +2,10 @@ package io.ringkv.simulation.check;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.View;
 
 import org.junit.jupiter.api.Test;

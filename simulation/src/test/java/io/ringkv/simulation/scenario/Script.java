@@ -1,6 +1,8 @@
 package io.ringkv.simulation.scenario;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Formats;
@@ -9,9 +11,7 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;

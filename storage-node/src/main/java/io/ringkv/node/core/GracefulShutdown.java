@@ -1,12 +1,12 @@
 package io.ringkv.node.core;
 
+import io.ringkv.model.actor.Network;
 import io.ringkv.node.core.cluster.coordinator.CoordinatorLink;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.replication.move.PrimaryHandoff;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.service.follow.Subscriptions;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Sentinel;
 
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.ringkv.node.core;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.request.pending.OperationReplies;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
 
 /**
  * The memory that pending work takes on a node. Each part has a limit in {@link NodeBounds}, and is 0 on an idle node.

@@ -1,17 +1,18 @@
 package io.ringkv.node.core;
 
+import io.ringkv.model.access.Catalog;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.service.turn.Service;
 import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.port.DiskEvents;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.view.View;
 import io.ringkv.redis.command.ScriptCall;
@@ -128,18 +129,18 @@ public final class NodeCore implements Actor, DiskEvents {
             parts.chunkRequests.disconnected(connection);
             parts.frameReceiver.disconnected(connection);
             abandoned(connection);
-            parts.scans.disconnected(connection);
-            parts.backups.disconnected(connection);
-            parts.subscriptions.disconnected(connection);
-            parts.liveCopies.disconnected(now, connection);
+            for (Service service : parts.services) {
+                service.disconnected(now, connection);
+            }
         }
     }
 
     @Override
     public void abandoned(long connection) {
         parts.data.abandon(connection);
-        parts.transactions.abandon(connection);
-        parts.searches.abandon(connection);
+        for (Service service : parts.services) {
+            service.abandoned(connection);
+        }
     }
 
     @Override
@@ -153,18 +154,18 @@ public final class NodeCore implements Actor, DiskEvents {
     }
 
     @Override
-    public void usersSaved(long now, Users users) {
-        parts.users.saved(users);
+    public void catalogSaved(long now, Catalog catalog) {
+        parts.catalog.saved(catalog);
     }
 
     /** Returns the version of the user list that this node enforces. */
-    public long usersVersion() {
-        return parts.users.users().version();
+    public long catalogVersion() {
+        return parts.catalog.catalog().version();
     }
 
     /** Restores the user list that was saved on disk. Call this before the start. */
-    public void restore(Users saved) {
-        parts.users.restore(saved);
+    public void restore(Catalog saved) {
+        parts.catalog.restore(saved);
     }
 
     @Override
@@ -286,7 +287,7 @@ public final class NodeCore implements Actor, DiskEvents {
     @Override
     public void tick(long now) {
         parts.coordinator.tick(now);
-        parts.users.tick(now);
+        parts.catalog.tick(now);
         parts.leases.tick(now);
         parts.peers.tick(now);
         parts.isolation.tick(now);
@@ -299,15 +300,11 @@ public final class NodeCore implements Actor, DiskEvents {
         parts.primaryRoles.expire(now);
         parts.requests.tick(now);
         parts.busyScripts.tick(now);
-        parts.transactions.tick(now);
+
         parts.maintenance.tick(now);
-        parts.clients.tick(now);
-        parts.scans.tick(now);
-        parts.searches.tick(now);
-        parts.backups.tick(now);
-        parts.backupSchedule.tick(now);
-        parts.subscriptions.tick(now);
-        parts.liveCopies.tick(now);
+        for (Service service : parts.services) {
+            service.tick(now);
+        }
         parts.handoff.termSwitch().tick(now);
         parts.promotion.termSwitch().tick(now);
         parts.movedSlotCleanup.tick(now);
@@ -319,14 +316,12 @@ public final class NodeCore implements Actor, DiskEvents {
 
     @Override
     public boolean hasPendingWork() {
-        return parts.clients.hasPendingWork()
-                || parts.transactions.hasPendingWork()
-                || parts.scans.hasPendingWork()
-                || parts.searches.hasPendingWork()
-                || parts.backups.hasPendingWork()
-                || parts.subscriptions.hasPendingWork()
-                || parts.liveCopies.hasPendingWork()
-                || parts.maintenance.hasPendingWork()
+        for (Service service : parts.services) {
+            if (service.hasPendingWork()) {
+                return true;
+            }
+        }
+        return parts.maintenance.hasPendingWork()
                 || parts.requests.hasPendingWork()
                 || parts.chunkRequests.hasPendingWork()
                 || parts.transferInstaller.hasPendingWork()
@@ -352,12 +347,9 @@ public final class NodeCore implements Actor, DiskEvents {
     private void runReadyRequests(long now) {
         parts.rows.shrinkCache(now);
         parts.requests.beginTurnEnd(now);
-        parts.clients.beginTurnEnd(now);
-        parts.scans.beginTurnEnd(now);
-        parts.searches.beginTurnEnd(now);
-        parts.backups.beginTurnEnd(now);
-        parts.subscriptions.beginTurnEnd(now);
-        parts.liveCopies.beginTurnEnd(now);
+        for (Service service : parts.services) {
+            service.beginTurnEnd(now);
+        }
     }
 
     /** A slot that starts serving restores its deferred rows and its locks before its waiting requests run. */
@@ -377,7 +369,9 @@ public final class NodeCore implements Actor, DiskEvents {
 
     /** Maintenance runs last, because its rate follows the rows that have been written. */
     private void continueLongWork(long now) {
-        parts.transactions.beginTurnEnd(now);
+        for (Service service : parts.services) {
+            service.continueLongWork(now);
+        }
         parts.requests.continueLargeWrites(now);
         if (parts.maintenance.endTurn(now)) {
             parts.data.retryWaiting(now);
@@ -395,13 +389,9 @@ public final class NodeCore implements Actor, DiskEvents {
     /** Asks for read confirmations, and sends the replies and messages that no longer wait for a quorum. */
     private void completeRequests(long now) {
         parts.requests.endTurn(now);
-        parts.clients.endTurn(now);
-        parts.transactions.endTurn(now);
-        parts.scans.endTurn(now);
-        parts.searches.endTurn(now);
-        parts.backups.endTurn(now);
-        parts.subscriptions.endTurn(now);
-        parts.liveCopies.endTurn(now);
+        for (Service service : parts.services) {
+            service.endTurn(now);
+        }
     }
 
     /** A handoff or a shutdown waits for requests in flight, which may just have completed. */

@@ -1,8 +1,11 @@
 package io.ringkv.node.core;
 
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.node.core.cluster.coordinator.CatalogSync;
 import io.ringkv.node.core.cluster.coordinator.CoordinatorLink;
 import io.ringkv.node.core.cluster.coordinator.HeartbeatContent;
-import io.ringkv.node.core.cluster.coordinator.UserSync;
 import io.ringkv.node.core.cluster.gossip.GossipLink;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.CoordinatorRedirect;
@@ -62,6 +65,7 @@ import io.ringkv.node.core.service.index.StoredDocuments;
 import io.ringkv.node.core.service.scan.Scans;
 import io.ringkv.node.core.service.search.Searches;
 import io.ringkv.node.core.service.transaction.Transactions;
+import io.ringkv.node.core.service.turn.Service;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.rows.Rows;
@@ -77,9 +81,6 @@ import io.ringkv.node.core.storage.transfer.StagedTransfers;
 import io.ringkv.node.core.storage.transfer.TransferInstaller;
 import io.ringkv.node.core.storage.transfer.TransferWriter;
 import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
@@ -100,7 +101,7 @@ final class NodeParts {
     final ViewFetch viewFetch;
     final GossipLink gossip;
     final CoordinatorLink coordinator;
-    final UserSync users;
+    final CatalogSync catalog;
     final DurableEffects durableEffects;
     final PrimaryRoles primaryRoles;
     final CatchUp catchUp;
@@ -145,6 +146,7 @@ final class NodeParts {
     final ScheduleRequests backupSchedule;
     final Subscriptions subscriptions;
     final LiveCopies liveCopies;
+    final List<Service> services;
 
     NodeParts(NodeConfig nodeConfig, NodePorts ports, SlotTable table) {
         slots = table;
@@ -404,9 +406,9 @@ final class NodeParts {
                 config, network, views, heartbeat, clock, moveThrottle, ports.journal());
         heartbeat.countWrites(requests.writes.committer::count);
         heartbeat.reportClientCapacity(network.clientCapacity());
-        users = new UserSync(network, ports.disk(), coordinator, this::usersChanged);
-        requests.scripts.functions().use(users);
-        gossip.spread(users);
+        catalog = new CatalogSync(network, ports.disk(), coordinator, this::catalogChanged);
+        requests.scripts.functions().use(catalog);
+        gossip.spread(catalog);
         CopySources copySources = new CopySources(
                 config, memory, views, primaryRoles, roleTable, rows, requests, clock);
         maintenance.keepTombstonesAbove(copySources::oldestSequenceIn);
@@ -421,19 +423,30 @@ final class NodeParts {
                 requests,
                 clock,
                 ports.random(),
-                users::users,
+                catalog::catalog,
                 copySources);
         liveCopies =
-                new LiveCopies(config, ports, views, peers, backups, copySources, users::users);
+                new LiveCopies(config, ports, views, peers, backups, copySources, catalog::catalog);
         backupSchedule = new ScheduleRequests(
                 views,
-                users,
+                catalog,
                 clock,
                 ports.shared().backupDestinations(),
                 ports.shared().snapshotSaves());
         subscriptions = new Subscriptions(
                 config, ports, views, peers, primaryRoles, roleTable, rows, requests);
-        coordinator.trackUsersVersion(users::onVersion, () -> users.users().version());
+        // Searches follow the scans, whose read barrier they share.
+        services = List.of(
+                clients,
+                transactions,
+                scans,
+                searches,
+                backups,
+                backupSchedule,
+                subscriptions,
+                liveCopies);
+        coordinator.trackUsersVersion(
+                catalog::onVersion, () -> catalog.catalog().version());
         status = new NodeStatus(config, views, peers, coordinator);
         coordinator.whenAdmitted(suspectSlots::admitted);
         coordinator.whenRegistered(this::registered);
@@ -475,10 +488,10 @@ final class NodeParts {
         peers.listen(requests.scripts);
     }
 
-    private void usersChanged(Users changed) {
+    private void catalogChanged(Catalog changed) {
         settings.apply(changed.settings());
         busyScripts.use(changed.settings());
-        clients.usersChanged(changed);
+        clients.catalogChanged(changed);
         searches.indexes().use(changed.indexes());
     }
 

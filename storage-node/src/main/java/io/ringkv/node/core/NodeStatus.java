@@ -1,5 +1,6 @@
 package io.ringkv.node.core;
 
+import io.ringkv.model.cluster.ViewStatus;
 import io.ringkv.node.core.cluster.coordinator.CoordinatorLink;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
@@ -10,7 +11,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
-import io.ringkv.protocol.view.ViewStatus;
 
 import org.jspecify.annotations.Nullable;
 

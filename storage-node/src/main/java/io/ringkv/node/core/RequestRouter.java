@@ -1,5 +1,12 @@
 package io.ringkv.node.core;
 
+import io.ringkv.model.access.UserReplies;
+import io.ringkv.model.actor.NodesOnly;
+import io.ringkv.model.cluster.ViewReplies;
+import io.ringkv.model.request.Hello;
+import io.ringkv.model.request.ScanRequest;
+import io.ringkv.model.settings.BackupSchedule;
+import io.ringkv.model.settings.Settings;
 import io.ringkv.node.core.execution.script.ScriptTable;
 import io.ringkv.node.core.execution.write.BusyScripts;
 import io.ringkv.node.core.execution.write.ScriptKill;
@@ -14,14 +21,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.BackupSchedule;
-import io.ringkv.protocol.access.Settings;
-import io.ringkv.protocol.access.UserReplies;
-import io.ringkv.protocol.actor.NodesOnly;
-import io.ringkv.protocol.request.Hello;
-import io.ringkv.protocol.request.ScanRequest;
 import io.ringkv.protocol.view.View;
-import io.ringkv.protocol.view.ViewReplies;
 
 import java.util.function.Consumer;
 
@@ -104,7 +104,7 @@ final class RequestRouter {
                         sequence,
                         parts.gossip.handle(
                                 now, parts.handshakes.inboundPeer(connection) != null, request));
-            case SET_USER, DELETE_USER -> parts.users.change(now, connection, sequence, request);
+            case SET_USER, DELETE_USER -> parts.catalog.change(now, connection, sequence, request);
             case SET_CONFIG -> setConfig(now, connection, sequence, request);
             case MESSAGES, CANCEL_WAIT, TRACK, CLIENTS ->
                 parts.clients.request(connection, sequence, request);
@@ -112,7 +112,7 @@ final class RequestRouter {
                 parts.network.sendReply(
                         connection,
                         sequence,
-                        UserReplies.fullTable(parts.users.users(), isServer(connection)));
+                        UserReplies.fullTable(parts.catalog.catalog(), isServer(connection)));
             case REPAIR ->
                 parts.network.sendReply(connection, sequence, parts.repair.handle(now, request));
             case GET_VIEW ->
@@ -176,7 +176,7 @@ final class RequestRouter {
                         now,
                         connection,
                         request,
-                        parts.users,
+                        parts.catalog,
                         reply -> parts.network.sendReply(connection, sequence, reply));
             } else {
                 parts.clients.call(now, connection, sequence, request);
@@ -208,7 +208,7 @@ final class RequestRouter {
         Reply own =
                 Settings.concernsBackups(request) ? parts.backupSchedule.refusal(request) : null;
         if (own == null) {
-            parts.users.change(now, connection, sequence, request);
+            parts.catalog.change(now, connection, sequence, request);
         } else {
             parts.network.sendReply(connection, sequence, own);
         }
@@ -225,11 +225,11 @@ final class RequestRouter {
     private Reply simpleReply(long now, Request request) {
         return switch (request.verb()) {
             case PING -> Reply.pong();
-            case LIST_USERS -> UserReplies.list(parts.users.users(), request);
+            case LIST_USERS -> UserReplies.list(parts.catalog.catalog(), request);
             case STATS, INFO -> parts.backupSchedule.addStats(parts.info.stats());
             case EXPLAIN -> parts.info.explain(request);
             case STATUS -> {
-                Settings settings = parts.users.users().settings();
+                Settings settings = parts.catalog.catalog().settings();
                 Reply status = parts.status
                         .status()
                         .with("cross-slot", settings.crossSlot().toString());

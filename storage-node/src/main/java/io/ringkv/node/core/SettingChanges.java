@@ -1,12 +1,12 @@
 package io.ringkv.node.core;
 
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.settings.Setting;
+import io.ringkv.model.settings.Settings;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.access.Settings;
-import io.ringkv.protocol.actor.Network;
 
 /** Applies the cluster's settings to this shard. They override the node's options. */
 final class SettingChanges {

@@ -267,7 +267,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** Saves the users. They are synced when the call returns. */
-    public void saveUsers(byte[] next) {
+    public void saveCatalog(byte[] next) {
         usersFile.save(next);
     }
 

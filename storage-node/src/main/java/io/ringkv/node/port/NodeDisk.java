@@ -1,6 +1,6 @@
 package io.ringkv.node.port;
 
-import io.ringkv.protocol.access.Users;
+import io.ringkv.model.access.Catalog;
 import io.ringkv.protocol.view.View;
 
 /**
@@ -12,7 +12,7 @@ public interface NodeDisk {
     void saveView(View view);
 
     /** Saves the users, which only the owner of the files may read. {@link DiskEvents#usersSaved} reports it. */
-    void saveUsers(Users users);
+    void saveCatalog(Catalog catalog);
 
     /**
      * Saves the incarnation that a cluster has admitted. No other work waits for this.

@@ -1,6 +1,6 @@
 package io.ringkv.node.port;
 
-import io.ringkv.protocol.index.IndexDefinition;
+import io.ringkv.model.index.IndexDefinition;
 import io.ringkv.search.document.Stemmers;
 import io.ringkv.search.index.IndexStore;
 import io.ringkv.search.schema.Schema;

@@ -1,13 +1,13 @@
 package io.ringkv.node.server;
 
+import io.ringkv.model.cluster.LiveCopy;
+import io.ringkv.model.settings.Settings;
 import io.ringkv.node.core.replication.scrub.Repair;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.LiveCopy;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Settings;
 import io.ringkv.runtime.NodeWideRequests;
 import io.ringkv.runtime.ShardGroup;
 

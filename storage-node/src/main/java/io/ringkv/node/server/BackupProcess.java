@@ -27,7 +27,7 @@ final class BackupProcess implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     /** It is part of the command line, which every package has beside the server. */
-    private static final String MAIN_CLASS = "io.ringkv.client.command.backup.ScheduledBackup";
+    private static final String MAIN_CLASS = "io.ringkv.cli.command.backup.ScheduledBackup";
 
     /**
      * @param savedAtMs the time of the new backup; 0 if there is none

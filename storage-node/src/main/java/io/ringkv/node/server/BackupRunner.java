@@ -1,9 +1,9 @@
 package io.ringkv.node.server;
 
+import io.ringkv.model.settings.BackupDestination;
+import io.ringkv.model.settings.BackupSchedule;
+import io.ringkv.model.settings.Settings;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.BackupDestination;
-import io.ringkv.protocol.access.BackupSchedule;
-import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.view.View;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.process.BackupJob;
@@ -64,7 +64,7 @@ final class BackupRunner implements AutoCloseable {
     }
 
     private BackupSchedule schedule() {
-        Settings stored = loop.users().settings();
+        Settings stored = loop.catalog().settings();
         return (unreported == null ? stored : stored.with(unreported)).backups();
     }
 

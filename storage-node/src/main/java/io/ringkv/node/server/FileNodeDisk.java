@@ -1,12 +1,12 @@
 package io.ringkv.node.server;
 
+import io.ringkv.model.access.Catalog;
 import io.ringkv.node.directory.SavedView;
 import io.ringkv.node.port.DiskEvents;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.port.Percentiles;
 import io.ringkv.node.port.RecentTimes;
 import io.ringkv.node.port.StoreException;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 import io.ringkv.runtime.ServerLoop;
@@ -78,10 +78,10 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
     }
 
     @Override
-    public void saveUsers(Users users) {
+    public void saveCatalog(Catalog catalog) {
         viewThread.execute(() -> guarded(() -> {
-            store.directory().saveUsers(users.encode());
-            notifyCore(core -> core.usersSaved(loop.now(), users));
+            store.directory().saveCatalog(catalog.encode());
+            notifyCore(core -> core.catalogSaved(loop.now(), catalog));
         }));
     }
 

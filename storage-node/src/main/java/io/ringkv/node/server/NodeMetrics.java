@@ -2,9 +2,9 @@ package io.ringkv.node.server;
 
 import io.ringkv.http.metrics.MetricSource;
 import io.ringkv.http.metrics.Metrics;
+import io.ringkv.model.cluster.LiveCopy;
 import io.ringkv.node.store.DiskSpace;
 import io.ringkv.protocol.Item;
-import io.ringkv.protocol.LiveCopy;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;

@@ -2,15 +2,15 @@ package io.ringkv.node.server;
 
 import io.ringkv.hashing.Locations;
 import io.ringkv.hashing.Shards;
+import io.ringkv.model.settings.BackupDestination;
+import io.ringkv.model.settings.Eviction;
+import io.ringkv.model.settings.Setting;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.GossipSettings;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.access.BackupDestination;
-import io.ringkv.protocol.access.Eviction;
-import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 import io.ringkv.runtime.process.Problems;

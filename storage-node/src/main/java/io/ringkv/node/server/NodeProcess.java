@@ -2,6 +2,8 @@ package io.ringkv.node.server;
 
 import io.ringkv.http.HttpPort;
 import io.ringkv.http.console.HistorySampler;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.directory.ShardDirectories;
@@ -12,8 +14,6 @@ import io.ringkv.node.store.StoreKind;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.View;
 import io.ringkv.redis.state.SnapshotSaves;
@@ -81,7 +81,7 @@ public final class NodeProcess implements ServerCommand.Running {
                         settings.redisPorts().anonymous() == null
                                 ? settings.redisPorts().hosts()
                                 : List.of(),
-                        directory.savedUsers().map(Users::decode).orElse(Users.NONE));
+                        directory.savedUsers().map(Catalog::decode).orElse(Catalog.NONE));
             }
         }
         ShardDirectories directories = new ShardDirectories(listen.dataDir());
@@ -128,7 +128,7 @@ public final class NodeProcess implements ServerCommand.Running {
                 new NodeMetrics(loop, openStore, shards::stalledNanos),
                 tls,
                 loop,
-                new Readiness(shards::isIsolated, loop::users));
+                new Readiness(shards::isIsolated, loop::catalog));
         history = new HistorySampler(
                 loop, () -> openStore.directory().disk().usage().usable());
         backups = new BackupRunner(
@@ -184,7 +184,7 @@ public final class NodeProcess implements ServerCommand.Running {
                     openStore.directory().nodeId(),
                     shards::currentView,
                     shards::hasCoordinator,
-                    loop::users);
+                    loop::catalog);
             history.start();
             backups.start();
         } catch (StoreException e) {
@@ -251,9 +251,10 @@ public final class NodeProcess implements ServerCommand.Running {
     }
 
     /** Whether the cluster has formed, and every shard of this node enforces at least this version of the users. */
-    public boolean isReadyFor(long usersVersion) {
+    public boolean isReadyFor(long catalogVersion) {
         return shards.currentView().formed()
-                && group.loops().stream().allMatch(each -> each.users().version() >= usersVersion);
+                && group.loops().stream()
+                        .allMatch(each -> each.catalog().version() >= catalogVersion);
     }
 
     public View view() {

@@ -1,8 +1,8 @@
 package io.ringkv.node.server;
 
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.cluster.StartPhase;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.view.StartPhase;
 
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -13,11 +13,11 @@ import java.util.function.Supplier;
  */
 final class Readiness {
     private final BooleanSupplier isIsolated;
-    private final Supplier<Users> users;
+    private final Supplier<Catalog> catalog;
     private volatile boolean wasReady;
 
-    Readiness(BooleanSupplier isIsolated, Supplier<Users> users) {
-        this.users = users;
+    Readiness(BooleanSupplier isIsolated, Supplier<Catalog> catalog) {
+        this.catalog = catalog;
         this.isIsolated = isIsolated;
     }
 
@@ -26,11 +26,11 @@ final class Readiness {
         if (isIsolated.getAsBoolean()) {
             return "this node is isolated from most others";
         }
-        if (users.get().settings().isLoading()) {
+        if (catalog.get().settings().isLoading()) {
             return "the cluster is loading the files of Redis";
         }
         String phase = stats.field("phase");
-        if (StartPhase.SERVING.name().equals(phase) && users.get().areKnown()) {
+        if (StartPhase.SERVING.name().equals(phase) && catalog.get().areKnown()) {
             wasReady = true;
         }
         if (wasReady) {

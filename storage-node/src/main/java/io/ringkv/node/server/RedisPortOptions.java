@@ -1,7 +1,7 @@
 package io.ringkv.node.server;
 
-import io.ringkv.protocol.Port;
-import io.ringkv.protocol.access.AnonymousAccess;
+import io.ringkv.model.access.AnonymousAccess;
+import io.ringkv.model.cluster.Port;
 import io.ringkv.runtime.UnixSocket;
 import io.ringkv.runtime.process.ListenOptions.ClientCertificates;
 import io.ringkv.runtime.process.ListenOptions.Listen;

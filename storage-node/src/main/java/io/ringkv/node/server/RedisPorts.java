@@ -1,8 +1,8 @@
 package io.ringkv.node.server;
 
+import io.ringkv.model.access.AnonymousAccess;
+import io.ringkv.model.cluster.Port;
 import io.ringkv.node.core.config.Durability;
-import io.ringkv.protocol.Port;
-import io.ringkv.protocol.access.AnonymousAccess;
 import io.ringkv.runtime.ClientPort;
 import io.ringkv.runtime.PortKind;
 import io.ringkv.runtime.ServerLoop;

@@ -1,8 +1,8 @@
 package io.ringkv.node.server;
 
+import io.ringkv.model.access.AnonymousAccess;
+import io.ringkv.model.access.Catalog;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.access.AnonymousAccess;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.View;
 import io.ringkv.redis.sentinel.SentinelActor;
 import io.ringkv.runtime.ClientPort;
@@ -91,7 +91,7 @@ final class SentinelPort implements AutoCloseable {
             String node,
             Supplier<View> view,
             BooleanSupplier hasCoordinator,
-            Supplier<Users> users) {
+            Supplier<Catalog> catalog) {
         if (loop != null) {
             loop.run(new SentinelActor(
                     node,
@@ -100,7 +100,7 @@ final class SentinelPort implements AutoCloseable {
                     loop.memory(),
                     view,
                     hasCoordinator,
-                    requested.needsLogin ? users : () -> Users.NONE));
+                    requested.needsLogin ? catalog : () -> Catalog.NONE));
         }
     }
 

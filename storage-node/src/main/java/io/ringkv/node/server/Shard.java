@@ -1,5 +1,6 @@
 package io.ringkv.node.server;
 
+import io.ringkv.model.access.Catalog;
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.cluster.coordinator.Pulse;
 import io.ringkv.node.core.config.NodeConfig;
@@ -14,7 +15,6 @@ import io.ringkv.node.port.Journal;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.server.search.SearchThreads;
 import io.ringkv.node.shared.SharedState;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.legacy.OldFormats;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
@@ -135,12 +135,12 @@ final class Shard {
             core.restore(saved);
         }
 
-        Users users = store.directory()
+        Catalog catalog = store.directory()
                 .savedUsers()
-                .map(Users::decode)
-                .orElse(OldFormats.mayLackUsersFile(saved) ? Users.NONE : Users.UNKNOWN);
-        search.deleteAllExcept(users.indexes());
-        core.restore(users);
+                .map(Catalog::decode)
+                .orElse(OldFormats.mayLackUsersFile(saved) ? Catalog.NONE : Catalog.UNKNOWN);
+        search.deleteAllExcept(catalog.indexes());
+        core.restore(catalog);
         diskWatch = new DiskWatch(store, loop, disk, opened.guard, settings.storeReserveBytes());
         pulseLoop = ServerLoop.create("pulse", settings.limits(), opened.onFailure);
         loop.useTls(host.tls);

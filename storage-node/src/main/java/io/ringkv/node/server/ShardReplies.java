@@ -1,12 +1,12 @@
 package io.ringkv.node.server;
 
+import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.protocol.Fields;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Line;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.runtime.stats.SlowLog;
 
 import java.util.Collections;

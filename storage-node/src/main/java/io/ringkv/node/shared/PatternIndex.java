@@ -1,7 +1,7 @@
 package io.ringkv.node.shared;
 
-import io.ringkv.protocol.keys.Glob;
-import io.ringkv.protocol.message.Topic;
+import io.ringkv.model.keys.Glob;
+import io.ringkv.model.message.Topic;
 
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.ringkv.node.shared;
 
-import io.ringkv.protocol.access.BackupDestination;
-import io.ringkv.protocol.memory.MemoryBudget;
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.settings.BackupDestination;
 import io.ringkv.redis.state.SnapshotSaves;
 
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.ringkv.node.shared;
 
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.message.Topic;
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.message.Topic;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,6 +5,10 @@ import static io.ringkv.node.core.ScriptedNode.SLOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringkv.model.record.ReplicatedRecord;
+import io.ringkv.model.record.RequestResult;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rules;
@@ -29,11 +33,7 @@ import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.store.MemoryStore;
-import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.protocol.record.RequestResult;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

@@ -5,6 +5,7 @@ import static io.ringkv.node.core.TestViews.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.memory.Purpose;
 import io.ringkv.node.core.storage.rows.StoredKey;
 import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.core.storage.slot.SlotWatermarks;
@@ -14,7 +15,6 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.record.Version;
 
 import org.junit.jupiter.api.Test;

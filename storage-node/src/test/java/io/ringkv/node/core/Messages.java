@@ -3,13 +3,13 @@ package io.ringkv.node.core;
 import static io.ringkv.node.core.ScriptedNode.KEY;
 import static io.ringkv.node.core.ScriptedNode.SLOT;
 
+import io.ringkv.model.record.ReplicatedRecord;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.ReplicatedRecord;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import java.nio.charset.StandardCharsets;

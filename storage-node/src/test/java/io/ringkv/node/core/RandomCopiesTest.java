@@ -4,6 +4,9 @@ import static io.ringkv.node.core.ScriptedNode.SLOT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.record.ReplicatedRecord;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.request.pending.RequestIds;
@@ -23,10 +26,7 @@ import io.ringkv.node.core.storage.transfer.TransferWriter;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.store.MemoryStore;
-import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

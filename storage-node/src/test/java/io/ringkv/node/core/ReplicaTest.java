@@ -10,6 +10,7 @@ import static io.ringkv.node.core.TestViews.view;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.node.core.ScriptedNode.Forward;
 import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.core.storage.transfer.TransferChunk;
@@ -22,7 +23,6 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.EpochGaps;
 import io.ringkv.protocol.view.MemberState;
-import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.View;
 
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.ringkv.node.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.protocol.scripted.RandomRequests;
+import io.ringkv.model.scripted.RandomRequests;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -3,6 +3,13 @@ package io.ringkv.node.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.cluster.ViewReplies;
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.scripted.ScriptedNetwork;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
@@ -27,15 +34,8 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.scripted.ScriptedNetwork;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
-import io.ringkv.protocol.view.ViewReplies;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -167,8 +167,8 @@ public final class ScriptedNode implements NodeDisk {
     }
 
     @Override
-    public void saveUsers(Users users) {
-        diskEvents.add(() -> core.usersSaved(now, users));
+    public void saveCatalog(Catalog catalog) {
+        diskEvents.add(() -> core.catalogSaved(now, catalog));
     }
 
     @Override

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.model.record.ReplicatedRecord;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.StoreLimit;
@@ -17,8 +19,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.codec.RequestDecoder;
-import io.ringkv.protocol.record.ReplicatedRecord;
-import io.ringkv.protocol.record.Row;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -8,13 +8,13 @@ import static io.ringkv.node.core.TestViews.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.view.SlotTerms;
 
 import org.junit.jupiter.api.Test;
 

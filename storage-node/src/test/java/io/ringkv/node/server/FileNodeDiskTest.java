@@ -2,6 +2,7 @@ package io.ringkv.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.access.Catalog;
 import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.directory.SavedView;
@@ -15,7 +16,6 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.view.EpochGaps;
 import io.ringkv.protocol.view.View;
@@ -165,7 +165,7 @@ class FileNodeDiskTest {
         final BlockingQueue<Long> saved = new LinkedBlockingQueue<>();
 
         @Override
-        public void usersSaved(long now, Users users) {}
+        public void catalogSaved(long now, Catalog catalog) {}
 
         @Override
         public void viewSaved(long now, long epoch) {

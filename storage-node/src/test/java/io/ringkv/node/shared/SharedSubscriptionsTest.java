@@ -3,10 +3,10 @@ package io.ringkv.node.shared;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Shards;
-import io.ringkv.protocol.keys.Glob;
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.message.Topic;
+import io.ringkv.model.keys.Glob;
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.message.Topic;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -9,13 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.protocol.record.StoredRequestId;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,7 @@
 package io.ringkv.benchmarks;
 
+import io.ringkv.cli.bench.Workload;
 import io.ringkv.client.RingKvClient;
-import io.ringkv.client.bench.Workload;
 import io.ringkv.client.core.HostAndPort;
 
 import java.util.Arrays;

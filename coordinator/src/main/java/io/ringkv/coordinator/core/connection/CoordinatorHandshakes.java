@@ -4,13 +4,13 @@ import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.coordinator.port.MetadataLog;
+import io.ringkv.model.actor.ClusterSecret;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.request.Hello;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.actor.ClusterSecret;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.request.Hello;
 
 import org.jspecify.annotations.Nullable;
 

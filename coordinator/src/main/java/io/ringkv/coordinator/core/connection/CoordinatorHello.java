@@ -2,9 +2,9 @@ package io.ringkv.coordinator.core.connection;
 
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.port.LogMember;
+import io.ringkv.model.request.Hello;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.request.Hello;
 
 import org.jspecify.annotations.Nullable;
 

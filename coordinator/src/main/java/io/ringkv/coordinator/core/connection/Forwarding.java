@@ -2,10 +2,10 @@ package io.ringkv.coordinator.core.connection;
 
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.port.LogGroup;
+import io.ringkv.model.actor.Network;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Coordinator;
 
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.core.connection;
 
+import io.ringkv.model.actor.Network;
 import io.ringkv.protocol.Push;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 

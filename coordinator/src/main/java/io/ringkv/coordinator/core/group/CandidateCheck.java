@@ -3,11 +3,11 @@ package io.ringkv.coordinator.core.group;
 import io.ringkv.coordinator.core.connection.ConnectionOwner;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.coordinator.port.MetadataLog;
+import io.ringkv.model.actor.Network;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.Network;
 
 import org.jspecify.annotations.Nullable;
 

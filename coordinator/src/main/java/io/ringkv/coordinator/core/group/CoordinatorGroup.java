@@ -3,6 +3,7 @@ package io.ringkv.coordinator.core.group;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.port.LogGroup;
+import io.ringkv.model.cluster.ViewStatus;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
@@ -10,7 +11,6 @@ import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
-import io.ringkv.protocol.view.ViewStatus;
 
 import org.jspecify.annotations.Nullable;
 

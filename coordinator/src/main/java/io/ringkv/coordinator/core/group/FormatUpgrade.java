@@ -5,16 +5,16 @@ import io.ringkv.coordinator.core.legacy.FullStopUpgrade;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.upgrade.ImpliedRules;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.settings.CrossSlot;
+import io.ringkv.model.settings.Setting;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.CrossSlot;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.access.upgrade.ImpliedRules;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
@@ -111,11 +111,11 @@ public final class FormatUpgrade implements ConnectionOwner {
         }
         List<MetadataRecord> records = new ArrayList<>();
         records.add(new MetadataRecord.FormatRaised(Formats.CURRENT));
-        Users users = metadata.users();
-        Users raised = ImpliedRules.raised(
-                users.with(users.settings().orElse(Setting.CROSS_SLOT, crossSlot())));
-        if (raised.version() != users.version()) {
-            records.add(new MetadataRecord.UsersChanged(raised));
+        Catalog catalog = metadata.catalog();
+        Catalog raised = ImpliedRules.raised(
+                catalog.with(catalog.settings().orElse(Setting.CROSS_SLOT, crossSlot())));
+        if (raised.version() != catalog.version()) {
+            records.add(new MetadataRecord.CatalogChanged(raised));
         }
         return records;
     }

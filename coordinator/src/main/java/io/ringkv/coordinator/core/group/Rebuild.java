@@ -1,8 +1,8 @@
 package io.ringkv.coordinator.core.group;
 
+import io.ringkv.model.cluster.Majority;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.EpochGaps;
-import io.ringkv.protocol.view.Majority;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;

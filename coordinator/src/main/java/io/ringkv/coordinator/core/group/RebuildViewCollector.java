@@ -4,14 +4,14 @@ import io.ringkv.coordinator.core.connection.ConnectionOwner;
 import io.ringkv.coordinator.core.connection.CoordinatorHello;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.hashing.Shards;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.actor.Network;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.ViewCodec;
 
 import java.util.List;
@@ -39,7 +39,7 @@ public final class RebuildViewCollector implements ConnectionOwner {
     private final Map<Long, ViewQuery> pending = new TreeMap<>();
     private final Set<String> nodesWithShards = new TreeSet<>();
     /** The newest users that a node has sent. */
-    private Users users = Users.NONE;
+    private Catalog catalog = Catalog.NONE;
 
     private String lastMessage = "";
     private long now;
@@ -104,8 +104,8 @@ public final class RebuildViewCollector implements ConnectionOwner {
         if (USERS_TAG.equals(reply.tag())) {
 
             byte[] block = reply.block();
-            Users received = block == null ? Users.NONE : Users.decode(block);
-            users = received.version() > users.version() ? received : users;
+            Catalog received = block == null ? Catalog.NONE : Catalog.decode(block);
+            catalog = received.version() > catalog.version() ? received : catalog;
             return;
         }
         boolean isView = VIEW_TAG.equals(reply.tag());
@@ -148,9 +148,9 @@ public final class RebuildViewCollector implements ConnectionOwner {
         }
         logOnce("rebuilt from the newest view that nodes have saved");
         MetadataRecord cluster = MetadataRecord.ClusterRebuilt.of(rebuild.result());
-        return users.version() == 0
+        return catalog.version() == 0
                 ? List.of(cluster)
-                : List.of(cluster, new MetadataRecord.UsersChanged(users));
+                : List.of(cluster, new MetadataRecord.CatalogChanged(catalog));
     }
 
     /** Logs a message unless it repeats the last one. */

@@ -2,12 +2,12 @@ package io.ringkv.coordinator.core.legacy;
 
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.hashing.Shards;
+import io.ringkv.model.request.Hello;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.legacy.OldFormats;
-import io.ringkv.protocol.request.Hello;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 

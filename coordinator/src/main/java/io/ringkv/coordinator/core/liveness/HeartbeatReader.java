@@ -1,6 +1,6 @@
 package io.ringkv.coordinator.core.liveness;
 
-import io.ringkv.protocol.request.Heartbeat;
+import io.ringkv.model.request.Heartbeat;
 
 /** Reads a heartbeat into a node's soft state. */
 public final class HeartbeatReader {
@@ -9,7 +9,7 @@ public final class HeartbeatReader {
     public static void read(Heartbeat.Report report, NodeStates.Node node) {
         node.epoch = report.epoch();
         node.writes = report.writes();
-        node.usersVersion = report.usersVersion();
+        node.catalogVersion = report.catalogVersion();
         node.load = report.load();
         node.capacity = report.capacity();
 

@@ -1,15 +1,15 @@
 package io.ringkv.coordinator.core.liveness;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.cluster.Majority;
+import io.ringkv.model.cluster.NodeCapacity;
+import io.ringkv.model.cluster.ShardLoad;
+import io.ringkv.model.cluster.SlotSizes;
+import io.ringkv.model.cluster.SuspectScope;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
-import io.ringkv.protocol.view.Majority;
 import io.ringkv.protocol.view.Member;
-import io.ringkv.protocol.view.NodeCapacity;
-import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SlotSizes;
-import io.ringkv.protocol.view.SuspectScope;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
@@ -55,7 +55,7 @@ public final class NodeStates {
         public int shards;
 
         /** The version of the users that the node enforces. */
-        public long usersVersion;
+        public long catalogVersion;
 
         /** The sizes of the slots of which the node is the primary. */
         public SlotSizes sizes = SlotSizes.NONE;

@@ -1,10 +1,10 @@
 package io.ringkv.coordinator.core.liveness;
 
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.model.cluster.Majority;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.protocol.view.Disk;
-import io.ringkv.protocol.view.Majority;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;

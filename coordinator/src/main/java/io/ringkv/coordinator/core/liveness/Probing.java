@@ -2,11 +2,11 @@ package io.ringkv.coordinator.core.liveness;
 
 import io.ringkv.coordinator.core.connection.ConnectionOwner;
 import io.ringkv.coordinator.core.connection.CoordinatorHello;
+import io.ringkv.model.actor.Network;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 

@@ -1,10 +1,10 @@
 package io.ringkv.coordinator.core.loss;
 
 import io.ringkv.coordinator.core.metadata.Metadata;
+import io.ringkv.model.cluster.Majority;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Disk;
-import io.ringkv.protocol.view.Majority;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.SlotSet;
 

@@ -8,13 +8,13 @@ import io.ringkv.coordinator.core.metadata.Proposals;
 import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.hashing.Shards;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.actor.WallClock;
+import io.ringkv.model.request.Heartbeat;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.actor.WallClock;
 import io.ringkv.protocol.legacy.OldFormats;
-import io.ringkv.protocol.request.Heartbeat;
 import io.ringkv.protocol.view.Member;
 
 /** Handles {@code HEARTBEAT}: records a node's report, and admits a node that is not UP yet. */
@@ -83,7 +83,7 @@ public final class Heartbeats {
                 .with("epoch", metadata.view().epoch())
                 .with("clock", clock.millis())
                 .with("format", Formats.CURRENT)
-                .with("users", metadata.users().version())
+                .with("users", metadata.catalog().version())
                 .with("moves", target.mode() == Target.Mode.RUNNING ? "running" : "paused")
                 .with("throttle", shareOf(member, target.bytesPerSecond()));
         network.sendReply(

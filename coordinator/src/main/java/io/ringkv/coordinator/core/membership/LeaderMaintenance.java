@@ -5,10 +5,10 @@ import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.settings.Setting;
+import io.ringkv.model.settings.Settings;
 import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.access.Settings;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
@@ -110,7 +110,7 @@ public final class LeaderMaintenance {
         return List.of(
                 created,
                 new MetadataRecord.FormatRaised(Formats.CURRENT),
-                new MetadataRecord.UsersChanged(Users.NONE.with(Settings.NONE.with(
+                new MetadataRecord.CatalogChanged(Catalog.NONE.with(Settings.NONE.with(
                         Setting.CROSS_SLOT, config.crossSlot().toString()))),
                 new MetadataRecord.TargetSet(Target.NONE
                         .withReplicas(config.replicas())

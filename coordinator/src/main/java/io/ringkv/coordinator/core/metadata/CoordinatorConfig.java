@@ -1,6 +1,6 @@
 package io.ringkv.coordinator.core.metadata;
 
-import io.ringkv.protocol.access.CrossSlot;
+import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.protocol.view.SlotSet;
 
 /**

@@ -22,7 +22,7 @@ public record LogEntry(long basedOn, List<MetadataRecord> records) {
         for (MetadataRecord record : records) {
             if (!(record instanceof MetadataRecord.TermsActive)
                     && !(record instanceof MetadataRecord.WritesSeen)
-                    && !(record instanceof MetadataRecord.UsersChanged)
+                    && !(record instanceof MetadataRecord.CatalogChanged)
                     && !(record instanceof MetadataRecord.LossAcknowledged)) {
                 return true;
             }

@@ -1,18 +1,18 @@
 package io.ringkv.coordinator.core.metadata;
 
-import io.ringkv.protocol.access.Users;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.cluster.Majority;
+import io.ringkv.model.cluster.SlotMap;
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.protocol.legacy.OldFormats;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.ConsistencyGroup;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.EpochGaps;
-import io.ringkv.protocol.view.Majority;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.Sentinel;
-import io.ringkv.protocol.view.SlotMap;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.View;
 
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ public final class Metadata implements MetadataRecord.Handler {
     private int format = OldFormats.FIRST;
     private List<Sentinel> sentinels = List.of();
     private ConsistencyGroup consistencyGroup = ConsistencyGroup.NONE;
-    private Users users = Users.NONE;
+    private Catalog catalog = Catalog.NONE;
     private View view = View.none();
 
     /** Returns the number of applied entries, which is the version on which new entries are based. */
@@ -65,8 +65,8 @@ public final class Metadata implements MetadataRecord.Handler {
     }
 
     /** Returns the users with their password hashes, which are not part of the view that clients get. */
-    public Users users() {
-        return users;
+    public Catalog catalog() {
+        return catalog;
     }
 
     /** Returns the nodes on which data belongs. */
@@ -326,8 +326,8 @@ public final class Metadata implements MetadataRecord.Handler {
     }
 
     @Override
-    public void users(MetadataRecord.UsersChanged record) {
-        users = record.users();
+    public void catalog(MetadataRecord.CatalogChanged record) {
+        catalog = record.catalog();
     }
 
     @Override
@@ -343,7 +343,7 @@ public final class Metadata implements MetadataRecord.Handler {
     /** Returns the whole state, for a snapshot of the log. */
     public byte[] snapshot() {
         return MetadataSnapshot.encode(
-                version, writesSeen, loss, target, users, view, slots.groups(SlotState::history));
+                version, writesSeen, loss, target, catalog, view, slots.groups(SlotState::history));
     }
 
     /** Replaces this state with a snapshot. */
@@ -356,7 +356,7 @@ public final class Metadata implements MetadataRecord.Handler {
         writesSeen = snapshot.writesSeen();
         loss = snapshot.loss();
         target = snapshot.target();
-        users = snapshot.users();
+        catalog = snapshot.catalog();
         for (View.AssignedSlots assigned : view.assignedSlots()) {
             slots.put(assigned.slots(), new SlotState(assigned.assignment(), SlotHistory.NONE));
         }

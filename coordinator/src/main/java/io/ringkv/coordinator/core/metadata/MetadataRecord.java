@@ -1,13 +1,13 @@
 package io.ringkv.coordinator.core.metadata;
 
-import io.ringkv.protocol.access.Users;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.Sentinel;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 
@@ -53,7 +53,7 @@ public sealed interface MetadataRecord {
 
         void format(FormatRaised record);
 
-        void users(UsersChanged record);
+        void catalog(CatalogChanged record);
 
         void sentinels(SentinelsChanged record);
     }
@@ -219,10 +219,10 @@ public sealed interface MetadataRecord {
     }
 
     /** The users after a change. */
-    record UsersChanged(Users users) implements MetadataRecord {
+    record CatalogChanged(Catalog catalog) implements MetadataRecord {
         @Override
         public void accept(Handler handler) {
-            handler.users(this);
+            handler.catalog(this);
         }
     }
 

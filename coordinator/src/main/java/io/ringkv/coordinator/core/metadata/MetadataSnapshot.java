@@ -1,6 +1,6 @@
 package io.ringkv.coordinator.core.metadata;
 
-import io.ringkv.protocol.access.Users;
+import io.ringkv.model.access.Catalog;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.TermReplicaSet;
 import io.ringkv.protocol.view.View;
@@ -18,7 +18,7 @@ record MetadataSnapshot(
         boolean writesSeen,
         PossibleLoss loss,
         Target target,
-        Users users,
+        Catalog catalog,
         View view,
         Map<SlotHistory, SlotSet> histories) {
     private static final String USERS = "users ";
@@ -28,7 +28,7 @@ record MetadataSnapshot(
             boolean writesSeen,
             PossibleLoss loss,
             Target target,
-            Users users,
+            Catalog catalog,
             View view,
             Map<SlotHistory, SlotSet> histories) {
         StringBuilder text = new StringBuilder("snapshot ")
@@ -41,8 +41,8 @@ record MetadataSnapshot(
                 .append(loss.slots())
                 .append('\n');
         text.append("target ").append(target.encode()).append('\n');
-        if (users.version() > 0) {
-            text.append(USERS).append(RecordCodec.toBase64(users)).append('\n');
+        if (catalog.version() > 0) {
+            text.append(USERS).append(RecordCodec.toBase64(catalog)).append('\n');
         }
         histories.forEach((history, slots) -> {
             text.append("history ").append(slots).append(' ').append(history.active());
@@ -63,14 +63,14 @@ record MetadataSnapshot(
         StringBuilder view = new StringBuilder();
         String[] lines = new String(bytes, StandardCharsets.UTF_8).split("\n", -1);
         Target target = Target.NONE;
-        Users users = Users.NONE;
+        Catalog catalog = Catalog.NONE;
         for (int i = 1; i < lines.length; i++) {
             if (lines[i].startsWith("history")) {
                 addHistory(new RecordLine(lines[i]), histories);
             } else if (lines[i].startsWith("target ")) {
                 target = target(new RecordLine(lines[i]));
             } else if (lines[i].startsWith(USERS)) {
-                users = RecordCodec.users(lines[i].substring(USERS.length()));
+                catalog = RecordCodec.catalog(lines[i].substring(USERS.length()));
             } else {
                 view.append(lines[i]).append('\n');
             }
@@ -84,7 +84,7 @@ record MetadataSnapshot(
         PossibleLoss loss = new PossibleLoss(header.longNumber(), SlotSet.parse(header.word()));
         header.end();
         View decoded = ViewCodec.decode(view.toString().getBytes(StandardCharsets.UTF_8));
-        return new MetadataSnapshot(version, writesSeen, loss, target, users, decoded, histories);
+        return new MetadataSnapshot(version, writesSeen, loss, target, catalog, decoded, histories);
     }
 
     private static Target target(RecordLine line) {

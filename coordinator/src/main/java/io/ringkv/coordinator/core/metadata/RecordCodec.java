@@ -2,14 +2,14 @@ package io.ringkv.coordinator.core.metadata;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.ringkv.protocol.access.Users;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.Sentinel;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.ViewCodec;
 
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ final class RecordCodec {
             case "acknowledged" -> new MetadataRecord.LossAcknowledged(line.longNumber());
             case "accepted" -> new MetadataRecord.LossAccepted(replacements(line));
             case "writes" -> new MetadataRecord.WritesSeen();
-            case "users" -> new MetadataRecord.UsersChanged(users(line.word()));
+            case "users" -> new MetadataRecord.CatalogChanged(catalog(line.word()));
             default -> throw line.malformed();
         };
     }
@@ -92,12 +92,12 @@ final class RecordCodec {
         return Base64.getEncoder().encodeToString(record.view().getBytes(UTF_8));
     }
 
-    static String toBase64(Users users) {
-        return Base64.getEncoder().encodeToString(users.encode());
+    static String toBase64(Catalog catalog) {
+        return Base64.getEncoder().encodeToString(catalog.encode());
     }
 
-    static Users users(String word) {
-        return Users.decode(Base64.getDecoder().decode(word));
+    static Catalog catalog(String word) {
+        return Catalog.decode(Base64.getDecoder().decode(word));
     }
 
     private static Member member(RecordLine line) {
@@ -302,8 +302,8 @@ final class RecordCodec {
         }
 
         @Override
-        public void users(MetadataRecord.UsersChanged r) {
-            words("users", toBase64(r.users()));
+        public void catalog(MetadataRecord.CatalogChanged r) {
+            words("users", toBase64(r.catalog()));
         }
 
         @Override

@@ -1,9 +1,9 @@
 package io.ringkv.coordinator.core.metadata;
 
 import io.ringkv.hashing.Shards;
+import io.ringkv.model.cluster.Port;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Port;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 

@@ -2,7 +2,7 @@ package io.ringkv.coordinator.core.move;
 
 import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.Colocation.State;
-import io.ringkv.protocol.view.ShardLoad;
+import io.ringkv.model.cluster.ShardLoad;
 
 import org.jspecify.annotations.Nullable;
 

@@ -7,13 +7,13 @@ import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.hashing.Shards;
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.cluster.ShardLoad;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.ColocatedSlots;
 import io.ringkv.protocol.view.Member;
-import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
@@ -103,7 +103,7 @@ public final class Colocator {
     }
 
     private boolean isStrict() {
-        return metadata.users().settings().isStrict();
+        return metadata.catalog().settings().isStrict();
     }
 
     private Colocation.@Nullable State reasonToSpread(boolean isDue) {
@@ -241,7 +241,7 @@ public final class Colocator {
 
     public Reply addedTo(Reply health) {
         Reply status = health.with(
-                "cross-slot", metadata.users().settings().crossSlot().toString());
+                "cross-slot", metadata.catalog().settings().crossSlot().toString());
         String note = note();
         Item item = obstacle == null || known.isPreferred()
                 ? Item.of("NOTE")

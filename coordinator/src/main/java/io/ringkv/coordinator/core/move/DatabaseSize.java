@@ -8,7 +8,7 @@ import io.ringkv.coordinator.core.placement.PlacedSlots;
 import io.ringkv.coordinator.core.placement.Plan;
 import io.ringkv.hashing.Shards;
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.view.NodeCapacity;
+import io.ringkv.model.cluster.NodeCapacity;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;

@@ -167,7 +167,7 @@ public final class Rebalance {
                 .with("throttle", target.bytesPerSecond())
                 .with("colocate", target.colocation().mode())
                 .with("colocated", ColocatedSlots.isComplete(metadata.view()) ? "yes" : "no")
-                .with("cross-slot", metadata.users().settings().crossSlot().toString());
+                .with("cross-slot", metadata.catalog().settings().crossSlot().toString());
         String note = colocator.note();
         if (note != null) {
             status = status.with("colocation", note);

@@ -2,8 +2,8 @@ package io.ringkv.coordinator.core.placement;
 
 import io.ringkv.hashing.RingMember;
 import io.ringkv.hashing.Shards;
+import io.ringkv.model.cluster.Majority;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.view.Majority;
 
 import java.util.List;
 import java.util.Locale;

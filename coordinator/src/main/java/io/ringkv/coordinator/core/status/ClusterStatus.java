@@ -7,6 +7,8 @@ import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.placement.InitialPlacement;
 import io.ringkv.hashing.Ring;
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.cluster.ViewReplies;
+import io.ringkv.model.cluster.ViewStatus;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -15,8 +17,6 @@ import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
-import io.ringkv.protocol.view.ViewReplies;
-import io.ringkv.protocol.view.ViewStatus;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,10 +5,10 @@ import io.ringkv.coordinator.core.liveness.PrimarySelector;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.hashing.Shards;
+import io.ringkv.model.cluster.Majority;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
-import io.ringkv.protocol.view.Majority;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
 

@@ -1,9 +1,9 @@
 package io.ringkv.coordinator.core.users;
 
 import io.ringkv.coordinator.core.metadata.Metadata;
+import io.ringkv.model.access.Catalog;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
 
@@ -18,7 +18,7 @@ public final class AccessWarnings {
     }
 
     public boolean isUnrestricted() {
-        return metadata.users().isUnprotected();
+        return metadata.catalog().isUnprotected();
     }
 
     public Reply addedTo(Reply status) {
@@ -32,7 +32,7 @@ public final class AccessWarnings {
                                 metadata.view().coordinators().stream().map(Coordinator::host))
                         .allMatch(AccessWarnings::isLoopback)
                 ? withAccess
-                : withAccess.withItem(Item.of("NOTE").withText(Users.NO_USERS_WARNING));
+                : withAccess.withItem(Item.of("NOTE").withText(Catalog.NO_USERS_WARNING));
     }
 
     private static boolean isLoopback(String host) {

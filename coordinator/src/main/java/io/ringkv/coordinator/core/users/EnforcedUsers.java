@@ -4,12 +4,12 @@ import io.ringkv.coordinator.core.connection.ConnectionOwner;
 import io.ringkv.coordinator.core.connection.CoordinatorHello;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.port.LogGroup;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.upgrade.ImpliedRules;
+import io.ringkv.model.actor.Network;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.access.upgrade.ImpliedRules;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Coordinator;
 
 import java.util.function.Supplier;
@@ -26,7 +26,7 @@ public final class EnforcedUsers implements ConnectionOwner {
     private final String secret;
     private final Metadata metadata;
     private final Supplier<LogGroup> group;
-    private Users users = Users.UNKNOWN;
+    private Catalog catalog = Catalog.UNKNOWN;
     private long leaderConnection = -1;
     private long retryAt = Long.MIN_VALUE;
 
@@ -38,31 +38,31 @@ public final class EnforcedUsers implements ConnectionOwner {
         this.group = group;
     }
 
-    public Users users() {
-        return users;
+    public Catalog catalog() {
+        return catalog;
     }
 
     public void start() {
-        network.enforceUsers(users);
+        network.enforceCatalog(catalog);
     }
 
     /** @param upToDate whether the metadata is known to have every committed change */
     public void metadataChanged(boolean upToDate) {
-        if (upToDate || users.areKnown()) {
-            enforce(metadata.users());
+        if (upToDate || catalog.areKnown()) {
+            enforce(metadata.catalog());
         }
     }
 
-    private void enforce(Users next) {
-        if (next.version() > users.version()) {
-            users = next;
-            network.enforceUsers(ImpliedRules.addTo(next));
+    private void enforce(Catalog next) {
+        if (next.version() > catalog.version()) {
+            catalog = next;
+            network.enforceCatalog(ImpliedRules.addTo(next));
         }
     }
 
     @Override
     public void tick(long now) {
-        if (users.areKnown() || now < retryAt) {
+        if (catalog.areKnown() || now < retryAt) {
             return;
         }
         Coordinator leader = group.get().remoteLeader();
@@ -95,7 +95,7 @@ public final class EnforcedUsers implements ConnectionOwner {
         close();
         byte[] block = reply.block();
         if (block != null) {
-            enforce(Users.decode(block));
+            enforce(Catalog.decode(block));
         }
         metadataChanged(false);
     }

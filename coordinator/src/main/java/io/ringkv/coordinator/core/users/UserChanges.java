@@ -6,20 +6,20 @@ import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Proposals;
+import io.ringkv.model.access.BadRuleException;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.User;
+import io.ringkv.model.access.upgrade.ImpliedRules;
+import io.ringkv.model.index.IndexChange;
+import io.ringkv.model.library.LibraryChange;
+import io.ringkv.model.settings.AppliedLines;
+import io.ringkv.model.settings.Setting;
+import io.ringkv.model.settings.Settings;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.AppliedLines;
-import io.ringkv.protocol.access.BadRuleException;
-import io.ringkv.protocol.access.LibraryChange;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.access.Settings;
-import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.access.upgrade.ImpliedRules;
-import io.ringkv.protocol.index.IndexChange;
 import io.ringkv.protocol.view.Member;
 
 import java.util.List;
@@ -63,7 +63,7 @@ public final class UserChanges {
     /** Serves {@code LIBRARIES}, {@code INDEXES} and {@code SET_CONFIG}. */
     public void changeShared(long now, Request request, Consumer<Reply> onReply) {
         if (request.verb() == Verb.LIBRARIES && !request.changes()) {
-            onReply.accept(Reply.ok().withBlock(metadata.users().libraries().encode()));
+            onReply.accept(Reply.ok().withBlock(metadata.catalog().libraries().encode()));
             return;
         }
         proposals.submit(
@@ -82,20 +82,20 @@ public final class UserChanges {
     }
 
     private Decision decideLibraries(Request request) {
-        return decide(users -> users.with(LibraryChange.apply(users.libraries(), request)));
+        return decide(catalog -> catalog.with(LibraryChange.apply(catalog.libraries(), request)));
     }
 
     private Decision decideIndexes(Request request) {
-        return decide(users ->
-                users.with(IndexChange.of(request).applyTo(users.indexes(), users.version() + 1)));
+        return decide(catalog -> catalog.with(
+                IndexChange.of(request).applyTo(catalog.indexes(), catalog.version() + 1)));
     }
 
     /** @param change throws an IllegalArgumentException with the error for a Redis client */
-    private Decision decide(UnaryOperator<Users> change) {
+    private Decision decide(UnaryOperator<Catalog> change) {
         try {
-            Users next = change.apply(metadata.users());
+            Catalog next = change.apply(metadata.catalog());
             return new Decision(
-                    List.of(new MetadataRecord.UsersChanged(next)),
+                    List.of(new MetadataRecord.CatalogChanged(next)),
                     Reply.ok().with("users", next.version()));
         } catch (IllegalArgumentException e) {
             return Decision.replyOnly(LibraryChange.refusal(e));
@@ -104,23 +104,24 @@ public final class UserChanges {
 
     private Decision decideSetting(Request request) {
         try {
-            Users next = withSetting(metadata.users(), request);
+            Catalog next = withSetting(metadata.catalog(), request);
             requireCapacity(next.settings());
             requireEmptyForLoad(next.settings());
             if (metadata.view().format() < next.settings().format()) {
                 return upgradePending();
             }
             Reply done = Reply.ok().with("users", next.version());
-            return next.version() == metadata.users().version()
+            return next.version() == metadata.catalog().version()
                     ? Decision.replyOnly(done)
-                    : new Decision(List.of(new MetadataRecord.UsersChanged(next)), done);
+                    : new Decision(List.of(new MetadataRecord.CatalogChanged(next)), done);
         } catch (IllegalArgumentException e) {
             return Decision.refused(e.getMessage() + "; nothing was changed");
         }
     }
 
-    private static Users withSetting(Users users, Request request) {
-        return users.with(AppliedLines.merge(users.settings(), users.settings().with(request)));
+    private static Catalog withSetting(Catalog catalog, Request request) {
+        return catalog.with(
+                AppliedLines.merge(catalog.settings(), catalog.settings().with(request)));
     }
 
     /**
@@ -128,7 +129,7 @@ public final class UserChanges {
      * only from heartbeats, so that server also counts the keys once all nodes refuse clients.
      */
     private void requireEmptyForLoad(Settings next) {
-        Settings current = metadata.users().settings();
+        Settings current = metadata.catalog().settings();
         if (!next.isLoading() || next.loadingServer().equals(current.loadingServer())) {
             return;
         }
@@ -138,8 +139,8 @@ public final class UserChanges {
         }
         if (metadata.writesSeen()
                 || nodeStates.anyWrites()
-                || !metadata.users().libraries().isEmpty()
-                || !metadata.users().indexes().all().isEmpty()) {
+                || !metadata.catalog().libraries().isEmpty()
+                || !metadata.catalog().indexes().all().isEmpty()) {
             throw new IllegalArgumentException("the cluster has been written to");
         }
     }
@@ -147,7 +148,8 @@ public final class UserChanges {
     /** A node that joins later with a lower capacity does not keep other settings from changing. */
     private void requireCapacity(Settings next) {
         String wanted = next.find(Setting.MAXCLIENTS);
-        if (wanted == null || wanted.equals(metadata.users().settings().find(Setting.MAXCLIENTS))) {
+        if (wanted == null
+                || wanted.equals(metadata.catalog().settings().find(Setting.MAXCLIENTS))) {
             return;
         }
         for (Member member : metadata.view().members()) {
@@ -181,12 +183,12 @@ public final class UserChanges {
 
     private Decision set(String name, List<String> rules) {
         try {
-            Users users = metadata.users();
+            Catalog catalog = metadata.catalog();
             return changed(
                     metadata.view().format() < Formats.SAFE_DEFAULTS
-                            ? users.with(name, rules)
+                            ? catalog.with(name, rules)
                             : ImpliedRules.markedExplicit(
-                                    ImpliedRules.addTo(users).with(name, rules)),
+                                    ImpliedRules.addTo(catalog).with(name, rules)),
                     Reply.ok());
         } catch (BadRuleException e) {
             return Decision.refused(e.getMessage() + "; the user was not changed");
@@ -199,8 +201,8 @@ public final class UserChanges {
                     + " cannot be deleted, and nothing was changed; SET_USER " + User.DEFAULT
                     + " off rejects all clients that have not logged in");
         }
-        Users before = metadata.users();
-        Users after = before.without(names);
+        Catalog before = metadata.catalog();
+        Catalog after = before.without(names);
         Reply reply =
                 Reply.ok().with("deleted", before.all().size() - after.all().size());
         return after.version() == before.version()
@@ -208,13 +210,13 @@ public final class UserChanges {
                 : changed(after, reply);
     }
 
-    private Decision changed(Users users, Reply reply) {
-        if (metadata.users().hasUserAdmin() && !users.hasUserAdmin()) {
+    private Decision changed(Catalog catalog, Reply reply) {
+        if (metadata.catalog().hasUserAdmin() && !catalog.hasUserAdmin()) {
             return Decision.refused(
                     "nobody could change users any more, so nothing was changed. First make"
                             + " another administrator: SET_USER admin on ~* +@all >PASSWORD");
         }
-        Reply done = reply.with("users", users.version());
-        return new Decision(List.of(new MetadataRecord.UsersChanged(users)), done);
+        Reply done = reply.with("users", catalog.version());
+        return new Decision(List.of(new MetadataRecord.CatalogChanged(catalog)), done);
     }
 }

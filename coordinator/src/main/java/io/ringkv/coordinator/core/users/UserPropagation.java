@@ -97,7 +97,7 @@ public final class UserPropagation {
     private String missing(long version, Predicate<Member> needed) {
         return metadata.view().members().stream()
                 .filter(member -> member.state() != MemberState.REMOVED)
-                .filter(member -> nodeStates.of(member.id()).usersVersion < version)
+                .filter(member -> nodeStates.of(member.id()).catalogVersion < version)
                 .filter(needed)
                 .map(Member::node)
                 .distinct()

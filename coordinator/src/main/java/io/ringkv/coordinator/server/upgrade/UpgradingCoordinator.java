@@ -3,11 +3,11 @@ package io.ringkv.coordinator.server.upgrade;
 import io.ringkv.coordinator.log.RatisLogConfig;
 import io.ringkv.coordinator.server.CoordinatorProcess;
 import io.ringkv.coordinator.server.CoordinatorSettings;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.runtime.AccessPolicy;
 import io.ringkv.runtime.MemberClient;
 import io.ringkv.runtime.ServerLoop;
@@ -90,9 +90,9 @@ public final class UpgradingCoordinator implements ServerCommand.Running {
                 MemberClient client = new MemberClient(listen.secret(), tls)) {
             boolean isChecked = false;
             do {
-                Users users = process.loop().users();
-                if (!isChecked && users.areKnown()) {
-                    OpenServers.refuseIfOpen(listen, List.of(), users);
+                Catalog catalog = process.loop().catalog();
+                if (!isChecked && catalog.areKnown()) {
+                    OpenServers.refuseIfOpen(listen, List.of(), catalog);
                     isChecked = true;
                 }
                 // One of several may be cut off from the log, and so never learn the users.

@@ -7,14 +7,14 @@ import io.ringkv.coordinator.core.ScriptedCoordinator;
 import io.ringkv.coordinator.core.legacy.FullStopUpgrade;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.port.LogGroup;
+import io.ringkv.model.scripted.ScriptedNetwork;
+import io.ringkv.model.settings.CrossSlot;
+import io.ringkv.model.settings.Setting;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.CrossSlot;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.scripted.ScriptedNetwork;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
@@ -80,14 +80,14 @@ class FormatUpgradeTest {
                 new FullStopUpgrade(cluster.metadata),
                 () -> "c1",
                 own);
-        assertThat(cluster.metadata.users().settings().crossSlot()).isEqualTo(CrossSlot.RELAXED);
+        assertThat(cluster.metadata.catalog().settings().crossSlot()).isEqualTo(CrossSlot.RELAXED);
 
         upgrade.tickAsLeader(0);
         upgrade.reply(
                 0, Reply.ok().with("format", Formats.CURRENT).with("default-cross-slot", ofOther));
         cluster.apply(upgrade.upgradeRecords(0));
 
-        assertThat(cluster.metadata.users().settings().values())
+        assertThat(cluster.metadata.catalog().settings().values())
                 .containsEntry(Setting.CROSS_SLOT, stored.toString());
     }
 

@@ -3,12 +3,12 @@ package io.ringkv.coordinator.core.liveness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
+import io.ringkv.model.scripted.ScriptedNetwork;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.scripted.ScriptedNetwork;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 

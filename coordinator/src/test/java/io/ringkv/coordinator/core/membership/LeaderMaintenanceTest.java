@@ -6,12 +6,12 @@ import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.model.cluster.SlotTerms;
+import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
-import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SlotTerms;
 
 import org.junit.jupiter.api.Test;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.model.cluster.SuspectScope;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -11,7 +12,6 @@ import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SuspectScope;
 import io.ringkv.protocol.view.View;
 
 import org.junit.jupiter.api.Test;

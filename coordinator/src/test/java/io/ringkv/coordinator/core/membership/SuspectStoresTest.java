@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
+import io.ringkv.model.cluster.SlotTerms;
+import io.ringkv.model.cluster.SuspectScope;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SlotTerms;
-import io.ringkv.protocol.view.SuspectScope;
 
 import org.junit.jupiter.api.Test;
 

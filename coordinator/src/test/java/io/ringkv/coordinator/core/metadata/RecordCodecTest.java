@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.hashing.RingMember;
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SlotTerms;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,11 +8,11 @@ import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.hashing.Shards;
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.cluster.NodeCapacity;
+import io.ringkv.model.cluster.ShardLoad;
+import io.ringkv.model.cluster.SlotSizes;
 import io.ringkv.protocol.view.Member;
-import io.ringkv.protocol.view.NodeCapacity;
-import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SlotSizes;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;

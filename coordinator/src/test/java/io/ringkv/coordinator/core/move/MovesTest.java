@@ -6,11 +6,11 @@ import io.ringkv.coordinator.core.Cluster;
 import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.TermReplicaSet;
 
 import org.junit.jupiter.api.BeforeEach;

@@ -8,6 +8,7 @@ import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.placement.PlacedSlots;
 import io.ringkv.coordinator.core.placement.PlacementSummary;
 import io.ringkv.hashing.RingMember;
+import io.ringkv.model.cluster.SlotSizes;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -15,7 +16,6 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SlotSizes;
 import io.ringkv.protocol.view.View;
 
 import org.junit.jupiter.api.Test;

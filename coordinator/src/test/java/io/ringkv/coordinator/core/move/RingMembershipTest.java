@@ -9,7 +9,7 @@ import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.placement.InitialPlacement;
 import io.ringkv.hashing.RingMember;
-import io.ringkv.protocol.access.CrossSlot;
+import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;

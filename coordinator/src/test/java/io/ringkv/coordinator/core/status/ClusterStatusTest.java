@@ -9,13 +9,13 @@ import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.coordinator.core.move.Moves;
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SlotTerms;
 
 import org.junit.jupiter.api.Test;
 

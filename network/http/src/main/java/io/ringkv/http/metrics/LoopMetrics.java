@@ -1,7 +1,7 @@
 package io.ringkv.http.metrics;
 
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.memory.Purpose;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.process.Version;
 import io.ringkv.runtime.stats.LoopStats;

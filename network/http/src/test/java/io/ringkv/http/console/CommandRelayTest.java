@@ -2,6 +2,9 @@ package io.ringkv.http.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.cluster.ViewReplies;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
@@ -10,14 +13,11 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.EpochGaps;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
-import io.ringkv.protocol.view.ViewReplies;
 import io.ringkv.runtime.MemberClient;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.TestPorts;
@@ -43,7 +43,7 @@ class CommandRelayTest {
     private final List<AutoCloseable> resources = new ArrayList<>();
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
     private final List<String> written = new CopyOnWriteArrayList<>();
-    private Users users = Users.NONE;
+    private Catalog catalog = Catalog.NONE;
 
     /** Admits any server, and records each PUT. For the key "crash" it closes the server's connection instead of replying. */
     private final class Server implements Actor {
@@ -58,7 +58,7 @@ class CommandRelayTest {
 
         @Override
         public void start(long now) {
-            network.enforceUsers(users);
+            network.enforceCatalog(catalog);
         }
 
         @Override
@@ -102,7 +102,7 @@ class CommandRelayTest {
 
     @BeforeEach
     void addUser() throws Exception {
-        users = users.with("alice", List.of("on", "nopass", "~c*", "+set"));
+        catalog = catalog.with("alice", List.of("on", "nopass", "~c*", "+set"));
     }
 
     @AfterEach
@@ -127,7 +127,7 @@ class CommandRelayTest {
 
     private Request runAs(String user, String lines) {
         return Request.builder(Verb.RUN_AS)
-                .option(Option.POS, users.version())
+                .option(Option.POS, catalog.version())
                 .argument(user)
                 .argument(HOST)
                 .value(lines.getBytes(StandardCharsets.UTF_8))
@@ -176,7 +176,7 @@ class CommandRelayTest {
     @Test
     void a_node_refuses_an_unknown_user_and_a_login_against_outdated_users() throws Exception {
         Request outdated = runAs("alice", "PUT city 1");
-        users = users.with("alice", List.of("resetpass"));
+        catalog = catalog.with("alice", List.of("resetpass"));
 
         assertThat(List.of(relay(outdated, node()), relay(runAs("bob", "PUT city 1"), node())))
                 .allMatch(reply -> reply.isError(ErrorCode.STARTING));

@@ -1,7 +1,7 @@
 package io.ringkv.runtime.auth;
 
-import io.ringkv.protocol.access.PasswordRule;
-import io.ringkv.protocol.access.StoredPassword;
+import io.ringkv.model.access.PasswordRule;
+import io.ringkv.model.access.StoredPassword;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -1,5 +1,12 @@
 package io.ringkv.runtime.auth;
 
+import io.ringkv.model.access.BadRuleException;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.Login;
+import io.ringkv.model.access.PasswordRule;
+import io.ringkv.model.access.StoredPassword;
+import io.ringkv.model.access.User;
+import io.ringkv.model.actor.ClusterSecret;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Option;
@@ -7,13 +14,6 @@ import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.BadRuleException;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.access.PasswordRule;
-import io.ringkv.protocol.access.StoredPassword;
-import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.actor.ClusterSecret;
 
 import org.jspecify.annotations.Nullable;
 
@@ -93,14 +93,14 @@ public final class PasswordRequests {
             String name = last == 0 ? User.DEFAULT : request.argument(0);
             logIn(login, name, request.arguments().get(last), client);
         } else {
-            setUser(login.users(), request, client);
+            setUser(login.catalog(), request, client);
         }
     }
 
     // ---- AUTH
 
     private void logIn(Login login, String name, byte[] password, Client client) {
-        if (!login.users().areKnown()) {
+        if (!login.catalog().areKnown()) {
             // Released clients retry a login only if the server reports that it is busy.
             client.respond(Reply.error(ErrorCode.OVERLOADED, Login.USERS_UNKNOWN)
                     .with("retry-after", "1s"));
@@ -138,7 +138,7 @@ public final class PasswordRequests {
     }
 
     private static @Nullable User enabledUser(Login login, String name) {
-        User user = login.users().find(name);
+        User user = login.catalog().find(name);
         return user != null && user.on() ? user : null;
     }
 
@@ -212,7 +212,7 @@ public final class PasswordRequests {
 
     // ---- SET_USER
 
-    private void setUser(Users users, Request request, Client client) {
+    private void setUser(Catalog catalog, Request request, Client client) {
         String name = request.argument(0);
         List<String> rules = new ArrayList<>();
         for (int i = 1; i < request.arguments().size(); i++) {
@@ -220,7 +220,7 @@ public final class PasswordRequests {
         }
         try {
             List<String> others = PasswordRule.withoutPasswordRules(rules);
-            Users unused = users.with(name, others);
+            Catalog unused = catalog.with(name, others);
             if (others.size() == rules.size()) {
                 client.callback.accept(request);
                 return;
@@ -229,7 +229,7 @@ public final class PasswordRequests {
             client.respond(refused(e));
             return;
         }
-        User before = users.find(name);
+        User before = catalog.find(name);
         List<StoredPassword> stored = before == null ? List.of() : before.passwords();
         Runnable refuse = () -> client.respond(busy());
         if (!worker.submit(

@@ -1,6 +1,6 @@
 package io.ringkv.runtime.auth;
 
-import io.ringkv.protocol.access.StoredPassword;
+import io.ringkv.model.access.StoredPassword;
 
 import org.jspecify.annotations.Nullable;
 

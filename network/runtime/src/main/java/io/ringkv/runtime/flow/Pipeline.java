@@ -1,9 +1,9 @@
 package io.ringkv.runtime.flow;
 
+import io.ringkv.model.actor.ReplyOrder;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.actor.ReplyOrder;
 
 import org.jspecify.annotations.Nullable;
 

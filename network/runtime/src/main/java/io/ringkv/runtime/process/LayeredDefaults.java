@@ -1,6 +1,6 @@
 package io.ringkv.runtime.process;
 
-import io.ringkv.protocol.access.RedisParameter;
+import io.ringkv.model.settings.RedisParameter;
 import io.ringkv.runtime.text.WhiteSpace;
 
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.ringkv.runtime.process;
 
-import io.ringkv.protocol.Port;
-import io.ringkv.protocol.access.AnonymousAccess;
+import io.ringkv.model.access.AnonymousAccess;
+import io.ringkv.model.cluster.Port;
 import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;

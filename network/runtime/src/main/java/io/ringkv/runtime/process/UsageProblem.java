@@ -1,8 +1,8 @@
 package io.ringkv.runtime.process;
 
+import io.ringkv.model.settings.RedisParameter;
 import io.ringkv.protocol.CommandSynonyms;
 import io.ringkv.protocol.EditDistance;
-import io.ringkv.protocol.access.RedisParameter;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package io.ringkv.runtime.stats;
 
+import io.ringkv.model.settings.Setting;
+import io.ringkv.model.settings.Settings;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.access.Settings;
 
 import java.time.Duration;
 import java.util.ArrayDeque;

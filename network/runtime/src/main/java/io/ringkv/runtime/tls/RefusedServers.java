@@ -4,8 +4,8 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import io.ringkv.protocol.actor.ClusterSecret;
-import io.ringkv.protocol.actor.RepeatedLogFilter;
+import io.ringkv.model.actor.ClusterSecret;
+import io.ringkv.model.actor.RepeatedLogFilter;
 import io.ringkv.transport.tls.HandshakeProblem;
 
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package io.ringkv.runtime.upgrade;
 
-import io.ringkv.protocol.access.Users;
+import io.ringkv.model.access.Catalog;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 import io.ringkv.runtime.process.ServerMain;
@@ -20,8 +20,8 @@ public final class OpenServers {
      *
      * @param furtherHosts the addresses of further ports that had no protected mode
      */
-    public static void refuseIfOpen(Listen listen, List<String> furtherHosts, Users users) {
-        if (listen.givenAnonymous() != null || !users.admitsAnonymous()) {
+    public static void refuseIfOpen(Listen listen, List<String> furtherHosts, Catalog catalog) {
+        if (listen.givenAnonymous() != null || !catalog.admitsAnonymous()) {
             return;
         }
         Stream.concat(Stream.of(listen.host(), listen.http().host()), furtherHosts.stream())

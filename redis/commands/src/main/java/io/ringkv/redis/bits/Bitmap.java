@@ -1,6 +1,6 @@
 package io.ringkv.redis.bits;
 
-import io.ringkv.protocol.value.Extent;
+import io.ringkv.model.value.Extent;
 import io.ringkv.redis.collection.ExtentView;
 import io.ringkv.redis.collection.StringValue;
 import io.ringkv.redis.command.Keyspace;

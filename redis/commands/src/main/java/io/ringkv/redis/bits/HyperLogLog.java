@@ -1,6 +1,6 @@
 package io.ringkv.redis.bits;
 
-import io.ringkv.protocol.value.Murmur64;
+import io.ringkv.model.value.Murmur64;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.wire.RespException;
 

@@ -1,6 +1,6 @@
 package io.ringkv.redis.clients;
 
-import io.ringkv.protocol.actor.ClientInfo;
+import io.ringkv.model.actor.ClientInfo;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.wire.RespException;
 

@@ -1,10 +1,10 @@
 package io.ringkv.redis.collection;
 
-import io.ringkv.protocol.keys.CollectionPart;
-import io.ringkv.protocol.keys.ExpiringField;
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.keys.CollectionPart;
+import io.ringkv.model.keys.ExpiringField;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.value.Extent;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.redis.tree.PageId;

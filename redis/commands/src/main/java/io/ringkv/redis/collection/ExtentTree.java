@@ -1,7 +1,7 @@
 package io.ringkv.redis.collection;
 
+import io.ringkv.model.value.Extent;
 import io.ringkv.protocol.record.Bytes;
-import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.tree.PageBuffer;
 import io.ringkv.redis.tree.Tree;
 

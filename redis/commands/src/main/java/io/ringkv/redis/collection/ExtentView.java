@@ -1,6 +1,6 @@
 package io.ringkv.redis.collection;
 
-import io.ringkv.protocol.value.Extent;
+import io.ringkv.model.value.Extent;
 
 import java.nio.ByteBuffer;
 

@@ -1,8 +1,8 @@
 package io.ringkv.redis.collection;
 
+import io.ringkv.model.record.FieldExpiry;
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.record.Bytes;
-import io.ringkv.protocol.record.FieldExpiry;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.PageId;

@@ -1,7 +1,7 @@
 package io.ringkv.redis.collection;
 
-import io.ringkv.protocol.record.FieldExpiry;
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.record.FieldExpiry;
+import io.ringkv.model.record.Row;
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.EntryReader;
 import io.ringkv.redis.tree.Head;

@@ -1,7 +1,7 @@
 package io.ringkv.redis.collection;
 
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredValue;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredValue;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.Head;

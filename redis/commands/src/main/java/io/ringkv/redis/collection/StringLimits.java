@@ -1,9 +1,9 @@
 package io.ringkv.redis.collection;
 
+import io.ringkv.model.record.Row;
+import io.ringkv.model.value.Extent;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.protocol.value.Extent;
 
 /**
  * How long a string may be, and from which length on it is stored in pages.

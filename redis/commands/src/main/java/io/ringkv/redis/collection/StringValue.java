@@ -1,10 +1,10 @@
 package io.ringkv.redis.collection;
 
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredValue;
+import io.ringkv.model.value.Extent;
 import io.ringkv.protocol.record.Bytes;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.KeyDiff;

@@ -1,12 +1,12 @@
 package io.ringkv.redis.command;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.access.Databases;
+import io.ringkv.model.record.PageKeys;
 import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Databases;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.call.KeyPositions;
 import io.ringkv.redis.wire.Doubles;

@@ -1,7 +1,7 @@
 package io.ringkv.redis.command;
 
-import io.ringkv.protocol.access.AclCommand;
-import io.ringkv.protocol.access.Databases;
+import io.ringkv.model.access.AclCommand;
+import io.ringkv.model.access.Databases;
 import io.ringkv.redis.call.KeyPositions;
 import io.ringkv.redis.wire.RespWriter;
 

@@ -1,8 +1,8 @@
 package io.ringkv.redis.command;
 
-import io.ringkv.protocol.access.Denial;
-import io.ringkv.protocol.access.PermissionSet;
-import io.ringkv.protocol.access.User;
+import io.ringkv.model.access.Denial;
+import io.ringkv.model.access.PermissionSet;
+import io.ringkv.model.access.User;
 
 import org.jspecify.annotations.Nullable;
 

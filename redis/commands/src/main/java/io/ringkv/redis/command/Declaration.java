@@ -1,6 +1,6 @@
 package io.ringkv.redis.command;
 
-import io.ringkv.protocol.access.Databases;
+import io.ringkv.model.access.Databases;
 import io.ringkv.redis.call.KeyPositions;
 import io.ringkv.redis.wire.RespException;
 

@@ -1,9 +1,9 @@
 package io.ringkv.redis.command;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredValue;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.tree.PageStore;
 import io.ringkv.redis.wire.RespException;

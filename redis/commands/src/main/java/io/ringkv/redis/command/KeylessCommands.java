@@ -1,8 +1,8 @@
 package io.ringkv.redis.command;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.keys.Glob;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.keys.Glob;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;

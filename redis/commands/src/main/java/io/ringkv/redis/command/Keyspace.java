@@ -1,12 +1,12 @@
 package io.ringkv.redis.command;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.message.KeyEvents;
+import io.ringkv.model.record.FieldExpiry;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredValue;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.protocol.record.FieldExpiry;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.ByteString;
 import io.ringkv.redis.collection.HashValue;

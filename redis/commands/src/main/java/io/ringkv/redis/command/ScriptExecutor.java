@@ -1,8 +1,8 @@
 package io.ringkv.redis.command;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.access.Denial;
-import io.ringkv.protocol.access.User;
+import io.ringkv.model.access.Denial;
+import io.ringkv.model.access.User;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.ringkv.redis.json;
 
-import io.ringkv.protocol.record.StoredValue;
+import io.ringkv.model.record.StoredValue;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.JsonValue;
 import io.ringkv.redis.command.Args;

@@ -6,7 +6,7 @@ import static io.ringkv.redis.command.Flag.DENYOOM;
 import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 
-import io.ringkv.protocol.record.StoredValue;
+import io.ringkv.model.record.StoredValue;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.ByteString;
 import io.ringkv.redis.command.Args;

@@ -1,6 +1,6 @@
 package io.ringkv.redis.rdb;
 
-import io.ringkv.protocol.value.Extent;
+import io.ringkv.model.value.Extent;
 import io.ringkv.redis.collection.bloom.BloomFilter;
 import io.ringkv.redis.collection.bloom.ClassicHeader;
 import io.ringkv.redis.collection.bloom.ClassicLayer;

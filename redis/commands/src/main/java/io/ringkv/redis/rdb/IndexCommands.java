@@ -1,7 +1,7 @@
 package io.ringkv.redis.rdb;
 
-import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.protocol.index.Indexes;
+import io.ringkv.model.index.IndexDefinition;
+import io.ringkv.model.index.Indexes;
 import io.ringkv.redis.collection.CommandSink;
 
 import org.jspecify.annotations.Nullable;

@@ -17,7 +17,7 @@ import static io.ringkv.redis.rdb.SavedIndexes.SYNONYMS;
 import static io.ringkv.redis.rdb.SavedIndexes.TEMPORARY;
 import static io.ringkv.redis.rdb.SavedIndexes.names;
 
-import io.ringkv.protocol.index.IndexDefinition;
+import io.ringkv.model.index.IndexDefinition;
 import io.ringkv.redis.collection.CommandSink;
 
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.ringkv.redis.rdb;
 
+import io.ringkv.model.value.Extent;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.HashValue;
 import io.ringkv.redis.collection.JsonValue;

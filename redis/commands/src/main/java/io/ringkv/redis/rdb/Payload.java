@@ -1,7 +1,7 @@
 package io.ringkv.redis.rdb;
 
+import io.ringkv.model.library.Libraries;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.access.Libraries;
 import io.ringkv.protocol.record.ValueType;
 
 import java.io.ByteArrayInputStream;

@@ -1,6 +1,6 @@
 package io.ringkv.redis.rdb;
 
-import io.ringkv.protocol.value.Extent;
+import io.ringkv.model.value.Extent;
 
 import org.jspecify.annotations.Nullable;
 

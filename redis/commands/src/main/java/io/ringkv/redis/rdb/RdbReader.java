@@ -1,10 +1,10 @@
 package io.ringkv.redis.rdb;
 
+import io.ringkv.model.index.IndexDefinition;
+import io.ringkv.model.index.Indexes;
+import io.ringkv.model.library.Libraries;
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.access.Libraries;
-import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.protocol.index.Indexes;
-import io.ringkv.protocol.record.Row;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,9 @@
 package io.ringkv.redis.rdb;
 
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.keys.ExpiringField;
+import io.ringkv.model.keys.ExpiringField;
+import io.ringkv.model.settings.Setting;
+import io.ringkv.model.value.HalfSurrogates;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.protocol.value.HalfSurrogates;
 import io.ringkv.redis.collection.bloom.ClassicHeader;
 import io.ringkv.redis.collection.bloom.FilterChunk;
 

@@ -1,6 +1,6 @@
 package io.ringkv.redis.rdb;
 
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.record.Row;
 
 import java.io.IOException;
 import java.io.OutputStream;

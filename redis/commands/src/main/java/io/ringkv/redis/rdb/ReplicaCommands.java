@@ -1,8 +1,8 @@
 package io.ringkv.redis.rdb;
 
-import io.ringkv.protocol.keys.CollectionPart;
-import io.ringkv.protocol.keys.ExpiringField;
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.keys.CollectionPart;
+import io.ringkv.model.keys.ExpiringField;
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.CollectionDiff;
 import io.ringkv.redis.collection.CollectionDiff.Stored;

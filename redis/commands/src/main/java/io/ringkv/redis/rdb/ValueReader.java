@@ -1,9 +1,9 @@
 package io.ringkv.redis.rdb;
 
+import io.ringkv.model.record.Row;
+import io.ringkv.model.value.Extent;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.rdb.PackedList.Layout;
 import io.ringkv.redis.wire.Doubles;
 

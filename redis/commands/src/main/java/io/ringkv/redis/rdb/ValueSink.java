@@ -1,8 +1,8 @@
 package io.ringkv.redis.rdb;
 
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.value.Extent;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.protocol.value.Extent;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.StreamEntry;
 import io.ringkv.redis.collection.StreamId;

@@ -1,9 +1,9 @@
 package io.ringkv.redis.sentinel;
 
-import io.ringkv.protocol.keys.Glob;
-import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.model.keys.Glob;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.message.Topic;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.protocol.message.Topic;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.ReplyHandlers;

@@ -1,14 +1,14 @@
 package io.ringkv.redis.sentinel;
 
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
@@ -36,18 +36,18 @@ public final class SentinelActor implements Actor {
     private final Reservation memory;
     private final Supplier<View> view;
     private final BooleanSupplier hasCoordinator;
-    private final Supplier<Users> users;
+    private final Supplier<Catalog> catalog;
     private final Map<Long, EventSubscriptions> subscribers = new TreeMap<>();
 
     /** The master at the last query of each connection that has not subscribed. */
     private final Map<Long, Member> lastAnswers = new TreeMap<>();
 
     private @Nullable Discovery discovery;
-    private long usersVersion = Users.NONE.version();
+    private long catalogVersion = Catalog.NONE.version();
 
     /**
      * @param view returns the node's view, or {@link View#none} if that may be stale
-     * @param users returns who may log in; {@link Users#NONE} admits everyone
+     * @param users returns who may log in; {@link Catalog#NONE} admits everyone
      */
     public SentinelActor(
             String self,
@@ -56,14 +56,14 @@ public final class SentinelActor implements Actor {
             MemoryAccount memory,
             Supplier<View> view,
             BooleanSupplier hasCoordinator,
-            Supplier<Users> users) {
+            Supplier<Catalog> catalog) {
         this.hasCoordinator = hasCoordinator;
         this.self = self;
         this.names = List.copyOf(names);
         this.network = network;
         this.memory = memory.reservation(Purpose.SUBSCRIPTIONS);
         this.view = view;
-        this.users = users;
+        this.catalog = catalog;
     }
 
     @Override
@@ -73,10 +73,10 @@ public final class SentinelActor implements Actor {
 
     @Override
     public void tick(long now) {
-        Users current = users.get();
-        if (current.version() != usersVersion) {
-            usersVersion = current.version();
-            network.enforceUsers(current);
+        Catalog current = catalog.get();
+        if (current.version() != catalogVersion) {
+            catalogVersion = current.version();
+            network.enforceCatalog(current);
         }
         refresh();
     }

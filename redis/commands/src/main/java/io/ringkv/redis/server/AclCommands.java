@@ -9,18 +9,18 @@ import static io.ringkv.redis.command.Flag.STALE;
 import static io.ringkv.redis.command.Flag.UNRESTRICTED;
 import static io.ringkv.redis.session.SessionHandler.session;
 
+import io.ringkv.model.access.AclCommand;
+import io.ringkv.model.access.AclNames;
+import io.ringkv.model.access.BadRuleException;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.Denial;
+import io.ringkv.model.access.PasswordRule;
+import io.ringkv.model.access.PermissionSet;
+import io.ringkv.model.access.StoredPassword;
+import io.ringkv.model.access.User;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.AclCommand;
-import io.ringkv.protocol.access.AclNames;
-import io.ringkv.protocol.access.BadRuleException;
-import io.ringkv.protocol.access.Denial;
-import io.ringkv.protocol.access.PasswordRule;
-import io.ringkv.protocol.access.PermissionSet;
-import io.ringkv.protocol.access.StoredPassword;
-import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
@@ -91,7 +91,7 @@ public final class AclCommands {
     private AclCommands() {}
 
     private static Stream<User> users(Call call) {
-        return call.login().users().all().stream();
+        return call.login().catalog().all().stream();
     }
 
     private static void replyList(Call call, List<String> texts) {
@@ -150,7 +150,7 @@ public final class AclCommands {
     }
 
     private static void getUser(Call call) {
-        User user = call.login().users().find(call.text(2));
+        User user = call.login().catalog().find(call.text(2));
         if (user == null) {
             call.reply(RespWriter::nil);
             return;
@@ -203,8 +203,8 @@ public final class AclCommands {
             request.argument(call.bytes(i));
         }
         try {
-            Users unused =
-                    call.login().users().with(name, PasswordRule.withoutPasswordRules(rules));
+            Catalog unused =
+                    call.login().catalog().with(name, PasswordRule.withoutPasswordRules(rules));
         } catch (BadRuleException e) {
             throw new RespException(
                     e.reason().equals(BadRuleException.UNMATCHED)
@@ -227,7 +227,7 @@ public final class AclCommands {
     }
 
     private static void dryRun(Call call) throws RespException {
-        User user = call.login().users().find(call.text(2));
+        User user = call.login().catalog().find(call.text(2));
         if (user == null) {
             throw new RespException("ERR User '" + call.text(2) + "' not found");
         }
@@ -242,7 +242,7 @@ public final class AclCommands {
         Args args = new Args(command, words);
         Denial denial = CommandPermissions.denial(user, args, call.client().database());
         if (denial == null && command.group() == CommandGroup.SEARCH) {
-            denial = SearchCommands.keyDenial(user, call.login().users().indexes(), args);
+            denial = SearchCommands.keyDenial(user, call.login().catalog().indexes(), args);
         }
         if (denial == null) {
             call.ok();

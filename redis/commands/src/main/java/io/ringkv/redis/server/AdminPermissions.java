@@ -1,9 +1,9 @@
 package io.ringkv.redis.server;
 
-import io.ringkv.protocol.access.AclCommand;
-import io.ringkv.protocol.access.Databases;
-import io.ringkv.protocol.access.Denial;
-import io.ringkv.protocol.access.PermissionSet;
+import io.ringkv.model.access.AclCommand;
+import io.ringkv.model.access.Databases;
+import io.ringkv.model.access.Denial;
+import io.ringkv.model.access.PermissionSet;
 
 import org.jspecify.annotations.Nullable;
 

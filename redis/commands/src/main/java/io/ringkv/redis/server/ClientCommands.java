@@ -137,7 +137,7 @@ public final class ClientCommands {
         ClientFilter.parse(call.args(), 0);
         for (int i = 2; i + 1 < call.count(); i += 2) {
             if (call.option(i).equals("user")
-                    && call.login().users().find(call.text(i + 1)) == null) {
+                    && call.login().catalog().find(call.text(i + 1)) == null) {
                 throw new RespException("ERR No such user '" + call.text(i + 1) + "'");
             }
         }

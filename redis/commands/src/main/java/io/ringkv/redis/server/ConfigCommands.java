@@ -10,18 +10,18 @@ import static io.ringkv.redis.command.Flag.STALE;
 import static io.ringkv.redis.session.SessionHandler.session;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.Login;
+import io.ringkv.model.access.PasswordRule;
+import io.ringkv.model.access.PermissionSet;
+import io.ringkv.model.access.User;
+import io.ringkv.model.keys.Glob;
+import io.ringkv.model.settings.RedisParameter;
+import io.ringkv.model.settings.Setting;
+import io.ringkv.model.settings.Settings;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.access.PasswordRule;
-import io.ringkv.protocol.access.PermissionSet;
-import io.ringkv.protocol.access.RedisParameter;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.access.Settings;
-import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.keys.Glob;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.session.Call;
@@ -160,7 +160,7 @@ public final class ConfigCommands {
 
     private static void setPassword(Call call, String password) throws RespException {
         Login login = call.login();
-        if (!mayAlso(call, permissions -> permissions.may(Users.CHANGE_USERS))) {
+        if (!mayAlso(call, permissions -> permissions.may(Catalog.CHANGE_USERS))) {
             throw new RespException("NOPERM requirepass needs the permission +acl|setuser");
         }
         // As in Redis, the connection that sets the password does not have to send it.

@@ -12,11 +12,11 @@ import static io.ringkv.redis.command.Flag.STATEFUL;
 import static io.ringkv.redis.command.Flag.UNRESTRICTED;
 import static io.ringkv.redis.session.SessionHandler.session;
 
+import io.ringkv.model.access.Catalog;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
@@ -187,7 +187,7 @@ public final class ConnectionCommands {
             return;
         }
         if (call.count() == 2
-                && call.login().users().defaultUser().nopass()
+                && call.login().catalog().defaultUser().nopass()
                 && !call.login().needsPassword()) {
             throw new RespException("ERR AUTH <password> called without any password configured for"
                     + " the default user. Are you sure your configuration is correct?");
@@ -201,7 +201,7 @@ public final class ConnectionCommands {
 
     /** Some clients send their password to a Sentinel that needs none, and give up at an error. */
     private static boolean ignoresCredentials(Call call) {
-        return call.client().usesSentinel() && call.login().users().equals(Users.NONE);
+        return call.client().usesSentinel() && call.login().catalog().equals(Catalog.NONE);
     }
 
     private static void select(Call call) throws RespException {

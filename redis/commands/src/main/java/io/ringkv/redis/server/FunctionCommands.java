@@ -8,13 +8,13 @@ import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.session.SessionHandler.session;
 
+import io.ringkv.model.actor.BusyScript;
+import io.ringkv.model.keys.Glob;
+import io.ringkv.model.library.Libraries;
+import io.ringkv.model.library.Library;
+import io.ringkv.model.library.LibraryChange;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Libraries;
-import io.ringkv.protocol.access.Library;
-import io.ringkv.protocol.access.LibraryChange;
-import io.ringkv.protocol.actor.BusyScript;
-import io.ringkv.protocol.keys.Glob;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;

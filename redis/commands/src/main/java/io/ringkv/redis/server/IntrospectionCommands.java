@@ -9,7 +9,7 @@ import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
-import io.ringkv.protocol.keys.Glob;
+import io.ringkv.model.keys.Glob;
 import io.ringkv.redis.call.KeyPositions;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;

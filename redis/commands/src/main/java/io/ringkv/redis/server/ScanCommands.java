@@ -6,21 +6,21 @@ import static io.ringkv.redis.command.Flag.READONLY;
 import static io.ringkv.redis.session.SessionHandler.session;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.access.Databases;
+import io.ringkv.model.request.ScanRequest;
+import io.ringkv.model.request.ScanRequest.Filter;
+import io.ringkv.model.request.ScanRequest.Output;
+import io.ringkv.model.request.ScanRequest.Scope;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Databases;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.protocol.request.ScanRequest;
-import io.ringkv.protocol.request.ScanRequest.Filter;
-import io.ringkv.protocol.request.ScanRequest.Output;
-import io.ringkv.protocol.request.ScanRequest.Scope;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Flag;
@@ -176,7 +176,7 @@ public final class ScanCommands {
         if (isOneDatabase || call.client().isInServer()) {
             Request delete = (isOneDatabase ? flush : flush.with(Scope.ALL_DATABASES))
                     .toBuilder().build();
-            if (call.login().users().indexes().isEmpty()
+            if (call.login().catalog().indexes().isEmpty()
                     || !allDatabases && call.client().database() != 0) {
                 call.send(delete.toBuilder(), ReplyHandlers.OK);
                 return;

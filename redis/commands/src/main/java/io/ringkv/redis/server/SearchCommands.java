@@ -7,15 +7,15 @@ import static io.ringkv.redis.command.Flag.NOSCRIPT;
 import static io.ringkv.redis.command.Flag.READONLY;
 import static io.ringkv.redis.session.SessionHandler.session;
 
+import io.ringkv.model.access.Databases;
+import io.ringkv.model.access.Denial;
+import io.ringkv.model.access.Login;
+import io.ringkv.model.access.PermissionSet;
+import io.ringkv.model.access.User;
+import io.ringkv.model.index.IndexDefinition;
+import io.ringkv.model.index.Indexes;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Databases;
-import io.ringkv.protocol.access.Denial;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.access.PermissionSet;
-import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.protocol.index.Indexes;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
@@ -145,7 +145,7 @@ public final class SearchCommands {
         }
         // The node's reply only marks the moment, after the earlier commands of the connection.
         call.send(call.toNode().toBuilder(), ReplyHandlers.single((reply, out) -> {
-            List<IndexDefinition> visible = login.users().indexes().all().stream()
+            List<IndexDefinition> visible = login.catalog().indexes().all().stream()
                     .filter(index -> mayRead(login.user(), index.prefixes()))
                     .toList();
             out.set(visible.size());
@@ -176,7 +176,7 @@ public final class SearchCommands {
         }
         requireKeys(call);
         for (int position : indexPositions(args)) {
-            IndexDefinition index = call.login().users().indexes().find(args.text(position));
+            IndexDefinition index = call.login().catalog().indexes().find(args.text(position));
             request.option(Option.INDEX, index == null ? 0 : index.id());
         }
         return request;
@@ -216,7 +216,7 @@ public final class SearchCommands {
 
     private static void requireKeys(Call call) throws RespException {
         Login login = call.login();
-        Denial denial = keyDenial(login.user(), login.users().indexes(), call.args());
+        Denial denial = keyDenial(login.user(), login.catalog().indexes(), call.args());
         if (denial != null) {
             call.client().logDenial(denial, login, false);
             throw new RespException(

@@ -12,7 +12,7 @@ import static io.ringkv.redis.command.Flag.STALE;
 import static io.ringkv.redis.command.Flag.UNRESTRICTED;
 import static io.ringkv.redis.session.SessionHandler.session;
 
-import io.ringkv.protocol.LiveCopy;
+import io.ringkv.model.cluster.LiveCopy;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Member;

@@ -8,9 +8,9 @@ import static io.ringkv.redis.command.Flag.STALE;
 import static io.ringkv.redis.command.Flag.STATEFUL;
 import static io.ringkv.redis.session.SessionHandler.session;
 
-import io.ringkv.protocol.access.AclCommand;
-import io.ringkv.protocol.request.SyncHandshake;
-import io.ringkv.protocol.request.SyncOption;
+import io.ringkv.model.access.AclCommand;
+import io.ringkv.model.request.SyncHandshake;
+import io.ringkv.model.request.SyncOption;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.session.Call;

@@ -1,14 +1,14 @@
 package io.ringkv.redis.session;
 
+import io.ringkv.model.access.Denial;
+import io.ringkv.model.access.Login;
+import io.ringkv.model.actor.BusyScript;
+import io.ringkv.model.actor.ClientInfo;
+import io.ringkv.model.actor.WallClock;
+import io.ringkv.model.request.SyncHandshake;
+import io.ringkv.model.request.SyncOption;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Denial;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.actor.BusyScript;
-import io.ringkv.protocol.actor.ClientInfo;
-import io.ringkv.protocol.actor.WallClock;
-import io.ringkv.protocol.request.SyncHandshake;
-import io.ringkv.protocol.request.SyncOption;
 import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;

@@ -1,8 +1,8 @@
 package io.ringkv.redis.session;
 
-import io.ringkv.protocol.access.Denial;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.actor.BusyScript;
+import io.ringkv.model.access.Denial;
+import io.ringkv.model.access.Login;
+import io.ringkv.model.actor.BusyScript;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandPermissions;
@@ -62,7 +62,7 @@ final class CommandGuard {
     private static @Nullable String denied(Args args, Session session) {
         Login login = session.login();
         ClientState client = session.client();
-        if (!login.users().areKnown() && !args.name().equals("quit")) {
+        if (!login.catalog().areKnown() && !args.name().equals("quit")) {
             return "LOADING " + Login.USERS_UNKNOWN;
         }
         if (!login.isAuthenticated()) {

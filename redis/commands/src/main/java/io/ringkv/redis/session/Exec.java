@@ -1,6 +1,7 @@
 package io.ringkv.redis.session;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.message.KeyEvents;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
@@ -8,7 +9,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;

@@ -1,7 +1,7 @@
 package io.ringkv.redis.session;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.LiveCopy;
+import io.ringkv.model.cluster.LiveCopy;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;

@@ -1,9 +1,9 @@
 package io.ringkv.redis.session;
 
+import io.ringkv.model.access.Denial;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Denial;
 import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;

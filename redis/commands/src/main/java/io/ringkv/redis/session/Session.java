@@ -1,6 +1,8 @@
 package io.ringkv.redis.session;
 
 import io.netty.buffer.ByteBuf;
+import io.ringkv.model.access.Login;
+import io.ringkv.model.actor.WallClock;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
@@ -8,8 +10,6 @@ import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.actor.WallClock;
 import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;

@@ -1,11 +1,11 @@
 package io.ringkv.redis.session;
 
+import io.ringkv.model.actor.RetryQueue;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.RetryQueue;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.wire.RespWriter;
 

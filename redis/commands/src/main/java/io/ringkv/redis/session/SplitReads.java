@@ -1,8 +1,8 @@
 package io.ringkv.redis.session;
 
+import io.ringkv.model.actor.RetryQueue;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.actor.RetryQueue;
 import io.ringkv.redis.session.SplitRead.Progress;
 import io.ringkv.redis.wire.RespWriter;
 

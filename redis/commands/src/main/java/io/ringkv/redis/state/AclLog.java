@@ -2,7 +2,7 @@ package io.ringkv.redis.state;
 
 import static io.ringkv.redis.command.Declaration.write;
 
-import io.ringkv.protocol.access.Denial;
+import io.ringkv.model.access.Denial;
 import io.ringkv.redis.wire.RespWriter;
 
 import java.util.ArrayDeque;

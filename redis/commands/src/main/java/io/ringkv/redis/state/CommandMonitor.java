@@ -1,8 +1,8 @@
 package io.ringkv.redis.state;
 
+import io.ringkv.model.actor.WallClock;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.actor.WallClock;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
 

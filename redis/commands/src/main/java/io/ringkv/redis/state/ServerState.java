@@ -1,10 +1,10 @@
 package io.ringkv.redis.state;
 
+import io.ringkv.model.cluster.LiveCopy;
+import io.ringkv.model.settings.BackupSchedule;
+import io.ringkv.model.settings.Setting;
+import io.ringkv.model.settings.Settings;
 import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.LiveCopy;
-import io.ringkv.protocol.access.BackupSchedule;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.access.Settings;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 

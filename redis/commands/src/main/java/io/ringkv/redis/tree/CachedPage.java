@@ -1,7 +1,7 @@
 package io.ringkv.redis.tree;
 
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.RowDelta;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.RowDelta;
 
 import org.jspecify.annotations.Nullable;
 

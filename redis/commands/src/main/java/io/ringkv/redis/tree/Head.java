@@ -1,6 +1,6 @@
 package io.ringkv.redis.tree;
 
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.record.Row;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.ringkv.redis.tree;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.record.Bytes;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

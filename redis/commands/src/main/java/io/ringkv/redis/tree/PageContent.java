@@ -1,6 +1,6 @@
 package io.ringkv.redis.tree;
 
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.record.Version;
 
 /** The new value of an internal row, which has no version yet. */

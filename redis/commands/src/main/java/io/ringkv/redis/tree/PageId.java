@@ -1,6 +1,6 @@
 package io.ringkv.redis.tree;
 
-import io.ringkv.protocol.record.PageKeys;
+import io.ringkv.model.record.PageKeys;
 
 import org.jspecify.annotations.Nullable;
 

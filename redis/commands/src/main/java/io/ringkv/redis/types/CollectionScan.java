@@ -1,6 +1,6 @@
 package io.ringkv.redis.types;
 
-import io.ringkv.protocol.keys.Glob;
+import io.ringkv.model.keys.Glob;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;

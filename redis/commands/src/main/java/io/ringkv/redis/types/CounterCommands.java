@@ -5,7 +5,7 @@ import static io.ringkv.redis.command.Flag.DENYOOM;
 import static io.ringkv.redis.command.Flag.FAST;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 
-import io.ringkv.protocol.value.DecimalNumber;
+import io.ringkv.model.value.DecimalNumber;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;

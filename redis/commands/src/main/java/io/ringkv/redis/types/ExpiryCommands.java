@@ -6,7 +6,7 @@ import static io.ringkv.redis.command.Flag.FAST;
 import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
-import io.ringkv.protocol.value.ExpiryCondition;
+import io.ringkv.model.value.ExpiryCondition;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;

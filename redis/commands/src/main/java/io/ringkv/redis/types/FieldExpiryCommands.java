@@ -8,10 +8,10 @@ import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
-import io.ringkv.protocol.message.KeyEvents;
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.message.KeyEvents;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.value.ExpiryCondition;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.protocol.value.ExpiryCondition;
 import io.ringkv.redis.collection.HashValue;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;

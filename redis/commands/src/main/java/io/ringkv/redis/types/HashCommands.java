@@ -9,7 +9,7 @@ import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
-import io.ringkv.protocol.value.DecimalNumber;
+import io.ringkv.model.value.DecimalNumber;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.collection.HashValue;
 import io.ringkv.redis.collection.Iterables;

@@ -11,7 +11,7 @@ import static io.ringkv.redis.command.KeySpec.Access.READ;
 import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
-import io.ringkv.protocol.access.Databases;
+import io.ringkv.model.access.Databases;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;

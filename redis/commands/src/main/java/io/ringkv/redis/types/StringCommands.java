@@ -83,7 +83,8 @@ public final class StringCommands {
                     .acrossSlots(Declaration.Merge.ALL_OK)
                     .flags(DENYOOM)
                     .event("set")
-                    .summary("Sets several keys, atomically for each slot."),
+                    .summary(
+                            "Sets several keys atomically; with cross-slot relaxed, only within each slot."),
             write("MSETNX (key value)...", -3, StringCommands::msetnx)
                     .keys(2, WRITE)
                     .flags(DENYOOM)

@@ -1,8 +1,8 @@
 package io.ringkv.search.document;
 
+import io.ringkv.model.record.FieldExpiry;
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.record.FieldExpiry;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.collection.HashValue;

@@ -1,6 +1,6 @@
 package io.ringkv.search.index;
 
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.search.document.Document;
 import io.ringkv.search.document.IndexedValue;

@@ -1,6 +1,6 @@
 package io.ringkv.search.schema;
 
-import io.ringkv.protocol.index.IndexDefinition;
+import io.ringkv.model.index.IndexDefinition;
 import io.ringkv.redis.rdb.SavedIndexes;
 import io.ringkv.redis.wire.RespException;
 

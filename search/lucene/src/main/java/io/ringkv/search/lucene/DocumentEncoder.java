@@ -1,6 +1,6 @@
 package io.ringkv.search.lucene;
 
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.record.Row;
 import io.ringkv.search.document.Document;
 import io.ringkv.search.document.IndexedValue;
 import io.ringkv.search.document.KeyVersion;

@@ -1,6 +1,6 @@
 package io.ringkv.search.lucene;
 
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.search.document.KeyVersion;
 import io.ringkv.search.index.Cursor;

@@ -2,7 +2,7 @@ package io.ringkv.search.lucene;
 
 import static org.awaitility.Awaitility.await;
 
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.redis.wire.RespException;

@@ -1,15 +1,15 @@
 package io.ringkv.server.redis;
 
+import io.ringkv.model.access.BadRuleException;
+import io.ringkv.model.access.PasswordRule;
+import io.ringkv.model.access.User;
+import io.ringkv.model.settings.AppliedLines;
+import io.ringkv.model.settings.Setting;
+import io.ringkv.model.settings.Settings;
 import io.ringkv.node.server.NodeProcess;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.AppliedLines;
-import io.ringkv.protocol.access.BadRuleException;
-import io.ringkv.protocol.access.PasswordRule;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.access.Settings;
-import io.ringkv.protocol.access.User;
 import io.ringkv.runtime.auth.PasswordHash;
 import io.ringkv.runtime.process.AtomicFile;
 
@@ -99,7 +99,7 @@ final class AppliedDirectives {
             Thread.sleep(MetadataClient.POLL.toMillis());
         }
         List<String> missing = new ArrayList<>(sharedDigests(config, node).values());
-        missing.removeAll(AppliedLines.of(cluster.users().settings()));
+        missing.removeAll(AppliedLines.of(cluster.catalog().settings()));
         for (int from = 0; from < missing.size(); from += DIGESTS_PER_REQUEST) {
             List<String> part =
                     missing.subList(from, Math.min(missing.size(), from + DIGESTS_PER_REQUEST));
@@ -150,7 +150,7 @@ final class AppliedDirectives {
         }
         // The users may have been lost or removed, and the server must not be open while its file
         // asks for a password.
-        applyUsers(declared, cluster.users().admitsAnonymous() && !config.admitsAnonymous());
+        applyUsers(declared, cluster.catalog().admitsAnonymous() && !config.admitsAnonymous());
         save();
     }
 
@@ -213,7 +213,7 @@ final class AppliedDirectives {
     }
 
     void applySettings(Map<Setting, String> declared) throws InterruptedException, IOException {
-        Settings current = cluster.users().settings();
+        Settings current = cluster.catalog().settings();
         for (Map.Entry<Setting, String> entry : declared.entrySet()) {
             Setting setting = entry.getKey();
             String value = entry.getValue();

@@ -1,6 +1,6 @@
 package io.ringkv.server.redis;
 
-import io.ringkv.protocol.access.RedisParameter;
+import io.ringkv.model.settings.RedisParameter;
 import io.ringkv.redis.wire.InlineCommand;
 import io.ringkv.redis.wire.RespProtocolException;
 import io.ringkv.runtime.process.FileProblem;

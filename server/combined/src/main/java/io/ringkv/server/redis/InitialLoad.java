@@ -1,6 +1,9 @@
 package io.ringkv.server.redis;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.access.Login;
+import io.ringkv.model.settings.Eviction;
+import io.ringkv.model.settings.Setting;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.server.NodeProcess;
 import io.ringkv.node.server.NodeSettings;
@@ -8,9 +11,6 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Eviction;
-import io.ringkv.protocol.access.Login;
-import io.ringkv.protocol.access.Setting;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.auth.PasswordHash;
 import io.ringkv.runtime.process.ListenOptions;
@@ -39,7 +39,7 @@ final class InitialLoad implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(InitialLoad.class);
 
     /** It is part of the command line, which every package has beside the server. */
-    private static final String KV = "io.ringkv.client.command.Kv";
+    private static final String KV = "io.ringkv.cli.command.Kv";
 
     private final String id;
     private final RedisFiles files;
@@ -144,14 +144,14 @@ final class InitialLoad implements AutoCloseable {
         }
         LOG.info(
                 "clients wait until {} has loaded its files of Redis",
-                cluster.users().settings().loadingServer());
-        while (cluster.users().settings().isLoading()) {
+                cluster.catalog().settings().loadingServer());
+        while (cluster.catalog().settings().isLoading()) {
             Thread.sleep(MetadataClient.POLL.toMillis());
         }
     }
 
     private boolean isOwn() throws InterruptedException {
-        return cluster.users().settings().loadingServer().equals(id);
+        return cluster.catalog().settings().loadingServer().equals(id);
     }
 
     /** Admits the clients, if this server has loaded its files. Call it once the settings are applied. */
@@ -170,7 +170,7 @@ final class InitialLoad implements AutoCloseable {
     /** Some data takes more space than in Redis, and the limit applies as soon as the load ends. */
     private void requireRoom(NodeProcess node) throws InterruptedException {
         StoreLimit limit = settings.storeLimit()
-                .with(cluster.users().settings().with(Setting.INITIAL_LOAD, null), false);
+                .with(cluster.catalog().settings().with(Setting.INITIAL_LOAD, null), false);
         long used = ask(node, Request.builder(Verb.STATS)).items().stream()
                 .filter(item -> item.word(0).equals("store-bytes"))
                 .mapToLong(item -> Long.parseLong(item.word(1)))

@@ -1,6 +1,6 @@
 package io.ringkv.server.redis;
 
-import io.ringkv.protocol.access.RedisParameter;
+import io.ringkv.model.settings.RedisParameter;
 import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;

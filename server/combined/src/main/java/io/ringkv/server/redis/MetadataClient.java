@@ -1,11 +1,11 @@
 package io.ringkv.server.redis;
 
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.settings.Setting;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.process.ServerMain;
 
@@ -41,13 +41,13 @@ final class MetadataClient {
     }
 
     /** Returns users that have all changes of this client, which its coordinator may learn after the leader. */
-    Users users() throws InterruptedException {
+    Catalog catalog() throws InterruptedException {
         while (coordinator.get().receivedUsers().version() < version) {
             pause("this coordinator has not heard from a leader");
         }
-        Users users = coordinator.get().receivedUsers();
-        version = Math.max(version, users.version());
-        return users;
+        Catalog catalog = coordinator.get().receivedUsers();
+        version = Math.max(version, catalog.version());
+        return catalog;
     }
 
     /** Returns a version of the users that has everything that was read or changed so far. */
@@ -84,10 +84,10 @@ final class MetadataClient {
     }
 
     /** Like {@link #users}, with all changes that the leader has made so far. */
-    Users currentUsers() throws InterruptedException {
+    Catalog currentUsers() throws InterruptedException {
         // This setting never decreases, so the leader only replies with its version.
         change(set(Setting.BACKUP_REQUESTED, "0"), "read the settings");
-        return users();
+        return catalog();
     }
 
     /** Like {@link #tryChange}, for a change without which the server must not run. */

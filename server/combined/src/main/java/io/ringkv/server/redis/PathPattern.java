@@ -1,6 +1,6 @@
 package io.ringkv.server.redis;
 
-import io.ringkv.protocol.keys.Glob;
+import io.ringkv.model.keys.Glob;
 
 import java.io.File;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.ringkv.server.redis;
 
-import io.ringkv.protocol.access.RedisParameter;
-import io.ringkv.protocol.access.Setting;
+import io.ringkv.model.settings.RedisParameter;
+import io.ringkv.model.settings.Setting;
 import io.ringkv.redis.state.SavePoints;
 import io.ringkv.runtime.process.Problems;
 

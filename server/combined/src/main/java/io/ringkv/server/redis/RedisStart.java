@@ -1,8 +1,8 @@
 package io.ringkv.server.redis;
 
+import io.ringkv.model.access.BadRuleException;
 import io.ringkv.node.server.NodeProcess;
 import io.ringkv.node.server.NodeSettings;
-import io.ringkv.protocol.access.BadRuleException;
 import io.ringkv.redis.state.SavePoints;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.UsersGate;
@@ -126,7 +126,7 @@ public final class RedisStart implements AutoCloseable {
         load.announce();
         applied.adoptLinesOfCluster(config, node);
         applied.applyUsers(config);
-        if (cluster.users().settings().isLoading()) {
+        if (cluster.catalog().settings().isLoading()) {
             gate.openAt(cluster.version());
             load.runOrAwait(node);
         }

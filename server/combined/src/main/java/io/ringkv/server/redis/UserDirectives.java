@@ -1,9 +1,9 @@
 package io.ringkv.server.redis;
 
-import io.ringkv.protocol.access.BadRuleException;
-import io.ringkv.protocol.access.PasswordRule;
-import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.access.Users;
+import io.ringkv.model.access.BadRuleException;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.PasswordRule;
+import io.ringkv.model.access.User;
 import io.ringkv.runtime.auth.PasswordHash;
 import io.ringkv.runtime.process.Problems;
 
@@ -21,7 +21,7 @@ final class UserDirectives {
     private final Map<String, List<String>> rulesByName = new TreeMap<>();
 
     /** The users of a new cluster after the directives so far, with a stand-in for each password. */
-    private Users checked = Users.NONE;
+    private Catalog checked = Catalog.NONE;
 
     UserDirectives(Directives directives, Problems problems, Consumer<String> notes) {
         this.directives = directives;

@@ -2,6 +2,8 @@ package io.ringkv.simulation.scenario.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.request.CopyStep;
+import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
@@ -9,8 +11,6 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.CrossSlot;
-import io.ringkv.protocol.request.CopyStep;
 import io.ringkv.simulation.client.SimLiveCopy;
 import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.scenario.Script;

@@ -2,11 +2,11 @@ package io.ringkv.simulation.scenario.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.memory.Purpose;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;

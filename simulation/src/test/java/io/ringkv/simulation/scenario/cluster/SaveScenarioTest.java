@@ -2,11 +2,11 @@ package io.ringkv.simulation.scenario.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.settings.Settings;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Settings;
 import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.scenario.Script;
 import io.ringkv.simulation.world.SimHost;

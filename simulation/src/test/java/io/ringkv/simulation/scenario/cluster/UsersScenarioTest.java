@@ -2,13 +2,13 @@ package io.ringkv.simulation.scenario.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.access.Login;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Login;
 import io.ringkv.simulation.cluster.SimCoordinators;
 import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.scenario.Script;

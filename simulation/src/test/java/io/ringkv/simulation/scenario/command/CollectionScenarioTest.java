@@ -2,6 +2,7 @@ package io.ringkv.simulation.scenario.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.settings.Eviction;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.protocol.Option;
@@ -9,7 +10,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Eviction;
 import io.ringkv.simulation.cluster.PageAudit;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Scenario;

@@ -3,10 +3,10 @@ package io.ringkv.simulation.scenario.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
-import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.simulation.cluster.PageAudit;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;

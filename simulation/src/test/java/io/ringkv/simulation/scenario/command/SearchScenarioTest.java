@@ -2,11 +2,11 @@ package io.ringkv.simulation.scenario.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.index.IndexChange;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.index.IndexChange;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.world.SimHost;

@@ -3,6 +3,7 @@ package io.ringkv.simulation.scenario.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.PageKeys;
 import io.ringkv.node.core.StoredStates;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.KeyCursor;
@@ -11,7 +12,6 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.simulation.cluster.PageAudit;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.scenario.RedisClient;

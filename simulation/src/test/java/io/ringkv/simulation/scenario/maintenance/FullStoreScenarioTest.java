@@ -2,9 +2,9 @@ package io.ringkv.simulation.scenario.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.settings.Eviction;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.config.StoreLimit;
-import io.ringkv.protocol.access.Eviction;
 import io.ringkv.simulation.scenario.Script;
 import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.world.SimHost;

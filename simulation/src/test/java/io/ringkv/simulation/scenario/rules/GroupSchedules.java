@@ -1,8 +1,8 @@
 package io.ringkv.simulation.scenario.rules;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.node.port.StoreHealth;
-import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;

@@ -3,14 +3,14 @@ package io.ringkv.simulation.scenario.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.settings.Eviction;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Eviction;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.simulation.cluster.PageAudit;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.scenario.RedisClient;

@@ -2,8 +2,8 @@ package io.ringkv.simulation.scenario.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.scenario.Script;

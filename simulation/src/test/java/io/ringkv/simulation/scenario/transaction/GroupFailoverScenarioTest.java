@@ -2,12 +2,12 @@ package io.ringkv.simulation.scenario.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.protocol.view.ConsistencyGroup;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.scenario.RedisClient;

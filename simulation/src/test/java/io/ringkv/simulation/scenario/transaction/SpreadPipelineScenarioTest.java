@@ -3,11 +3,11 @@ package io.ringkv.simulation.scenario.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.service.transaction.wire.Step;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.CrossSlot;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;

@@ -1,8 +1,8 @@
 package io.ringkv.node.core.config;
 
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.memory.Purpose;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.tree.PageReader;
 

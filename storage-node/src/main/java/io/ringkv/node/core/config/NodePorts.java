@@ -1,14 +1,14 @@
 package io.ringkv.node.core.config;
 
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.actor.WallClock;
+import io.ringkv.model.memory.MemoryAccount;
 import io.ringkv.node.port.Background;
 import io.ringkv.node.port.Journal;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.port.SearchPort;
 import io.ringkv.node.shared.SharedState;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.actor.WallClock;
-import io.ringkv.protocol.memory.MemoryAccount;
 
 import java.util.random.RandomGenerator;
 

@@ -1,8 +1,8 @@
 package io.ringkv.node.core.config;
 
-import io.ringkv.protocol.access.Eviction;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.access.Settings;
+import io.ringkv.model.settings.Eviction;
+import io.ringkv.model.settings.Setting;
+import io.ringkv.model.settings.Settings;
 
 import java.util.Objects;
 

@@ -1,9 +1,9 @@
 package io.ringkv.node.server.search;
 
+import io.ringkv.model.index.IndexDefinition;
+import io.ringkv.model.index.Indexes;
+import io.ringkv.model.memory.Purpose;
 import io.ringkv.node.port.SearchPort;
-import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.protocol.index.Indexes;
-import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.process.OwnerOnlyFiles;
 import io.ringkv.search.document.Stemmers;

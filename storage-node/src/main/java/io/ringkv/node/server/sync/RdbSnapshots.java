@@ -2,10 +2,10 @@ package io.ringkv.node.server.sync;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.model.request.SyncHandshake;
+import io.ringkv.model.request.SyncOption;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.codec.ReplyEncoder;
-import io.ringkv.protocol.request.SyncHandshake;
-import io.ringkv.protocol.request.SyncOption;
 import io.ringkv.redis.rdb.RdbTarget;
 import io.ringkv.runtime.RawReply;
 import io.ringkv.runtime.process.NodeAccess;
@@ -33,7 +33,7 @@ final class RdbSnapshots {
     private static final Logger LOG = LoggerFactory.getLogger(RdbSnapshots.class);
 
     /** It is part of the command line, which every package has beside the server. */
-    private static final String MAIN_CLASS = "io.ringkv.client.command.backup.SnapshotStream";
+    private static final String MAIN_CLASS = "io.ringkv.cli.command.backup.SnapshotStream";
 
     /** The exit code of a process whose last message says why it has failed. */
     private static final int EXPLAINED = 4;

@@ -1,11 +1,11 @@
 package io.ringkv.node.server.sync;
 
-import io.ringkv.protocol.LiveCopy;
+import io.ringkv.model.cluster.LiveCopy;
+import io.ringkv.model.request.CopyStep;
+import io.ringkv.model.request.SyncHandshake;
+import io.ringkv.model.request.SyncOption;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.codec.RespArray;
-import io.ringkv.protocol.request.CopyStep;
-import io.ringkv.protocol.request.SyncHandshake;
-import io.ringkv.protocol.request.SyncOption;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.collection.CommandSink;
 import io.ringkv.redis.rdb.RdbTarget;

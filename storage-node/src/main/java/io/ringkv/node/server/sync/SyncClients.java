@@ -1,13 +1,13 @@
 package io.ringkv.node.server.sync;
 
-import io.ringkv.protocol.LiveCopy;
+import io.ringkv.model.cluster.LiveCopy;
+import io.ringkv.model.request.SyncHandshake;
+import io.ringkv.model.request.SyncOption;
+import io.ringkv.model.settings.Setting;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.request.SyncHandshake;
-import io.ringkv.protocol.request.SyncOption;
 import io.ringkv.protocol.view.View;
 import io.ringkv.redis.rdb.RdbTarget;
 import io.ringkv.runtime.RawReply;
@@ -149,7 +149,7 @@ public final class SyncClients implements SnapshotSender {
     }
 
     private String chosenTarget() {
-        return Objects.requireNonNull(node.loop.users().settings().find(Setting.RDB_TARGET));
+        return Objects.requireNonNull(node.loop.catalog().settings().find(Setting.RDB_TARGET));
     }
 
     private void serveReplica(SyncHandshake handshake, RawReply client)

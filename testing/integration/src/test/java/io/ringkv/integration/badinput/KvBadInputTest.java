@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.ringkv.client.command.Kv;
-import io.ringkv.client.command.invocation.Streams;
+import io.ringkv.cli.command.Kv;
+import io.ringkv.cli.command.invocation.Streams;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.Tool;
-import io.ringkv.protocol.DataKind;
+import io.ringkv.model.cluster.DataKind;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;

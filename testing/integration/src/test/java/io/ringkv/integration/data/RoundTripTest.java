@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.ringkv.client.command.Kv;
-import io.ringkv.client.command.invocation.Streams;
+import io.ringkv.cli.command.Kv;
+import io.ringkv.cli.command.invocation.Streams;
 import io.ringkv.integration.commands.RandomCommands;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RespWire;

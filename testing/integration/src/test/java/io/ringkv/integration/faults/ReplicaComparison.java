@@ -9,13 +9,13 @@ import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.StoreFiles;
 import io.ringkv.integration.harness.Tool;
 import io.ringkv.integration.harness.Wire;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.store.StoreKind;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.record.Row;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

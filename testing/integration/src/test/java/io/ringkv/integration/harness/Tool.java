@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import io.ringkv.client.command.Kv;
-import io.ringkv.client.command.invocation.Streams;
+import io.ringkv.cli.command.Kv;
+import io.ringkv.cli.command.invocation.Streams;
 import io.ringkv.runtime.TestPorts;
 
 import java.io.ByteArrayInputStream;

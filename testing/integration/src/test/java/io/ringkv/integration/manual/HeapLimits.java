@@ -1,11 +1,11 @@
 package io.ringkv.integration.manual;
 
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.memory.Purpose;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.server.NodeOptions;
 import io.ringkv.node.server.NodeSettings;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.LogFormat;
 import io.ringkv.runtime.process.Problems;

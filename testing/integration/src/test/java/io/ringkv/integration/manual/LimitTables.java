@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.hashing.Shards;
 import io.ringkv.hashing.Slots;
 import io.ringkv.integration.harness.Tool;
+import io.ringkv.model.library.Libraries;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.request.pending.StoredReply;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.access.Libraries;
 
 import java.nio.file.Path;
 import java.time.Duration;

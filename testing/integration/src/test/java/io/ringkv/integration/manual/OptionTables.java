@@ -3,7 +3,7 @@ package io.ringkv.integration.manual;
 import static io.ringkv.integration.manual.Table.code;
 import static io.ringkv.integration.manual.Table.prose;
 
-import io.ringkv.client.command.Kv;
+import io.ringkv.cli.command.Kv;
 import io.ringkv.coordinator.server.CoordinatorCommand;
 import io.ringkv.grpc.GrpcCommand;
 import io.ringkv.node.server.MigrateStoreCommand;

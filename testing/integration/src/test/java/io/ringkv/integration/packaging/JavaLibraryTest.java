@@ -125,8 +125,43 @@ class JavaLibraryTest {
                     .filteredOn(
                             name -> name.endsWith(".class") || name.matches("META-INF/services/.+"))
                     .isNotEmpty()
-                    .allMatch(name -> name.matches("(META-INF/services/)?io.ringkv.embedded.*"));
+                    .allMatch(name -> name.matches(
+                            "(META-INF/(services|versions/[0-9]+)/)?io.ringkv.embedded.*"));
         }
+    }
+
+    @Test
+    void the_published_jars_store_and_search_on_java_25() throws IOException {
+        build();
+        Path source = Files.writeString(program.resolve("Search.java"), """
+                import io.ringkv.client.RingKvClient;
+                import io.ringkv.embedded.EmbeddedRingKv;
+
+                public class Search {
+                    public static void main(String[] args) throws Exception {
+                        try (var cluster = EmbeddedRingKv.builder().directory(java.nio.file.Path.of("data")).start();
+                                var client = RingKvClient.connect(cluster.address())) {
+                            client.call("FT.CREATE", "teas", "SCHEMA", "name", "TEXT").join();
+                            client.call("HSET", "tea:1", "name", "green leaves").join();
+                            System.out.println(client.call("FT.SEARCH", "teas", "leaves", "NOCONTENT").join());
+                        }
+                    }
+                }
+                """);
+        Path embedded = RELEASED.resolve(
+                "io/ringkv/ringkv-embedded/%1$s/ringkv-embedded-%1$s.jar".formatted(version()));
+
+        Tool.Result ran = Tool.run(
+                program,
+                "",
+                Duration.ofMinutes(2),
+                List.of(
+                        "java-25",
+                        "-cp",
+                        embedded + ":" + program.resolve("target/dependency") + "/*",
+                        source.toString()));
+
+        assertThat(ran.assertSucceeded().out()).contains("tea:1");
     }
 
     @Test

@@ -8,12 +8,12 @@ import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.Release;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.Tool;
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.Row;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

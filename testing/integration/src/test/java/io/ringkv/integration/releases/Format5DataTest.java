@@ -10,13 +10,13 @@ import io.ringkv.integration.harness.Release;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.Tool;
 import io.ringkv.integration.harness.Wire;
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.directory.DataDirectory;
 import io.ringkv.node.directory.OpenOptions;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.store.StoreKind;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 

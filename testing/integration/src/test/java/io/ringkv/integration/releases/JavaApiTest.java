@@ -43,7 +43,7 @@ class JavaApiTest {
                 .doesNotContain(
                         "io.ringkv.protocol.Verb",
                         "io.ringkv.client.ClientLoop",
-                        "io.ringkv.client.command.Kv",
+                        "io.ringkv.cli.command.Kv",
                         "io.ringkv.transport.ActorLoop");
     }
 

@@ -1,6 +1,10 @@
 package io.ringkv.benchmarks.inprocess;
 
 import io.netty.buffer.ByteBuf;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.cluster.ViewReplies;
+import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeBounds;
@@ -19,14 +23,10 @@ import io.ringkv.node.shared.SharedState;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.ReplyEncoder;
-import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.View;
-import io.ringkv.protocol.view.ViewReplies;
 
 import org.jspecify.annotations.Nullable;
 
@@ -212,8 +212,8 @@ final class CoreNode implements Network, NodeDisk {
     }
 
     @Override
-    public void saveUsers(Users users) {
-        events.add(() -> core.usersSaved(cluster.now(), users));
+    public void saveCatalog(Catalog catalog) {
+        events.add(() -> core.catalogSaved(cluster.now(), catalog));
     }
 
     @Override

@@ -2,12 +2,12 @@ package io.ringkv.benchmarks.inprocess;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ringkv.model.actor.ReplyOrder;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Incoming;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.actor.ReplyOrder;
 import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.ReplyEncoder;

@@ -1,6 +1,6 @@
 package io.ringkv.redis.collection.bloom;
 
-import io.ringkv.protocol.value.Murmur64;
+import io.ringkv.model.value.Murmur64;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.Tree;
 

@@ -1,8 +1,8 @@
 package io.ringkv.redis.collection.bloom;
 
-import io.ringkv.protocol.keys.CollectionPart;
+import io.ringkv.model.keys.CollectionPart;
+import io.ringkv.model.value.Extent;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.protocol.value.Extent;
 import io.ringkv.protocol.value.WholeNumber;
 
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.cluster.coordinator;
 
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.view.SlotTerms;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,8 @@
 package io.ringkv.node.core.cluster.coordinator;
 
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.actor.RepeatedLogFilter;
+import io.ringkv.model.request.NodeRegistration;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.CoordinatorRedirect;
 import io.ringkv.node.core.cluster.peer.DurableView;
@@ -17,10 +20,7 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.actor.RepeatedLogFilter;
 import io.ringkv.protocol.legacy.OldFormats;
-import io.ringkv.protocol.request.NodeRegistration;
 import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;

@@ -1,14 +1,14 @@
 package io.ringkv.node.core.cluster.coordinator;
 
+import io.ringkv.model.cluster.NodeCapacity;
+import io.ringkv.model.cluster.ShardLoad;
+import io.ringkv.model.cluster.SuspectScope;
+import io.ringkv.model.request.Heartbeat;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.request.Heartbeat;
-import io.ringkv.protocol.view.NodeCapacity;
-import io.ringkv.protocol.view.ShardLoad;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SuspectScope;
 
 import java.util.List;
 import java.util.function.LongSupplier;

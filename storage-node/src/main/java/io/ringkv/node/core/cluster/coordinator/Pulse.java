@@ -1,5 +1,7 @@
 package io.ringkv.node.core.cluster.coordinator;
 
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.request.Heartbeat;
 import io.ringkv.node.core.cluster.peer.CoordinatorRedirect;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.cluster.peer.SilenceTimeout;
@@ -7,8 +9,6 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.actor.ClientActor;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.request.Heartbeat;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.View;
 

@@ -1,7 +1,8 @@
 package io.ringkv.node.core.cluster.gossip;
 
 import io.ringkv.hashing.Shards;
-import io.ringkv.node.core.cluster.coordinator.UserSync;
+import io.ringkv.model.actor.NodesOnly;
+import io.ringkv.node.core.cluster.coordinator.CatalogSync;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
@@ -14,7 +15,6 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.NodesOnly;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 
@@ -39,7 +39,7 @@ public final class GossipLink implements Gossip.Transport, DurableView.Listener,
     private final ViewFetch fetch;
     private final ClusterClock clock;
     private final Gossip gossip;
-    private @Nullable UserSync users;
+    private @Nullable CatalogSync catalog;
     private long now;
 
     public GossipLink(
@@ -61,8 +61,8 @@ public final class GossipLink implements Gossip.Transport, DurableView.Listener,
     }
 
     /** Also spreads the users, so that a node that has missed a change needs no coordinator for it. */
-    public void spread(UserSync own) {
-        users = own;
+    public void spread(CatalogSync own) {
+        catalog = own;
     }
 
     @Override
@@ -93,7 +93,9 @@ public final class GossipLink implements Gossip.Transport, DurableView.Listener,
             return gossip.onMessage(at, GossipMessage.of(request))
                     .reply()
                     .with("clock", clock.localMillis())
-                    .with("users", users == null ? 0 : Math.max(0, users.users().version()));
+                    .with(
+                            "users",
+                            catalog == null ? 0 : Math.max(0, catalog.catalog().version()));
         } catch (IllegalArgumentException e) {
             return Reply.error(
                     ErrorCode.SYNTAX,
@@ -172,9 +174,9 @@ public final class GossipLink implements Gossip.Transport, DurableView.Listener,
                         reply.longField("clock", 0));
             }
             gossip.onReply(now, message(reply));
-            if (users != null && users.isBehind(reply.longField("users", 0))) {
+            if (catalog != null && catalog.isBehind(reply.longField("users", 0))) {
                 peers.of(node)
-                        .sendRequest(Request.of(Verb.GET_USERS), new UsersReplyHandler(users));
+                        .sendRequest(Request.of(Verb.GET_USERS), new UsersReplyHandler(catalog));
             }
         }
 
@@ -196,10 +198,10 @@ public final class GossipLink implements Gossip.Transport, DurableView.Listener,
         }
     }
 
-    private record UsersReplyHandler(UserSync users) implements Peer.ReplyHandler {
+    private record UsersReplyHandler(CatalogSync catalog) implements Peer.ReplyHandler {
         @Override
         public void reply(Reply reply) {
-            users.received(reply);
+            catalog.received(reply);
         }
 
         @Override

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.cluster.peer;
 
-import io.ringkv.protocol.actor.WallClock;
+import io.ringkv.model.actor.WallClock;
 
 import java.util.Arrays;
 import java.util.Map;

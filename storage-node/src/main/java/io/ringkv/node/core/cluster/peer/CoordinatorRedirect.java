@@ -1,9 +1,9 @@
 package io.ringkv.node.core.cluster.peer;
 
+import io.ringkv.model.request.Hello;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.request.Hello;
 import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;

@@ -1,14 +1,14 @@
 package io.ringkv.node.core.cluster.peer;
 
+import io.ringkv.model.actor.ClusterSecret;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.request.Hello;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.actor.ClusterSecret;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.request.Hello;
 import io.ringkv.protocol.view.Member;
 
 import org.jspecify.annotations.Nullable;

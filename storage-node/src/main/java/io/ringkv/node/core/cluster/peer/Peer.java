@@ -1,13 +1,13 @@
 package io.ringkv.node.core.cluster.peer;
 
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.record.ReplicatedRecord;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.view.Disk;
 
 import java.util.ArrayDeque;

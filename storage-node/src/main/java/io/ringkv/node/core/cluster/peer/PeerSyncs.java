@@ -1,10 +1,10 @@
 package io.ringkv.node.core.cluster.peer;
 
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.view.SlotTerms;
 
 /**
  * Makes one peer fsync the slot transfers that it received, whatever durability is configured for writes. The previous

@@ -1,17 +1,17 @@
 package io.ringkv.node.core.cluster.peer;
 
 import io.ringkv.hashing.Shards;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.actor.RepeatedLogFilter;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.request.Hello;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.actor.RepeatedLogFilter;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.request.Hello;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;

@@ -1,12 +1,12 @@
 package io.ringkv.node.core.cluster.peer;
 
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.cluster.Port;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Port;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.Network;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,9 @@
 package io.ringkv.node.core.cluster.pubsub;
 
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.message.Topic;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.InboundPeer;
 import io.ringkv.node.core.cluster.peer.Peer;
@@ -12,11 +16,7 @@ import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.protocol.message.Topic;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

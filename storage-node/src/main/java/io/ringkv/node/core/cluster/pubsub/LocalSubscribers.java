@@ -1,11 +1,11 @@
 package io.ringkv.node.core.cluster.pubsub;
 
-import io.ringkv.protocol.access.AclCommand;
-import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.actor.ClientInfo;
-import io.ringkv.protocol.actor.Network;
+import io.ringkv.model.access.AclCommand;
+import io.ringkv.model.access.User;
+import io.ringkv.model.actor.ClientInfo;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.message.Topic;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.protocol.message.Topic;
 import io.ringkv.redis.RedisCommands;
 
 import org.jspecify.annotations.Nullable;
@@ -145,7 +145,7 @@ public final class LocalSubscribers implements MessageLinks.Receiver {
     }
 
     /** Disconnects the clients whose users may no longer have one of their subscriptions. */
-    public void usersChanged() {
+    public void catalogChanged() {
         Set<Long> denied = new LinkedHashSet<>();
         byConnection.forEach((connection, subscriber) -> {
             ClientInfo client = network.client(connection);

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.cluster.pubsub;
 
+import io.ringkv.model.cluster.Majority;
+import io.ringkv.model.message.Topic;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.InboundPeer;
 import io.ringkv.node.core.cluster.peer.Peer;
@@ -11,8 +13,6 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.protocol.message.Topic;
-import io.ringkv.protocol.view.Majority;
 import io.ringkv.protocol.view.Member;
 
 import org.jspecify.annotations.Nullable;

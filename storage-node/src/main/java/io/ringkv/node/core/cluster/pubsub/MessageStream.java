@@ -3,6 +3,7 @@ package io.ringkv.node.core.cluster.pubsub;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.ringkv.model.message.Topic;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.protocol.Option;
@@ -10,7 +11,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.protocol.message.Topic;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

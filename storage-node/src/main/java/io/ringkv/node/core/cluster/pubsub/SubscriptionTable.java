@@ -1,15 +1,15 @@
 package io.ringkv.node.core.cluster.pubsub;
 
 import io.ringkv.hashing.Shards;
+import io.ringkv.model.keys.Glob;
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.message.Topic;
 import io.ringkv.node.shared.SharedSubscriptions;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.keys.Glob;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.protocol.message.Topic;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.ringkv.node.core.execution.buffer;
 
+import io.ringkv.model.message.KeyEvents;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.script.StoppedException;
 

@@ -1,5 +1,8 @@
 package io.ringkv.node.core.execution.buffer;
 
+import io.ringkv.model.record.Row;
+import io.ringkv.model.value.DecimalNumber;
+import io.ringkv.model.value.ExpiryCondition;
 import io.ringkv.node.core.request.model.Condition;
 import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.request.model.VerbOptions;
@@ -7,11 +10,8 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
-import io.ringkv.protocol.value.DecimalNumber;
-import io.ringkv.protocol.value.ExpiryCondition;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.collection.StringValue;

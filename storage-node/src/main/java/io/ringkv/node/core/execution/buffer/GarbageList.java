@@ -1,6 +1,6 @@
 package io.ringkv.node.core.execution.buffer;
 
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.record.Row;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.PageId;
 

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.execution.buffer;
 
-import io.ringkv.protocol.keys.KeyRange;
+import io.ringkv.model.keys.KeyRange;
 
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.execution.buffer;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.command.KeyUsage;
 import io.ringkv.redis.tree.Page;
 import io.ringkv.redis.tree.PageReader;

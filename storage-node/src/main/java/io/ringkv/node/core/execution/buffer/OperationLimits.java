@@ -1,8 +1,8 @@
 package io.ringkv.node.core.execution.buffer;
 
+import io.ringkv.model.memory.Reservation;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.redis.collection.StringLimits;
 
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package io.ringkv.node.core.execution.buffer;
 
+import io.ringkv.model.keys.KeyRange;
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredValue;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.keys.KeyRange;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.command.KeyUsage;
 

@@ -1,8 +1,8 @@
 package io.ringkv.node.core.execution.buffer;
 
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.tree.PageContent;
 import io.ringkv.redis.tree.PageId;

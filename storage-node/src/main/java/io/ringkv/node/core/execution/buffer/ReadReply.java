@@ -1,9 +1,9 @@
 package io.ringkv.node.core.execution.buffer;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.collection.StringValue;
 
 import org.jspecify.annotations.Nullable;

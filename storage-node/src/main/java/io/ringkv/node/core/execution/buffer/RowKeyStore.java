@@ -1,9 +1,9 @@
 package io.ringkv.node.core.execution.buffer;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredValue;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.redis.command.KeyFilter;
 import io.ringkv.redis.tree.Page;
 import io.ringkv.redis.tree.PageId;

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.execution.buffer;
 
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredValue;
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.Condition;
 import io.ringkv.node.core.request.model.VerbAction;
@@ -7,8 +9,6 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
 

@@ -1,8 +1,8 @@
 package io.ringkv.node.core.execution.buffer;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.VerbAction;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.ringkv.node.core.execution.buffer;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.collection.StringValue;
 import io.ringkv.redis.tree.DamagedCollectionException;
 import io.ringkv.redis.tree.Page;

@@ -1,15 +1,15 @@
 package io.ringkv.node.core.execution.maintenance;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.settings.Eviction;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.access.Eviction;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.view.SlotSet;
 
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.execution.maintenance;
 
+import io.ringkv.model.settings.Eviction;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
@@ -12,7 +13,6 @@ import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.access.Eviction;
 
 /**
  * Evicts values from the slots that this node leads while a node that stores them is over its limit. Each primary frees

@@ -1,6 +1,8 @@
 package io.ringkv.node.core.execution.maintenance;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -17,8 +19,6 @@ import io.ringkv.node.core.storage.slot.SlotCounts;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.RedisCommands;
 
 import org.jspecify.annotations.Nullable;

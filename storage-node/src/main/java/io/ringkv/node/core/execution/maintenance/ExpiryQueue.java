@@ -1,9 +1,9 @@
 package io.ringkv.node.core.execution.maintenance;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
 
 import org.jspecify.annotations.Nullable;
 

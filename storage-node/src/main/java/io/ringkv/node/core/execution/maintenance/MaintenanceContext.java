@@ -1,5 +1,6 @@
 package io.ringkv.node.core.execution.maintenance;
 
+import io.ringkv.model.memory.MemoryAccount;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peers;
@@ -12,7 +13,6 @@ import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
-import io.ringkv.protocol.memory.MemoryAccount;
 
 /** The parts of a node that maintenance works with. */
 public record MaintenanceContext(

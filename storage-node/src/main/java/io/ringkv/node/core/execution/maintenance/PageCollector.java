@@ -1,5 +1,7 @@
 package io.ringkv.node.core.execution.maintenance;
 
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.execution.buffer.GarbageList;
 import io.ringkv.node.core.execution.buffer.PageWrite;
 import io.ringkv.node.core.execution.write.WritePath;
@@ -8,8 +10,6 @@ import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.tree.Page;
 import io.ringkv.redis.tree.PageId;
 

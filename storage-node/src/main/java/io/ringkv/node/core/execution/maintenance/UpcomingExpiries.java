@@ -1,10 +1,10 @@
 package io.ringkv.node.core.execution.maintenance;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.SlotTotals;
-import io.ringkv.protocol.record.Row;
 
 /**
  * The keys that are known to expire, so that no scan has to find them. Most wait in the compact {@link ExpirySchedule}. Once expiry

@@ -1,13 +1,13 @@
 package io.ringkv.node.core.execution.script;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.execution.buffer.WorkingMemory;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.script.ScriptException;
 import io.ringkv.script.StoppedException;
 

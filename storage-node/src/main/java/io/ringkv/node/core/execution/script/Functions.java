@@ -1,14 +1,14 @@
 package io.ringkv.node.core.execution.script;
 
-import io.ringkv.node.core.cluster.coordinator.UserSync;
+import io.ringkv.model.library.Libraries;
+import io.ringkv.model.library.Library;
+import io.ringkv.model.library.LibraryChange;
+import io.ringkv.node.core.cluster.coordinator.CatalogSync;
 import io.ringkv.node.core.request.codec.InvalidRequestException;
 import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Libraries;
-import io.ringkv.protocol.access.Library;
-import io.ringkv.protocol.access.LibraryChange;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.command.ScriptSource;
 import io.ringkv.redis.rdb.Payload;
@@ -44,7 +44,7 @@ public final class Functions {
     private final Map<String, ScriptSource> sources = new LinkedHashMap<>();
 
     private @Nullable Libraries librariesOfSources;
-    private @Nullable UserSync store;
+    private @Nullable CatalogSync store;
 
     /** @param reset takes the name of each library that was loaded or deleted, whose variables must go */
     Functions(BackgroundCompiler compiler, Consumer<String> reset) {
@@ -52,11 +52,11 @@ public final class Functions {
         this.compiler = compiler;
     }
 
-    public void use(UserSync libraries) {
+    public void use(CatalogSync libraries) {
         store = libraries;
     }
 
-    private UserSync store() {
+    private CatalogSync store() {
         return Objects.requireNonNull(store);
     }
 

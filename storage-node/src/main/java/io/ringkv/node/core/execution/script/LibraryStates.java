@@ -1,8 +1,8 @@
 package io.ringkv.node.core.execution.script;
 
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
 import io.ringkv.redis.command.ScriptSource;
 import io.ringkv.script.LibraryState;
 

@@ -1,12 +1,12 @@
 package io.ringkv.node.core.execution.script;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.access.Denial;
 import io.ringkv.node.core.execution.buffer.OperationStore;
 import io.ringkv.node.core.request.model.ScriptOptions;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Denial;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.Flag;

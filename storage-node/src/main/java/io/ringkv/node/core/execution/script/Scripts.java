@@ -1,5 +1,10 @@
 package io.ringkv.node.core.execution.script;
 
+import io.ringkv.model.access.User;
+import io.ringkv.model.library.Library;
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.execution.buffer.OperationStore;
 import io.ringkv.node.core.request.model.Action;
@@ -7,11 +12,6 @@ import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.node.core.request.model.ScriptOptions;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.access.Library;
-import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.command.ScriptCall;

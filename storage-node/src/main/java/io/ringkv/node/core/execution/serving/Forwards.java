@@ -1,8 +1,8 @@
 package io.ringkv.node.core.execution.serving;
 
+import io.ringkv.model.actor.RetryQueue;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.RetryState;
-import io.ringkv.protocol.actor.RetryQueue;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.execution.serving;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.view.ShardLoad;
+import io.ringkv.model.cluster.ShardLoad;
 
 import java.util.function.LongSupplier;
 

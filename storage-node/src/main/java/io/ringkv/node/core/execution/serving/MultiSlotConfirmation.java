@@ -1,5 +1,6 @@
 package io.ringkv.node.core.execution.serving;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
@@ -8,7 +9,6 @@ import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.view.Assignment;
 
 import org.jspecify.annotations.Nullable;

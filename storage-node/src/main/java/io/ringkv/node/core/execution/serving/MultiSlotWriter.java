@@ -1,5 +1,6 @@
 package io.ringkv.node.core.execution.serving;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
 import io.ringkv.node.core.execution.read.KeyPrefetch;
@@ -14,7 +15,6 @@ import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.session.SplitCommand;

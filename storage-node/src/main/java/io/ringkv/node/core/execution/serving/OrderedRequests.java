@@ -1,6 +1,7 @@
 package io.ringkv.node.core.execution.serving;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.actor.Network;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
@@ -14,7 +15,6 @@ import io.ringkv.node.core.request.pending.RetryState;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.view.Assignment;
 
 import org.jspecify.annotations.Nullable;

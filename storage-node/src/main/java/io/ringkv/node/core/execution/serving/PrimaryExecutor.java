@@ -1,5 +1,7 @@
 package io.ringkv.node.core.execution.serving;
 
+import io.ringkv.model.cluster.Majority;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -9,8 +11,6 @@ import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.view.Majority;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.execution.serving;
 
+import io.ringkv.model.record.PageKeys;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.execution.script.ScriptTable;
@@ -16,7 +17,6 @@ import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.redis.session.PerPrimaryRequests;
 
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.record.Row;
 
 /** Notified of each record that this node appends to a slot's log. The record is not committed yet. */
 @FunctionalInterface

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.model.message.KeyEvents;
 import io.ringkv.node.core.execution.buffer.Audience;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
 
 /** The audience of an operation that is evaluated on a background thread. Only the event loop may read subscriptions. */

@@ -1,12 +1,12 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.execution.buffer.NewestRows;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.KeyLists;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.node.port.Background;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.tree.Page;
 
 import org.jspecify.annotations.Nullable;

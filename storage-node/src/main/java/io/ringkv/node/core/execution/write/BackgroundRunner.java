@@ -1,5 +1,7 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.message.KeyEvents;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodePorts;
@@ -8,8 +10,6 @@ import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.WorkingMemory;
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.port.Background;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.message.KeyEvents;
 
 import org.jspecify.annotations.Nullable;
 

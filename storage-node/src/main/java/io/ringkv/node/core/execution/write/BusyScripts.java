@@ -1,15 +1,15 @@
 package io.ringkv.node.core.execution.write;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.actor.BusyScript;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.settings.Setting;
+import io.ringkv.model.settings.Settings;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.access.Settings;
-import io.ringkv.protocol.actor.BusyScript;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.redis.command.ScriptCall;
 
 import java.time.Duration;

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
@@ -21,8 +23,6 @@ import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.command.KeyUsage;

@@ -1,5 +1,9 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.model.record.RequestResult;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredRequestId;
+import io.ringkv.model.record.StoredValue;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.buffer.Change;
@@ -23,10 +27,6 @@ import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.protocol.record.RequestResult;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredRequestId;
-import io.ringkv.protocol.record.StoredValue;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.model.record.ReplicatedRecord;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.replication.primary.Follower;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.protocol.record.ReplicatedRecord;
 
 import java.util.List;
 

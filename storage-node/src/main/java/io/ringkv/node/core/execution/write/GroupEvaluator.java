@@ -1,6 +1,8 @@
 package io.ringkv.node.core.execution.write;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.execution.buffer.Audience;
 import io.ringkv.node.core.execution.buffer.NewestRows;
 import io.ringkv.node.core.execution.buffer.OperationRows;
@@ -20,8 +22,6 @@ import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.command.KeyUsage;

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.execution.write;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.execution.buffer.MultiSlotStore;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.OperationStore;
@@ -8,7 +9,6 @@ import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.buffer.WriteSize;
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.storage.rows.Rows;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.command.KeyFilter;
 import io.ringkv.redis.wire.RespException;
 

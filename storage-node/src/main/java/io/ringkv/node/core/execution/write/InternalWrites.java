@@ -1,5 +1,10 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.model.message.KeyEvents;
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.RequestResult;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredValue;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.buffer.OperationRows;
@@ -8,11 +13,6 @@ import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.SlotWatermarks;
 import io.ringkv.node.core.storage.slot.WatermarkCleanup;
-import io.ringkv.protocol.message.KeyEvents;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.RequestResult;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredValue;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.redis.command.Args;
 
 import java.util.ArrayDeque;

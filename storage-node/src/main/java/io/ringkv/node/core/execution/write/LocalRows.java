@@ -1,9 +1,9 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.execution.buffer.NewestRows;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.tree.Page;
 
 import org.jspecify.annotations.Nullable;

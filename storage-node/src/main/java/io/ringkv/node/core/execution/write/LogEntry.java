@@ -1,5 +1,10 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.model.record.CachedReply;
+import io.ringkv.model.record.ReplicatedRecord;
+import io.ringkv.model.record.RequestResult;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.buffer.GarbageList;
@@ -9,12 +14,7 @@ import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.RequestIds;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.record.CachedReply;
-import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.protocol.record.RequestResult;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.tree.PageId;
 

@@ -1,5 +1,8 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
@@ -19,9 +22,6 @@ import io.ringkv.node.core.storage.slot.KeyLists;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.model.actor.Network;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.request.model.Action;
@@ -8,7 +9,6 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.redis.command.ScriptCall;
 
 import java.util.List;

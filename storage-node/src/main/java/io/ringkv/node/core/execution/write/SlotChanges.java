@@ -1,11 +1,11 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.model.record.RequestResult;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.protocol.record.RequestResult;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,11 @@
 package io.ringkv.node.core.execution.write;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.CachedReply;
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.ReplicatedRecord;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.execution.buffer.PageWrite;
 import io.ringkv.node.core.replication.primary.GroupRole;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -12,11 +17,6 @@ import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.AppliedRecord;
 import io.ringkv.node.core.storage.slot.KeyLists;
 import io.ringkv.protocol.Option;
-import io.ringkv.protocol.record.CachedReply;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.ReplicatedRecord;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredRequestId;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,9 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.message.KeyEvents;
 import io.ringkv.node.core.cluster.pubsub.Broker;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.buffer.Audience;
@@ -12,10 +16,6 @@ import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
 
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
@@ -19,9 +21,7 @@ import io.ringkv.node.core.storage.slot.StoreCapacity;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.command.Flag;
 

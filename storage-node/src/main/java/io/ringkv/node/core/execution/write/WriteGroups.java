@@ -1,5 +1,6 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.OperationStore;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
@@ -13,7 +14,6 @@ import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespValue;

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.model.record.RequestResult;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.execution.buffer.Change;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -9,8 +11,6 @@ import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.protocol.record.RequestResult;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.collection.StringLimits;
 
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.execution.write;
 
-import io.ringkv.protocol.record.ReplicatedRecord;
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.record.ReplicatedRecord;
+import io.ringkv.model.record.Row;
 
 /** Counts the rows that this process has written as a primary. Maintenance sets its rate by them. */
 public final class WrittenRows {

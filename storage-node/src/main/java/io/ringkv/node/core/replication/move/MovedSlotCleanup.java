@@ -1,5 +1,6 @@
 package io.ringkv.node.core.replication.move;
 
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.node.core.cluster.coordinator.CoordinatorLink;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.InvariantViolation;
@@ -15,7 +16,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
-import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.replication.move;
 
+import io.ringkv.model.cluster.Majority;
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.node.core.cluster.coordinator.CoordinatorLink;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
@@ -10,8 +12,6 @@ import io.ringkv.node.core.storage.transfer.MoveThrottle;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
-import io.ringkv.protocol.view.Majority;
-import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.View;
 
 import java.util.ArrayList;

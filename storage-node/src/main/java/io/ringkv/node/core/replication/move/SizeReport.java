@@ -1,11 +1,11 @@
 package io.ringkv.node.core.replication.move;
 
+import io.ringkv.model.cluster.SlotSizes;
 import io.ringkv.node.core.cluster.coordinator.CoordinatorLink;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SlotSizes;
 
 /**
  * Reports to the coordinator the size of each slot of which this node is the primary. The coordinator uses the sizes to

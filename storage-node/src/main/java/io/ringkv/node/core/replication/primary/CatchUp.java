@@ -1,5 +1,6 @@
 package io.ringkv.node.core.replication.primary;
 
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.config.NodeBounds;
@@ -18,7 +19,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
-import io.ringkv.protocol.view.SlotTerms;
 
 import org.jspecify.annotations.Nullable;
 

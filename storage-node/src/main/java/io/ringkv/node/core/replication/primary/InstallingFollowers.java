@@ -1,11 +1,11 @@
 package io.ringkv.node.core.replication.primary;
 
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.view.SlotTerms;
 
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.replication.primary;
 
+import io.ringkv.model.cluster.Majority;
 import io.ringkv.node.core.request.retry.SlotReplies;
 import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
-import io.ringkv.protocol.view.Majority;
 import io.ringkv.protocol.view.TermReplicaSet;
 import io.ringkv.protocol.view.View;
 

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.replication.primary;
 
-import io.ringkv.protocol.view.Majority;
+import io.ringkv.model.cluster.Majority;
 
 import java.util.Arrays;
 

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.replication.recovery;
 
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
@@ -32,7 +33,6 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
-import io.ringkv.protocol.view.SlotTerms;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.replication.replica;
 
+import io.ringkv.model.actor.Network;
 import io.ringkv.node.core.cluster.peer.InboundPeer;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.node.core.storage.slot.SlotScan;
@@ -16,7 +17,6 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.replication.replica;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.actor.Network;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.InboundPeer;
 import io.ringkv.node.core.config.Rule;
@@ -14,7 +15,6 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;

@@ -1,13 +1,13 @@
 package io.ringkv.node.core.replication.replica;
 
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.actor.NodesOnly;
 import io.ringkv.node.core.cluster.peer.Handshakes;
 import io.ringkv.node.core.cluster.peer.InboundPeer;
 import io.ringkv.node.core.request.retry.CacheUpdate;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.actor.NodesOnly;
 
 /**
  * Dispatches replication requests from other nodes to their handlers. Such requests from ordinary clients are rejected.

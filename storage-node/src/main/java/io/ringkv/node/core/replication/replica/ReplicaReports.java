@@ -1,5 +1,7 @@
 package io.ringkv.node.core.replication.replica;
 
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.InboundPeer;
 import io.ringkv.node.core.cluster.peer.PeerSyncs;
@@ -16,8 +18,6 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.view.SlotTerms;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,12 @@
 package io.ringkv.node.core.replication.replica;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.ReplicatedRecord;
+import io.ringkv.model.record.RequestResult;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.cluster.peer.InboundPeer;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
@@ -24,12 +30,6 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.ReplicatedRecord;
-import io.ringkv.protocol.record.RequestResult;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.ConsistencyGroup;
 

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.replication.replica;
 
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.InboundPeer;
 import io.ringkv.node.core.storage.rows.Rows;
@@ -8,8 +10,6 @@ import io.ringkv.node.core.storage.slot.SlotScan;
 import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.view.SlotTerms;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

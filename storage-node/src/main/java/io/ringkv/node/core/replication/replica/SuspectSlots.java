@@ -1,5 +1,6 @@
 package io.ringkv.node.core.replication.replica;
 
+import io.ringkv.model.cluster.SuspectScope;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
@@ -13,7 +14,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SuspectScope;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.replication.scrub;
 
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.replication.primary.Follower;
 import io.ringkv.node.core.replication.replica.RowDigests;
@@ -10,7 +11,6 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.view.SlotTerms;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.ringkv.node.core.request.codec;
 
+import io.ringkv.model.access.BadRuleException;
+import io.ringkv.model.access.User;
+import io.ringkv.model.access.upgrade.ImpliedRules;
 import io.ringkv.node.core.request.model.Permissions;
-import io.ringkv.protocol.access.BadRuleException;
-import io.ringkv.protocol.access.User;
-import io.ringkv.protocol.access.upgrade.ImpliedRules;
 
 import java.util.Iterator;
 import java.util.LinkedHashMap;

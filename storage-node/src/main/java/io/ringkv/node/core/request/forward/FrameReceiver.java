@@ -1,5 +1,6 @@
 package io.ringkv.node.core.request.forward;
 
+import io.ringkv.model.actor.Network;
 import io.ringkv.node.core.request.codec.PermissionCache;
 import io.ringkv.node.core.request.codec.ReplyFrame;
 import io.ringkv.node.core.request.codec.RequestFrame;
@@ -7,7 +8,6 @@ import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.actor.Network;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

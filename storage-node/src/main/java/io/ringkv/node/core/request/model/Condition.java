@@ -1,7 +1,7 @@
 package io.ringkv.node.core.request.model;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.request.model;
 
-import io.ringkv.protocol.access.User;
+import io.ringkv.model.access.User;
 
 /**
  * What the commands of a script may do. They travel with the script, because its primary may have another version of the users.

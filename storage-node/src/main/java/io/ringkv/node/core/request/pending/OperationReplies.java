@@ -1,5 +1,9 @@
 package io.ringkv.node.core.request.pending;
 
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
 import io.ringkv.node.core.cluster.peer.MessageLimit;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.config.InvariantViolation;
@@ -11,10 +15,6 @@ import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
 
 import org.jspecify.annotations.Nullable;
 

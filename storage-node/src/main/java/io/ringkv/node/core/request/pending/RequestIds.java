@@ -1,5 +1,8 @@
 package io.ringkv.node.core.request.pending;
 
+import io.ringkv.model.record.RequestResult;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.Condition;
@@ -12,9 +15,6 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.protocol.record.RequestResult;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.collection.StringValue;
 

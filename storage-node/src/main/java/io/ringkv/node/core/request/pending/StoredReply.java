@@ -3,6 +3,7 @@ package io.ringkv.node.core.request.pending;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.BatchAction;
@@ -16,7 +17,6 @@ import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.codec.RespArray;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.script.Sha1;
 
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.request.pending;
 
+import io.ringkv.model.record.ReplicatedRecord;
+import io.ringkv.model.record.RequestResult;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.protocol.record.RequestResult;
-import io.ringkv.protocol.record.StoredRequestId;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.request.pending;
 
+import io.ringkv.model.request.OptionWriter;
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.BatchAction;
 import io.ringkv.node.core.request.model.CommandAction;
@@ -16,7 +17,6 @@ import io.ringkv.node.core.request.model.VerbOptions;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.request.OptionWriter;
 import io.ringkv.redis.session.ScriptReport;
 
 import java.util.List;

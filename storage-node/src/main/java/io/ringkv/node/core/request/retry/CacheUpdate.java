@@ -3,10 +3,10 @@ package io.ringkv.node.core.request.retry;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.ringkv.model.record.CachedReply;
 import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.CachedReply;
 
 import java.util.ArrayList;
 import java.util.BitSet;

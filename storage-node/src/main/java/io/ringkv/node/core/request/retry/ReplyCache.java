@@ -1,6 +1,11 @@
 package io.ringkv.node.core.request.retry;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.record.CachedReply;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.storage.slot.Slot;
@@ -8,11 +13,6 @@ import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.record.CachedReply;
 
 import org.jspecify.annotations.Nullable;
 

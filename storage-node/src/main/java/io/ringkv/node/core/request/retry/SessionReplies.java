@@ -1,8 +1,8 @@
 package io.ringkv.node.core.request.retry;
 
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.record.CachedReply;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.record.CachedReply;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.request.retry;
 
+import io.ringkv.model.record.CachedReply;
 import io.ringkv.node.core.storage.slot.SlotReport;
-import io.ringkv.protocol.record.CachedReply;
 
 import java.util.List;
 

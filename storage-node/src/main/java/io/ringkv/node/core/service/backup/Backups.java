@@ -1,5 +1,8 @@
 package io.ringkv.node.core.service.backup;
 
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.access.upgrade.OlderBackups;
+import io.ringkv.model.actor.Network;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peers;
@@ -9,14 +12,12 @@ import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
 import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.service.scan.MultiSlotReadBarrier;
+import io.ringkv.node.core.service.turn.Service;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.access.upgrade.OlderBackups;
-import io.ringkv.protocol.actor.Network;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ import java.util.random.RandomGenerator;
  * Handles {@code BACKUP}. A client sends BEGIN to any node. That node has all primaries snapshot their rows at one
  * consistent point in time, and the client then reads each primary's snapshot.
  */
-public final class Backups {
+public final class Backups implements Service {
     /** The field of a first page that lists the node's shards with a part of the backup, unless that is only the first. */
     public static final String SHARDS = "shards";
 
@@ -52,7 +53,7 @@ public final class Backups {
     private final DurableView views;
     private final ClusterClock clock;
     private final RandomGenerator random;
-    private final Supplier<Users> users;
+    private final Supplier<Catalog> catalog;
     private final MultiSlotReadBarrier readBarrier;
     private final NodeSnapshots snapshots = new NodeSnapshots();
     private final SnapshotParticipant participant;
@@ -72,13 +73,13 @@ public final class Backups {
             RequestPath requests,
             ClusterClock clock,
             RandomGenerator random,
-            Supplier<Users> users,
+            Supplier<Catalog> catalog,
             SnapshotListener listener) {
         this.network = network;
         this.views = views;
         this.clock = clock;
         this.random = random;
-        this.users = users;
+        this.catalog = catalog;
         readBarrier =
                 new MultiSlotReadBarrier(config.id(), views, roles, roleTable, requests.reads);
         participant = new SnapshotParticipant(
@@ -132,6 +133,7 @@ public final class Backups {
                 wanted));
     }
 
+    @Override
     public void tick(long now) {
         snapshots.tick(now);
         while (!retries.isEmpty() && retries.element().dueAt <= now) {
@@ -143,6 +145,7 @@ public final class Backups {
      * Starts the next steps. A step may release paused writes, so call this before the writes of this event loop turn
      * are sent.
      */
+    @Override
     public void beginTurnEnd(long now) {
         for (PendingBackup backup : pending) {
             backup.snapshot.advance(now);
@@ -150,6 +153,7 @@ public final class Backups {
     }
 
     /** Sends the replies that are confirmed. */
+    @Override
     public void endTurn(long now) {
         readBarrier.endTurn(now);
         for (Iterator<PendingBackup> all = pending.iterator(); all.hasNext(); ) {
@@ -174,18 +178,20 @@ public final class Backups {
         if (result.isError()) {
             return result;
         }
-        Users current = OlderBackups.readableIn(format, users.get().forBackup());
+        Catalog current = OlderBackups.readableIn(format, catalog.get().forBackup());
         Reply described =
-                result.with("cross-slot", users.get().settings().crossSlot().toString());
+                result.with("cross-slot", catalog.get().settings().crossSlot().toString());
         return current.version() == 0 ? described : described.withBlock(current.encode());
     }
 
     /** Whether a step can start immediately. */
+    @Override
     public boolean hasPendingWork() {
         return !pending.isEmpty() && pending.stream().anyMatch(backup -> backup.snapshot.isReady());
     }
 
-    public void disconnected(long connection) {
+    @Override
+    public void disconnected(long now, long connection) {
         snapshots.disconnected(connection);
     }
 

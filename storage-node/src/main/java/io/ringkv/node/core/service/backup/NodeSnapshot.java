@@ -1,19 +1,19 @@
 package io.ringkv.node.core.service.backup;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.keys.CollectionPart;
+import io.ringkv.model.keys.PartBuilder;
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
-import io.ringkv.protocol.keys.PartBuilder;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
@@ -161,7 +161,7 @@ final class NodeSnapshot {
         PageReader pages = id -> treePage(slot, id.rowKey(slot));
         byte[] string = StringValue.whole(row, pages, wholeBytesMax);
         if (string != null) {
-            ListedKey listed = ListedKey.of(key, row, string);
+            ListedKey listed = row.listed(key, string);
             strings.add(listed);
             return listed.bytes();
         }

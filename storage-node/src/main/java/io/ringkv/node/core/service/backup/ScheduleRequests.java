@@ -1,18 +1,19 @@
 package io.ringkv.node.core.service.backup;
 
-import io.ringkv.node.core.cluster.coordinator.UserSync;
+import io.ringkv.model.settings.BackupDestination;
+import io.ringkv.model.settings.BackupSchedule;
+import io.ringkv.model.settings.Setting;
+import io.ringkv.model.settings.Settings;
+import io.ringkv.node.core.cluster.coordinator.CatalogSync;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.service.turn.Service;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.BackupDestination;
-import io.ringkv.protocol.access.BackupSchedule;
-import io.ringkv.protocol.access.Setting;
-import io.ringkv.protocol.access.Settings;
 import io.ringkv.redis.state.SnapshotSaves;
 
 import org.jspecify.annotations.Nullable;
@@ -27,14 +28,14 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** Serves the subcommands of {@code BACKUP} that read or change the {@link BackupSchedule}, or ask for the server's RDB file. */
-public final class ScheduleRequests implements StatsSource {
+public final class ScheduleRequests implements Service, StatsSource {
     private static final int WAITING_MAX = 1_000;
 
     /** Longer than an election of the coordinators. */
     private static final long OUT_OF_TOUCH_NANOS_MAX = 30_000_000_000L;
 
     private final DurableView views;
-    private final UserSync shared;
+    private final CatalogSync shared;
     private final ClusterClock clock;
     private final List<BackupDestination> allowed;
     private final SnapshotSaves saves;
@@ -53,7 +54,7 @@ public final class ScheduleRequests implements StatsSource {
 
     public ScheduleRequests(
             DurableView views,
-            UserSync shared,
+            CatalogSync shared,
             ClusterClock clock,
             List<BackupDestination> allowed,
             SnapshotSaves saves) {
@@ -65,7 +66,7 @@ public final class ScheduleRequests implements StatsSource {
     }
 
     private BackupSchedule schedule() {
-        return shared.users().settings().backups();
+        return shared.catalog().settings().backups();
     }
 
     private static String subcommand(Request backup) {
@@ -141,7 +142,7 @@ public final class ScheduleRequests implements StatsSource {
 
     private void ask(long number, Consumer<Reply> onError, Runnable next) {
         shared.change(BackupSchedule.request(number).build(), reply -> {
-            if (reply.isOk() && reply.longField("users", 0) <= shared.users().version()) {
+            if (reply.isOk() && reply.longField("users", 0) <= shared.catalog().version()) {
                 next.run();
             } else {
                 onError.accept(Reply.error(
@@ -170,6 +171,7 @@ public final class ScheduleRequests implements StatsSource {
     }
 
     /** Replies to the clients whose backups have ended. */
+    @Override
     public void tick(long now) {
         while (!waitingForFile.isEmpty() && saves.hasEnded(waitingForFile.firstKey())) {
             String error = saves.error();

@@ -1,6 +1,11 @@
 package io.ringkv.node.core.service.blocking;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.actor.RetryQueue;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.settings.Settings;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
@@ -22,11 +27,6 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Settings;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.actor.RetryQueue;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.session.LastCommits;

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.service.blocking;
 
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.collection.ListValue;

@@ -1,6 +1,10 @@
 package io.ringkv.node.core.service.blocking;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
@@ -17,11 +21,7 @@ import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.RespArray;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Blocking;
 import io.ringkv.redis.command.Keyspace;

@@ -1,6 +1,10 @@
 package io.ringkv.node.core.service.clients;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.actor.ClientInfo;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
@@ -24,11 +28,7 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.ClientInfo;
-import io.ringkv.protocol.actor.Network;
 import io.ringkv.protocol.codec.RespArray;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.redis.clients.Tracking;

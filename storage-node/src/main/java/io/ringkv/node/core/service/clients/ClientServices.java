@@ -1,5 +1,12 @@
 package io.ringkv.node.core.service.clients;
 
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.actor.ClientInfo;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.actor.NodesOnly;
+import io.ringkv.model.message.KeyEvents;
+import io.ringkv.model.message.Topic;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Handshakes;
@@ -22,6 +29,7 @@ import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.service.blocking.BlockedClients;
 import io.ringkv.node.core.service.blocking.WaitQueues;
 import io.ringkv.node.core.service.scan.Flushes;
+import io.ringkv.node.core.service.turn.Service;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
@@ -30,14 +38,7 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.actor.ClientInfo;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.actor.NodesOnly;
-import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.protocol.message.Topic;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.wire.RespException;
@@ -50,7 +51,7 @@ import java.util.function.Consumer;
  * Builds and wires what this node does for connections instead of for keys: blocking commands, subscriptions, client-side
  * caches and the {@code CLIENT} commands. It dispatches their requests and events.
  */
-public final class ClientServices implements StatsSource {
+public final class ClientServices implements Service, StatsSource {
     private final Network network;
     private final Handshakes handshakes;
     private final RequestPath requests;
@@ -329,11 +330,11 @@ public final class ClientServices implements StatsSource {
         trackedKeys.retainConnections(handshakes::isCurrentPeer);
     }
 
-    public void usersChanged(Users users) {
-        keyEvents = users.settings().keyEvents();
+    public void catalogChanged(Catalog catalog) {
+        keyEvents = catalog.settings().keyEvents();
         requests.writes.messages.setKeyEvents(keyEvents);
-        blocked.use(users.settings());
-        broker.subscribers().usersChanged();
+        blocked.use(catalog.settings());
+        broker.subscribers().catalogChanged();
     }
 
     public void viewAdopted(long now) {
@@ -343,6 +344,7 @@ public final class ClientServices implements StatsSource {
         broker.tick(now);
     }
 
+    @Override
     public void tick(long now) {
         broker.tick(now);
         waitQueues.tick(now);
@@ -353,6 +355,7 @@ public final class ClientServices implements StatsSource {
         }
     }
 
+    @Override
     public boolean hasPendingWork() {
         return broker.hasPendingWork()
                 || waitQueues.hasPendingWork()
@@ -362,11 +365,13 @@ public final class ClientServices implements StatsSource {
     }
 
     /** Pops for the clients that this turn's writes have woken, so that both are replicated together. */
+    @Override
     public void beginTurnEnd(long now) {
         waitQueues.wakeForChanges(now);
         blocked.attempt(now);
     }
 
+    @Override
     public void endTurn(long now) {
         requests.writes.messages.publishCommitted();
         caches.endTurn();

@@ -1,12 +1,12 @@
 package io.ringkv.node.core.service.clients;
 
+import io.ringkv.model.actor.Network;
 import io.ringkv.node.core.cluster.coordinator.CoordinatorLink;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.port.Journal;
-import io.ringkv.protocol.actor.Network;
 
 import java.util.List;
 import java.util.Set;

@@ -1,5 +1,8 @@
 package io.ringkv.node.core.service.clients;
 
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.keys.Glob;
+import io.ringkv.model.message.Topic;
 import io.ringkv.node.core.cluster.pubsub.Broker;
 import io.ringkv.node.core.cluster.pubsub.LocalSubscribers;
 import io.ringkv.node.core.cluster.pubsub.SubscriptionTable;
@@ -8,9 +11,6 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.keys.Glob;
-import io.ringkv.protocol.message.Topic;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.ReplyHandlers;

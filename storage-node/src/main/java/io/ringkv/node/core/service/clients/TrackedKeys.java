@@ -1,6 +1,11 @@
 package io.ringkv.node.core.service.clients;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.execution.buffer.WatchPosition;
 import io.ringkv.node.core.execution.script.ReadKeys;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -8,11 +13,6 @@ import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Push;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.service.copy;
 
-import io.ringkv.protocol.DataKind;
-import io.ringkv.protocol.access.Libraries;
-import io.ringkv.protocol.access.Library;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.index.Indexes;
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.cluster.DataKind;
+import io.ringkv.model.index.Indexes;
+import io.ringkv.model.library.Libraries;
+import io.ringkv.model.library.Library;
 import io.ringkv.redis.collection.CommandSink;
 import io.ringkv.redis.rdb.IndexCommands;
 import io.ringkv.redis.rdb.RdbTarget;
@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 /** The function libraries and the search indexes that a live copy has got. */
 final class CopiedDefinitions {
     private final RdbTarget target;
-    private final Supplier<Users> metadata;
+    private final Supplier<Catalog> metadata;
     private Libraries libraries;
 
     /** The snapshot of a live copy has none. */
@@ -25,7 +25,7 @@ final class CopiedDefinitions {
     private String refusal = "";
 
     /** @param libraries those in the copy's snapshot */
-    CopiedDefinitions(RdbTarget target, Libraries libraries, Supplier<Users> metadata) {
+    CopiedDefinitions(RdbTarget target, Libraries libraries, Supplier<Catalog> metadata) {
         this.target = target;
         this.libraries = libraries;
         this.metadata = metadata;
@@ -33,7 +33,7 @@ final class CopiedDefinitions {
 
     /** Adds the commands for what has changed. Returns why the copy cannot continue; empty if it can. */
     String addChanges(CommandSink out) {
-        Users current = metadata.get();
+        Catalog current = metadata.get();
         DataKind.forEach(kind -> switch (kind) {
             case LIBRARIES -> () -> addLibraries(current.libraries(), out);
             case INDEXES -> () -> addIndexes(current.indexes(), out);

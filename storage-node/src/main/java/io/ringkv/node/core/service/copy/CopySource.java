@@ -1,5 +1,6 @@
 package io.ringkv.node.core.service.copy;
 
+import io.ringkv.model.memory.MemoryAccount;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
@@ -8,7 +9,6 @@ import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.memory.MemoryAccount;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.redis.rdb.RdbTarget;

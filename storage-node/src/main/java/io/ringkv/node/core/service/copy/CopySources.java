@@ -1,5 +1,7 @@
 package io.ringkv.node.core.service.copy;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.request.CopyStep;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.Durability;
@@ -16,8 +18,6 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.request.CopyStep;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.redis.rdb.RdbTarget;
 

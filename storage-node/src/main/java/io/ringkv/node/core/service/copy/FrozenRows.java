@@ -1,8 +1,8 @@
 package io.ringkv.node.core.service.copy;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.port.RowSnapshot;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.view.SlotSet;
 
 import org.jspecify.annotations.Nullable;

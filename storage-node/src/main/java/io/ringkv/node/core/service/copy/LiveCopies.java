@@ -1,19 +1,20 @@
 package io.ringkv.node.core.service.copy;
 
+import io.ringkv.model.access.Catalog;
+import io.ringkv.model.actor.NodesOnly;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.request.CopyStep;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.service.backup.Backups;
 import io.ringkv.node.core.service.rounds.Primaries;
+import io.ringkv.node.core.service.turn.Service;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.access.Users;
-import io.ringkv.protocol.actor.NodesOnly;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.request.CopyStep;
 import io.ringkv.redis.rdb.RdbTarget;
 
 import java.util.Iterator;
@@ -25,7 +26,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Handles the {@link CopyStep}s of {@code BACKUP}: those of a node's own clients, and those that other nodes send to a primary. */
-public final class LiveCopies {
+public final class LiveCopies implements Service {
     /** Longer than a replica may stop reading. */
     private static final long IDLE_TIMEOUT_NANOS = 90_000_000_000L;
 
@@ -39,7 +40,7 @@ public final class LiveCopies {
     private final DurableView views;
     private final Backups backups;
     private final CopySources sources;
-    private final Supplier<Users> users;
+    private final Supplier<Catalog> catalog;
     private final Primaries primaries;
 
     /** The primaries limit their number. */
@@ -52,12 +53,12 @@ public final class LiveCopies {
             Peers peers,
             Backups backups,
             CopySources sources,
-            Supplier<Users> users) {
+            Supplier<Catalog> catalog) {
         this.ports = ports;
         this.views = views;
         this.backups = backups;
         this.sources = sources;
-        this.users = users;
+        this.catalog = catalog;
         primaries = new Primaries(config, views, peers, sources::request);
     }
 
@@ -111,7 +112,7 @@ public final class LiveCopies {
                         target,
                         primaries,
                         views,
-                        new CopiedDefinitions(target, Users.ofBackup(reply).libraries(), users),
+                        new CopiedDefinitions(target, Catalog.ofBackup(reply).libraries(), catalog),
                         ports.memory().reservation(Purpose.CHANGE_FEEDS));
                 positions.forEach(relay::advance);
                 byId.put(id, new Open(connection, relay));
@@ -130,6 +131,7 @@ public final class LiveCopies {
         }
     }
 
+    @Override
     public void tick(long now) {
         sources.tick(now);
         closeIf(now, open -> now - open.relay.usedAt() > IDLE_TIMEOUT_NANOS);
@@ -137,12 +139,14 @@ public final class LiveCopies {
     }
 
     /** A round needs a read confirmation, so call this before the confirmations of this event loop turn are requested. */
+    @Override
     public void beginTurnEnd(long now) {
         if (!byId.isEmpty()) {
             byId.values().forEach(open -> open.relay.sendRequests(now));
         }
     }
 
+    @Override
     public void endTurn(long now) {
         sources.endTurn(now);
         if (!byId.isEmpty()) {
@@ -150,11 +154,13 @@ public final class LiveCopies {
         }
     }
 
+    @Override
     public boolean hasPendingWork() {
         return !byId.isEmpty()
                 && byId.values().stream().anyMatch(open -> open.relay.hasPendingWork());
     }
 
+    @Override
     public void disconnected(long now, long connection) {
         closeIf(now, open -> open.connection == connection);
     }

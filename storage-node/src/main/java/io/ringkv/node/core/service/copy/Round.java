@@ -1,14 +1,14 @@
 package io.ringkv.node.core.service.copy;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.service.follow.Positions;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.protocol.keys.KeyText;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;

@@ -1,14 +1,14 @@
 package io.ringkv.node.core.service.copy;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.execution.write.AppendListener;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.service.follow.Positions;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.redis.tree.PageId;

@@ -1,11 +1,11 @@
 package io.ringkv.node.core.service.follow;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.execution.buffer.WholeStrings;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.service.scan.KeyRows;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.port.RowCursor;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,8 @@
 package io.ringkv.node.core.service.follow;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.execution.buffer.WholeStrings;
@@ -15,9 +18,6 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.service.follow;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.execution.buffer.WholeStrings;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.service.scan.KeyPage;
 import io.ringkv.protocol.Item;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.protocol.record.Version;
 

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.service.follow;
 
+import io.ringkv.model.actor.Network;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
@@ -8,6 +9,7 @@ import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
 import io.ringkv.node.core.service.rounds.Primaries;
+import io.ringkv.node.core.service.turn.Service;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -15,7 +17,6 @@ import io.ringkv.protocol.OptionKind;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.actor.Network;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,7 @@ import java.util.random.RandomGenerator;
  * Handles {@code FOLLOW}: keeps a change feed for each subscriber, and applies backpressure when the subscriber reads
  * slowly.
  */
-public final class Subscriptions {
+public final class Subscriptions implements Service {
     private static final int SUBSCRIBERS_MAX = 32;
     private static final long START_TIMEOUT_NANOS = 4_000_000_000L;
 
@@ -155,6 +156,7 @@ public final class Subscriptions {
         });
     }
 
+    @Override
     public void tick(long now) {
         primaryFeeds.tick(now);
         for (Subscription subscriber : List.copyOf(byConnection.values())) {
@@ -203,11 +205,13 @@ public final class Subscriptions {
      * Polls for changes. Polling may need read confirmations, so call this before the confirmations of this event loop
      * turn are requested.
      */
+    @Override
     public void beginTurnEnd(long now) {
         List.copyOf(byConnection.values()).forEach(subscriber -> poll(now, subscriber));
     }
 
     /** Replies to other nodes, and pushes cursors to the subscribers. */
+    @Override
     public void endTurn(long now) {
         primaryFeeds.endTurn(now);
         for (Subscription subscriber : List.copyOf(byConnection.values())) {
@@ -237,11 +241,13 @@ public final class Subscriptions {
     }
 
     /** Whether more changes can be read immediately. */
+    @Override
     public boolean hasPendingWork() {
         return primaryFeeds.hasPendingWork();
     }
 
-    public void disconnected(long connection) {
+    @Override
+    public void disconnected(long now, long connection) {
         byConnection.remove(connection);
     }
 }

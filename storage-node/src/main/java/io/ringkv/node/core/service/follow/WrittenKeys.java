@@ -1,10 +1,10 @@
 package io.ringkv.node.core.service.follow;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.view.SlotSet;
 
 import org.jspecify.annotations.Nullable;

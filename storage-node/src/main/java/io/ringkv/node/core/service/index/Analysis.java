@@ -1,8 +1,8 @@
 package io.ringkv.node.core.service.index;
 
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.memory.Purpose;
 import io.ringkv.node.port.SearchPort;
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.search.document.Analyzer;
 import io.ringkv.search.document.Document;
 import io.ringkv.search.document.Source;

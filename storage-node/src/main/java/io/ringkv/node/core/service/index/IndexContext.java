@@ -1,11 +1,11 @@
 package io.ringkv.node.core.service.index;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.port.Journal;
 import io.ringkv.node.port.SearchPort;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.view.SlotSet;
 
 /** What all indexes of a shard share. */

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.service.index;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.search.document.Source;
 import io.ringkv.search.schema.Schema;

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.service.index;
 
+import io.ringkv.model.index.IndexDefinition;
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
 import io.ringkv.node.port.SearchPort;
-import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.search.document.Document;
 import io.ringkv.search.document.Source;
 import io.ringkv.search.index.IndexStore;

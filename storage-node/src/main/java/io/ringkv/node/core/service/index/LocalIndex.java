@@ -1,9 +1,9 @@
 package io.ringkv.node.core.service.index;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.index.IndexDefinition;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.port.SearchPort;
-import io.ringkv.protocol.index.IndexDefinition;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.search.index.IndexStore;
 import io.ringkv.search.index.Snapshot;

@@ -1,6 +1,9 @@
 package io.ringkv.node.core.service.index;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.index.IndexDefinition;
+import io.ringkv.model.index.Indexes;
+import io.ringkv.model.record.PageKeys;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
@@ -11,9 +14,6 @@ import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.protocol.index.Indexes;
-import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.search.index.IndexStore;
 

@@ -10,12 +10,13 @@ public interface Outcome<T> {
 
     void failed(long now, Throwable failure);
 
-    /** Runs the work on the current thread, and returns the action that reports it. A truncated mapped file causes an InternalError. */
+    /** Runs the work on the current thread, and returns the action that reports it. A truncated mapped file causes an
+     * InternalError, and a JVM that Lucene does not support a LinkageError. */
     default LongConsumer of(Supplier<T> work) {
         try {
             T result = work.get();
             return now -> succeeded(now, result);
-        } catch (RuntimeException | InternalError failure) {
+        } catch (RuntimeException | InternalError | LinkageError failure) {
             return now -> failed(now, failure);
         }
     }

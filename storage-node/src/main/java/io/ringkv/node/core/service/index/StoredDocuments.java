@@ -1,13 +1,13 @@
 package io.ringkv.node.core.service.index;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.execution.buffer.DeferredRows;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.node.core.storage.slot.SlotTable;
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.tree.Page;
 import io.ringkv.redis.tree.PageId;

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.service.index;
 
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.record.Row;
 import io.ringkv.search.document.Budget;
 
 import org.jspecify.annotations.Nullable;

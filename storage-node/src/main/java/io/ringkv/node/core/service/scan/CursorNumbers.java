@@ -1,9 +1,9 @@
 package io.ringkv.node.core.service.scan;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.request.ScanRequest;
 import io.ringkv.node.core.storage.rows.ScanCursor;
 import io.ringkv.protocol.keys.KeyText;
-import io.ringkv.protocol.request.ScanRequest;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package io.ringkv.node.core.service.scan;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.node.port.RowCursor;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import java.util.BitSet;

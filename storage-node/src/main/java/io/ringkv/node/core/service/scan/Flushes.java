@@ -1,5 +1,6 @@
 package io.ringkv.node.core.service.scan;
 
+import io.ringkv.model.request.ScanRequest;
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.BatchAction;
 import io.ringkv.node.core.request.model.CommandAction;
@@ -9,7 +10,6 @@ import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.model.Timeout;
 import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.request.ScanRequest;
 
 import java.util.List;
 

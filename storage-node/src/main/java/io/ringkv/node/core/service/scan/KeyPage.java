@@ -1,11 +1,11 @@
 package io.ringkv.node.core.service.scan;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
-import io.ringkv.protocol.record.Row;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package io.ringkv.node.core.service.scan;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.keys.Glob;
+import io.ringkv.model.keys.KeyRange;
+import io.ringkv.model.request.ScanRequest;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.keys.Glob;
-import io.ringkv.protocol.keys.KeyRange;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.protocol.request.ScanRequest;
 
 import org.jspecify.annotations.Nullable;
 

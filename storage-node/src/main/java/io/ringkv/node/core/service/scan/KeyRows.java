@@ -1,9 +1,9 @@
 package io.ringkv.node.core.service.scan;
 
+import io.ringkv.model.record.PageKeys;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.record.PageKeys;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.service.scan;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.storage.rows.Key;
@@ -9,7 +10,6 @@ import io.ringkv.node.core.storage.slot.KeyLists;
 import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.RowCursor;
-import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 

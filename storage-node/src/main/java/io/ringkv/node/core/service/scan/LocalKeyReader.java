@@ -1,5 +1,6 @@
 package io.ringkv.node.core.service.scan;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.execution.buffer.WholeStrings;
 import io.ringkv.node.core.execution.write.WritePath;
@@ -15,7 +16,6 @@ import io.ringkv.node.port.RowCursor;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.keys.ListedKey;
-import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 
@@ -110,7 +110,7 @@ final class LocalKeyReader {
                     continue;
                 }
                 listed = query.values()
-                        ? ListedKey.of(candidate.key, row, strings.read(slot, row))
+                        ? row.listed(candidate.key, strings.read(slot, row))
                         : listed;
             }
             keys.add(listed);

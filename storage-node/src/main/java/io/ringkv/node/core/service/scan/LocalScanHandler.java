@@ -1,6 +1,7 @@
 package io.ringkv.node.core.service.scan;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.request.ScanRequest;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.replication.primary.RoleTable;
@@ -10,7 +11,6 @@ import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.request.ScanRequest;
 
 import java.util.BitSet;
 import java.util.List;

@@ -1,6 +1,10 @@
 package io.ringkv.node.core.service.scan;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.request.ScanRequest;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peers;
@@ -12,6 +16,7 @@ import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.service.rounds.Primaries;
+import io.ringkv.node.core.service.turn.Service;
 import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.KeyLists;
@@ -19,10 +24,6 @@ import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.request.ScanRequest;
 
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ import java.util.stream.IntStream;
  * Handles requests about the keys of all slots. A client sends them to any node, which queries each primary for its
  * slots and merges the results.
  */
-public final class Scans {
+public final class Scans implements Service {
     private static final int PENDING_MAX = 4_096;
     private static final int ROUNDS_PER_TURN_MAX = 256;
 
@@ -207,6 +208,7 @@ public final class Scans {
         return newestCount;
     }
 
+    @Override
     public void tick(long now) {
         for (int i = 0; i < pending.size(); i++) {
             ScatterGatherRequest request = pending.get(i).request;
@@ -219,6 +221,7 @@ public final class Scans {
     }
 
     /** Starts the next rounds. They may write, so call this before everything else at the end of an event loop turn. */
+    @Override
     public void beginTurnEnd(long now) {
         newestCount = null;
         syncWaits.beginTurnEnd();
@@ -252,6 +255,7 @@ public final class Scans {
     }
 
     /** Sends the replies that are confirmed. */
+    @Override
     public void endTurn(long now) {
         local.endTurn(now);
         // A reply may start another request.
@@ -263,6 +267,7 @@ public final class Scans {
     }
 
     /** Whether a round can start immediately. */
+    @Override
     public boolean hasPendingWork() {
         return syncWaits.hasPendingWork()
                 || !pending.isEmpty()
@@ -270,7 +275,8 @@ public final class Scans {
     }
 
     /** Cancels the scans and counts of a closed connection. Deletes continue. */
-    public void disconnected(long connection) {
+    @Override
+    public void disconnected(long now, long connection) {
         pending.removeIf(scan ->
                 scan.connection == connection && scan.request.request.verb() != Verb.DELETE_ALL);
     }

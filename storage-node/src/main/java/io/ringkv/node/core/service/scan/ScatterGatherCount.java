@@ -1,11 +1,11 @@
 package io.ringkv.node.core.service.scan;
 
+import io.ringkv.model.request.ScanRequest;
 import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
-import io.ringkv.protocol.request.ScanRequest;
 
 import org.jspecify.annotations.Nullable;
 

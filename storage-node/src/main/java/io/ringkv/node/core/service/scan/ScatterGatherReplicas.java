@@ -1,8 +1,8 @@
 package io.ringkv.node.core.service.scan;
 
+import io.ringkv.model.request.ScanRequest;
 import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.request.ScanRequest;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.service.scan;
 
+import io.ringkv.model.request.ScanRequest;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.service.rounds.Round;
@@ -7,7 +8,6 @@ import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.request.ScanRequest;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.service.scan;
 
+import io.ringkv.model.request.ScanRequest;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.storage.rows.ScanCursor;
@@ -10,7 +11,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.protocol.request.ScanRequest;
 import io.ringkv.redis.command.KeyScan;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,8 @@
 package io.ringkv.node.core.service.search;
 
 import io.netty.buffer.ByteBuf;
+import io.ringkv.model.index.IndexDefinition;
+import io.ringkv.model.value.Murmur64;
 import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.node.core.service.index.LocalIndex;
 import io.ringkv.node.core.service.index.Outcome;
@@ -10,8 +12,6 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.protocol.value.Murmur64;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.wire.RespException;

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.service.search;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.replication.primary.LogEnd;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -7,7 +8,6 @@ import io.ringkv.node.core.service.index.TurnBudget;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.keys.KeyText;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.tree.DamagedCollectionException;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.search.command.Plan;

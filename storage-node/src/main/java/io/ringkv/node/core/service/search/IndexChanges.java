@@ -1,11 +1,11 @@
 package io.ringkv.node.core.service.search;
 
-import io.ringkv.node.core.cluster.coordinator.UserSync;
+import io.ringkv.model.index.IndexChange;
+import io.ringkv.model.index.IndexDefinition;
+import io.ringkv.model.index.Indexes;
+import io.ringkv.node.core.cluster.coordinator.CatalogSync;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.index.IndexChange;
-import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.protocol.index.Indexes;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;
@@ -64,7 +64,8 @@ final class IndexChanges {
         }
     }
 
-    static void submit(UserSync users, IndexChange change, Request call, Consumer<Reply> respond) {
+    static void submit(
+            CatalogSync catalog, IndexChange change, Request call, Consumer<Reply> respond) {
         Request request;
         try {
             request = change.toRequest();
@@ -72,7 +73,7 @@ final class IndexChanges {
             respond.accept(SearchContext.error(String.valueOf(e.getMessage())));
             return;
         }
-        users.change(
+        catalog.change(
                 request,
                 reply -> respond.accept(
                         reply.isError() ? reply : ReplyHandlers.encode(call, RespWriter::ok)));

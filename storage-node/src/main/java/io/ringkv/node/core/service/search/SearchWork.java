@@ -1,10 +1,10 @@
 package io.ringkv.node.core.service.search;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
 import io.ringkv.node.core.service.index.LocalIndex;
 import io.ringkv.node.core.service.index.Outcome;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.search.document.Budget;
 import io.ringkv.search.index.Snapshot;
 import io.ringkv.search.query.SearchException;

@@ -2,7 +2,10 @@ package io.ringkv.node.core.service.search;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.ringkv.node.core.cluster.coordinator.UserSync;
+import io.ringkv.model.index.IndexChange;
+import io.ringkv.model.index.IndexDefinition;
+import io.ringkv.model.index.Indexes;
+import io.ringkv.node.core.cluster.coordinator.CatalogSync;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peers;
@@ -16,13 +19,11 @@ import io.ringkv.node.core.service.index.LocalIndexes;
 import io.ringkv.node.core.service.index.StoredDocuments;
 import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.service.scan.MultiSlotReadBarrier;
+import io.ringkv.node.core.service.turn.Service;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.index.IndexChange;
-import io.ringkv.protocol.index.IndexDefinition;
-import io.ringkv.protocol.index.Indexes;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.session.ReplyHandlers;
@@ -34,7 +35,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /** Dispatches the search commands of this shard's clients, and the requests of other nodes for them. */
-public final class Searches implements StatsSource {
+public final class Searches implements Service, StatsSource {
     static final Reply TOO_MANY = Reply.error(
                     ErrorCode.OVERLOADED,
                     "too many searches are running on this node; try again later")
@@ -98,43 +99,43 @@ public final class Searches implements StatsSource {
 
     /** Executes a client's command. */
     public void call(
-            long now, long connection, Request call, UserSync users, Consumer<Reply> respond) {
+            long now, long connection, Request call, CatalogSync catalog, Consumer<Reply> respond) {
         Args args = Args.of(call);
         try {
             if (isFlush(args)) {
-                IndexChanges.submit(users, IndexChange.dropAll(), call, respond);
+                IndexChanges.submit(catalog, IndexChange.dropAll(), call, respond);
             } else if (args.name().equals("ft.create")) {
-                create(call, users, respond);
+                create(call, catalog, respond);
             } else if (args.name().equals("ft._list")) {
-                List<IndexDefinition> all = users.users().indexes().all();
+                List<IndexDefinition> all = catalog.catalog().indexes().all();
                 respond.accept(ReplyHandlers.encode(call, out -> {
                     out.set(all.size());
                     all.forEach(index -> out.bulk(index.name()));
                 }));
             } else {
-                execute(now, connection, call, resolve(call, users), users, respond);
+                execute(now, connection, call, resolve(call, catalog), catalog, respond);
             }
         } catch (RespException e) {
             respond.accept(ReplyHandlers.encode(call, out -> out.error(e.error())));
         }
     }
 
-    private void create(Request call, UserSync users, Consumer<Reply> respond)
+    private void create(Request call, CatalogSync catalog, Consumer<Reply> respond)
             throws RespException {
         IndexChange change = IndexChanges.create(Args.of(call), call.database());
-        IndexChanges.submit(users, change, call, respond);
+        IndexChanges.submit(catalog, change, call, respond);
     }
 
     /** Client libraries look for the texts of these errors. */
-    private static IndexDefinition resolve(Request call, UserSync users) throws RespException {
+    private static IndexDefinition resolve(Request call, CatalogSync catalog) throws RespException {
         Args args = Args.of(call);
         boolean isSecond = INDEX_IS_SECOND.contains(args.name());
         String name = args.text(isSecond ? 2 : 1);
-        IndexDefinition index = users.users().indexes().find(name);
+        IndexDefinition index = catalog.catalog().indexes().find(name);
         if (index != null && call.longOption(Option.INDEX, index.id()) == index.id()) {
             return index;
         }
-        if (index != null || !users.isCurrent()) {
+        if (index != null || !catalog.isCurrent()) {
             throw new RespException(
                     "TRYAGAIN this node may not have the newest indexes yet; nothing was applied");
         }
@@ -151,11 +152,11 @@ public final class Searches implements StatsSource {
             long connection,
             Request call,
             IndexDefinition index,
-            UserSync users,
+            CatalogSync catalog,
             Consumer<Reply> respond)
             throws RespException {
         Args args = Args.of(call);
-        Consumer<IndexChange> change = next -> IndexChanges.submit(users, next, call, respond);
+        Consumer<IndexChange> change = next -> IndexChanges.submit(catalog, next, call, respond);
         switch (args.name()) {
             case "ft.alter" -> change.accept(IndexChanges.alter(args, index));
             case "ft.aliasadd" ->
@@ -172,7 +173,7 @@ public final class Searches implements StatsSource {
                 } else if (commands.size() >= COMMANDS_MAX) {
                     respond.accept(TOO_MANY);
                 } else {
-                    start(now, connection, call, index, users, respond);
+                    start(now, connection, call, index, catalog, respond);
                 }
             }
         }
@@ -184,7 +185,7 @@ public final class Searches implements StatsSource {
             long connection,
             Request call,
             IndexDefinition definition,
-            UserSync users,
+            CatalogSync catalog,
             Consumer<Reply> respond)
             throws RespException {
         Args args = Args.of(call);
@@ -197,7 +198,7 @@ public final class Searches implements StatsSource {
                         respond.accept(KeyDeletion.partlyApplied(reply));
                     } else {
                         IndexChanges.submit(
-                                users,
+                                catalog,
                                 IndexChange.drop(definition),
                                 call,
                                 dropped -> respond.accept(
@@ -213,7 +214,7 @@ public final class Searches implements StatsSource {
                 call,
                 index,
                 onEnd,
-                at -> call(at, connection, call, users, respond));
+                at -> call(at, connection, call, catalog, respond));
         command.setTimeout(now, 0);
         switch (args.name()) {
             case "ft.search" -> Queries.search(now, command);
@@ -256,22 +257,26 @@ public final class Searches implements StatsSource {
         execution.run();
     }
 
-    public void abandon(long connection) {
+    @Override
+    public void abandoned(long connection) {
         commands.forEach(command -> command.abandon(connection));
     }
 
+    @Override
     public void tick(long now) {
         context.indexes().tick(now);
         commands.forEach(command -> command.tick(now));
         cursors.tick(now);
     }
 
+    @Override
     public boolean hasPendingWork() {
         return context.indexes().hasPendingWork()
                 || parts.hasPendingWork()
                 || !deletions.isEmpty() && deletions.stream().anyMatch(KeyDeletion::hasPendingWork);
     }
 
+    @Override
     public void beginTurnEnd(long now) {
         if (!deletions.isEmpty()) {
             deletions.removeIf(KeyDeletion::hasEnded);
@@ -282,6 +287,7 @@ public final class Searches implements StatsSource {
     }
 
     /** Call this after the read barrier's. */
+    @Override
     public void endTurn(long now) {
         parts.endTurn(now);
         if (!commands.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.service.transaction;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.actor.RetryQueue;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
@@ -26,7 +27,6 @@ import io.ringkv.node.core.service.transaction.manager.TransactionManager;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.actor.RetryQueue;
 import io.ringkv.protocol.view.Assignment;
 
 import org.jspecify.annotations.Nullable;

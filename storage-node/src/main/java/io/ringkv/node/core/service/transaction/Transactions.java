@@ -1,5 +1,7 @@
 package io.ringkv.node.core.service.transaction;
 
+import io.ringkv.model.actor.Network;
+import io.ringkv.model.actor.NodesOnly;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Handshakes;
@@ -28,19 +30,18 @@ import io.ringkv.node.core.service.transaction.participant.Participant;
 import io.ringkv.node.core.service.transaction.participant.SlotLocks;
 import io.ringkv.node.core.service.transaction.participant.TransactionLog;
 import io.ringkv.node.core.service.transaction.wire.Step;
+import io.ringkv.node.core.service.turn.Service;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.actor.Network;
-import io.ringkv.protocol.actor.NodesOnly;
 
 import java.util.List;
 import java.util.function.Consumer;
 
 /** Builds and wires this node's three parts in cross-slot transactions: sender, participant and manager. */
-public final class Transactions implements StatsSource {
+public final class Transactions implements Service, StatsSource {
     private final Network network;
     private final Handshakes handshakes;
     private final OperationReplies replies;
@@ -148,10 +149,12 @@ public final class Transactions implements StatsSource {
         manager.recheck();
     }
 
-    public void abandon(long connection) {
+    @Override
+    public void abandoned(long connection) {
         sender.abandon(connection);
     }
 
+    @Override
     public void tick(long now) {
         lastTickAt = now;
         outcomes.tick(now);
@@ -162,12 +165,14 @@ public final class Transactions implements StatsSource {
         sender.tick(now);
     }
 
+    @Override
     public boolean hasPendingWork() {
         return manager.hasPendingWork() || sender.hasPendingWork() || locks.hasPendingWork();
     }
 
-    /** Takes the steps that write. Call it before the turn's records are sent. */
-    public void beginTurnEnd(long now) {
+    /** Takes the steps that write. */
+    @Override
+    public void continueLongWork(long now) {
         locks.continueResolving(now);
         outcomes.apply(now);
         participant.sendVotes();
@@ -180,6 +185,7 @@ public final class Transactions implements StatsSource {
     }
 
     /** Call this method after the turn's records are sent, stored and confirmed as far as possible. */
+    @Override
     public void endTurn(long now) {
         manager.sendReplies(now);
         durableWrites.requestSyncs();

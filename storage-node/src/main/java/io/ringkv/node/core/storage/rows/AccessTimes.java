@@ -1,8 +1,8 @@
 package io.ringkv.node.core.storage.rows;
 
+import io.ringkv.model.settings.Eviction;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
-import io.ringkv.protocol.access.Eviction;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;

@@ -1,15 +1,15 @@
 package io.ringkv.node.core.storage.rows;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.RowDelta;
 import io.ringkv.node.core.storage.rows.HotRows.HotPage;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.RowDelta;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.storage.rows;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.tree.CachedPage;
 

@@ -1,12 +1,12 @@
 package io.ringkv.node.core.storage.rows;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
-import io.ringkv.protocol.record.Row;
 
 /**
  * Checks at startup that the store's key list (its ordered index of keys) has exactly the keys with a value, and

@@ -1,12 +1,12 @@
 package io.ringkv.node.core.storage.rows;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.config.InvariantViolation;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.record.Bytes;
-import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 

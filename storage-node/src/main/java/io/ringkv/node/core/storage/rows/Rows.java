@@ -1,5 +1,10 @@
 package io.ringkv.node.core.storage.rows;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.RowDelta;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.storage.rows.HotRows.HotPage;
 import io.ringkv.node.port.KeyCursor;
@@ -9,12 +14,7 @@ import io.ringkv.node.port.RowSnapshot;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.MemoryBudget;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.RowDelta;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.redis.tree.Page;

@@ -1,8 +1,8 @@
 package io.ringkv.node.core.storage.rows;
 
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.record.StoredRequestId;
 
 import org.jspecify.annotations.Nullable;
 

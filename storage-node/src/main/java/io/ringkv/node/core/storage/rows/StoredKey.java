@@ -1,8 +1,8 @@
 package io.ringkv.node.core.storage.rows;
 
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredRequestId;
 
 import org.jspecify.annotations.Nullable;
 

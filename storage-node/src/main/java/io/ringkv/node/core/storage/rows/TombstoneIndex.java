@@ -1,11 +1,11 @@
 package io.ringkv.node.core.storage.rows;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.protocol.record.Bytes;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 /**

@@ -1,11 +1,11 @@
 package io.ringkv.node.core.storage.slot;
 
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.ReplicatedRecord;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.ReplicatedRecord;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredRequestId;
 
 /** Applies one record to the rows and the digest of a slot, with the same steps on the primary and on a replica. */
 public final class AppliedRecord {

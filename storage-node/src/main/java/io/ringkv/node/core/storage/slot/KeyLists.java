@@ -1,14 +1,14 @@
 package io.ringkv.node.core.storage.slot;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.port.KeyBisection;
 import io.ringkv.node.port.KeyCursor;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.record.Row;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.ringkv.node.core.storage.slot;
 
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.record.ReplicatedRecord;
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.record.ReplicatedRecord;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.ConsistencyGroup;
 

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.storage.slot;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

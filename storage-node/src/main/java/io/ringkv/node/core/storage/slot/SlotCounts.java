@@ -1,7 +1,7 @@
 package io.ringkv.node.core.storage.slot;
 
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

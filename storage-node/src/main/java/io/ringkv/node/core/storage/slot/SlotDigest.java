@@ -1,7 +1,7 @@
 package io.ringkv.node.core.storage.slot;
 
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 import java.util.Arrays;

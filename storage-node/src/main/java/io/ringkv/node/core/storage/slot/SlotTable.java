@@ -1,5 +1,7 @@
 package io.ringkv.node.core.storage.slot;
 
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.KeyListCheck;
 import io.ringkv.node.core.storage.rows.Rows;
@@ -10,8 +12,6 @@ import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.port.StoreHealth;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
 

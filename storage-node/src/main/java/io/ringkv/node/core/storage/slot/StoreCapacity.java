@@ -1,12 +1,12 @@
 package io.ringkv.node.core.storage.slot;
 
+import io.ringkv.model.cluster.NodeCapacity;
+import io.ringkv.model.settings.Eviction;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.shared.SharedStoreBytes;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.access.Eviction;
-import io.ringkv.protocol.view.NodeCapacity;
 
 /**
  * The free capacity under this node's store limit. Replicas of other primaries' slots use it too, and only those

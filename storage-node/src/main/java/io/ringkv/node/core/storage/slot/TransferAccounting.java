@@ -1,9 +1,9 @@
 package io.ringkv.node.core.storage.slot;
 
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.StoredKey;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredRequestId;
 
 /**
  * Maintains a slot's digest, counts and size while a slot transfer replaces its rows. The end of a transfer then needs

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.storage.transfer;
 
+import io.ringkv.model.memory.Reservation;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.slot.LogTail;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.node.core.storage.slot.SlotWatcher;
-import io.ringkv.protocol.memory.Reservation;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

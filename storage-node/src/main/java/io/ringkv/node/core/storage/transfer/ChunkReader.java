@@ -1,5 +1,7 @@
 package io.ringkv.node.core.storage.transfer;
 
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.KeyLookup;
 import io.ringkv.node.core.storage.rows.Rows;
@@ -8,8 +10,6 @@ import io.ringkv.node.core.storage.rows.StoredKeys;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.node.core.storage.slot.SlotScan;
 import io.ringkv.node.core.storage.slot.SlotWatcher;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.ringkv.node.core.storage.transfer;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.Purpose;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.storage.slot.LogTail;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.storage.transfer;
 
+import io.ringkv.model.record.ReplicatedRecord;
 import io.ringkv.protocol.record.Bytes;
-import io.ringkv.protocol.record.ReplicatedRecord;
 
 import org.jspecify.annotations.Nullable;
 

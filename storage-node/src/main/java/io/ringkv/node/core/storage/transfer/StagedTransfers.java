@@ -1,12 +1,12 @@
 package io.ringkv.node.core.storage.transfer;
 
+import io.ringkv.model.record.ReplicatedRecord;
 import io.ringkv.node.core.storage.rows.RowDeleter;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.record.ReplicatedRecord;
 
 import org.jspecify.annotations.Nullable;
 

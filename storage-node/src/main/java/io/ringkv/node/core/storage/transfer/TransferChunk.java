@@ -1,9 +1,9 @@
 package io.ringkv.node.core.storage.transfer;
 
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.storage.rows.StoredKey;
 import io.ringkv.node.core.storage.slot.SlotWatermarks;
 import io.ringkv.protocol.record.Bytes;
-import io.ringkv.protocol.record.StoredRequestId;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.storage.transfer;
 
+import io.ringkv.model.record.ReplicatedRecord;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.AppliedRecord;
@@ -8,7 +9,6 @@ import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.core.storage.slot.WatermarkCleanup;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.storage.transfer;
 
+import io.ringkv.model.record.Row;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
@@ -14,8 +16,6 @@ import io.ringkv.node.core.storage.slot.TransferAccounting;
 import io.ringkv.node.core.storage.slot.WatermarkCleanup;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,7 @@ package io.ringkv.node.core.cluster.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.scripted.ScriptedNetwork;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.TestConfigs;
 import io.ringkv.node.core.TestViews;
@@ -11,7 +12,6 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.scripted.ScriptedNetwork;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.View;
 

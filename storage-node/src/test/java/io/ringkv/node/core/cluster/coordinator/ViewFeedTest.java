@@ -4,13 +4,13 @@ import static io.ringkv.node.core.TestViews.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.cluster.ViewReplies;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.EpochGaps;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
-import io.ringkv.protocol.view.ViewReplies;
 
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,7 @@ package io.ringkv.node.core.cluster.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.cluster.ViewReplies;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.TestViews;
 import io.ringkv.protocol.ErrorCode;
@@ -11,7 +12,6 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.EpochGaps;
 import io.ringkv.protocol.view.View;
-import io.ringkv.protocol.view.ViewReplies;
 
 import org.junit.jupiter.api.Test;
 

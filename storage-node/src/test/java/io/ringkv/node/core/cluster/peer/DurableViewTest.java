@@ -4,11 +4,11 @@ import static io.ringkv.node.core.TestViews.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.access.Catalog;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.shared.SharedEpoch;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.EpochGaps;
 import io.ringkv.protocol.view.View;
 
@@ -39,7 +39,7 @@ class DurableViewTest {
             }
 
             @Override
-            public void saveUsers(Users users) {
+            public void saveCatalog(Catalog catalog) {
                 throw new AssertionError("not part of this test");
             }
 

@@ -3,16 +3,16 @@ package io.ringkv.node.core.cluster.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Shards;
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.scripted.ScriptedNetwork;
 import io.ringkv.node.core.TestConfigs;
 import io.ringkv.node.core.TestViews;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.port.StoreHealth;
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.scripted.ScriptedNetwork;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

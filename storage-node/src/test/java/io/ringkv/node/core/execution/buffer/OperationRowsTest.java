@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.message.KeyEvents;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.request.codec.RequestParser;
@@ -12,9 +14,7 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.message.KeyEvents;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,11 +2,11 @@ package io.ringkv.node.core.execution.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.record.Row;
+import io.ringkv.model.settings.Eviction;
 import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.node.core.config.StoreLimit;
 import io.ringkv.protocol.Status;
-import io.ringkv.protocol.access.Eviction;
-import io.ringkv.protocol.record.Row;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ringkv.model.record.ReplicatedRecord;
 import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.ReplicatedRecord;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.script.Script;
 

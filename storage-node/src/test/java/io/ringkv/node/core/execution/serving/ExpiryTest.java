@@ -2,6 +2,8 @@ package io.ringkv.node.core.execution.serving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.record.Row;
+import io.ringkv.model.settings.Eviction;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.node.core.cluster.gossip.GossipMessage;
@@ -13,8 +15,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.access.Eviction;
-import io.ringkv.protocol.record.Row;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -2,13 +2,13 @@ package io.ringkv.node.core.execution.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.record.ReplicatedRecord;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
-import io.ringkv.protocol.record.ReplicatedRecord;
-import io.ringkv.protocol.record.Row;
 
 import org.junit.jupiter.api.Test;
 

@@ -6,11 +6,11 @@ import static io.ringkv.node.core.TestViews.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.cluster.SlotSizes;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.SlotSet;
-import io.ringkv.protocol.view.SlotSizes;
 
 import org.junit.jupiter.api.Test;
 

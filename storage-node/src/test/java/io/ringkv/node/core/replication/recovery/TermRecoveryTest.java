@@ -9,13 +9,13 @@ import static io.ringkv.node.core.TestViews.voters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.memory.Purpose;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.memory.Purpose;
 
 import org.junit.jupiter.api.Test;
 

@@ -2,10 +2,10 @@ package io.ringkv.node.core.replication.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.node.core.cluster.peer.InboundPeer;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.memory.MemoryBudget;
 
 import org.junit.jupiter.api.Test;
 

@@ -10,6 +10,7 @@ import static io.ringkv.node.core.TestViews.view;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.slot.SlotDigest;
@@ -21,7 +22,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
-import io.ringkv.protocol.view.SlotTerms;
 
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package io.ringkv.node.core.request.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import org.junit.jupiter.api.Test;

@@ -2,10 +2,10 @@ package io.ringkv.node.core.request.pending;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.record.RequestResult;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.protocol.record.RequestResult;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,9 @@ package io.ringkv.node.core.request.retry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.memory.Purpose;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.storage.slot.Slot;
 import io.ringkv.node.core.storage.slot.SlotReport;
@@ -10,9 +13,6 @@ import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.store.MemoryStore;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.memory.Purpose;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;

@@ -2,11 +2,11 @@ package io.ringkv.node.core.service.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.keys.CollectionPart;
 import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.node.core.TestViews;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.keys.CollectionPart;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
 

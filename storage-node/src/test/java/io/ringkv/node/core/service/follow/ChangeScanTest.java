@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.record.ReplicatedRecord;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.scripted.ScriptedNetwork;
 import io.ringkv.node.core.TestViews;
 import io.ringkv.node.core.cluster.peer.MessageLimit;
 import io.ringkv.node.core.config.Rules;
@@ -23,11 +27,7 @@ import io.ringkv.node.core.storage.slot.SlotWatermarks;
 import io.ringkv.node.core.storage.slot.StoredBytes;
 import io.ringkv.node.core.storage.slot.WatermarkCleanup;
 import io.ringkv.node.store.MemoryStore;
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.record.ReplicatedRecord;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
-import io.ringkv.protocol.scripted.ScriptedNetwork;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 

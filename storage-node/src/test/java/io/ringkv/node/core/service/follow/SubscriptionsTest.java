@@ -2,6 +2,9 @@ package io.ringkv.node.core.service.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.record.ReplicatedRecord;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.scripted.ScriptedNetwork;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.node.core.TestViews;
@@ -10,10 +13,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.record.ReplicatedRecord;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
-import io.ringkv.protocol.scripted.ScriptedNetwork;
 
 import org.junit.jupiter.api.Test;
 

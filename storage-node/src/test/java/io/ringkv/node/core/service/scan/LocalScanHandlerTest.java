@@ -2,6 +2,7 @@ package io.ringkv.node.core.service.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.node.core.TestViews;
@@ -14,7 +15,6 @@ import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.command.ScriptCall;
 
 import org.junit.jupiter.api.Test;

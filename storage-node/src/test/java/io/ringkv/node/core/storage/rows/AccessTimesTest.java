@@ -2,11 +2,11 @@ package io.ringkv.node.core.storage.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.settings.Eviction;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.TestConfigs;
 import io.ringkv.node.core.TestViews;
 import io.ringkv.node.core.config.StoreLimit;
-import io.ringkv.protocol.access.Eviction;
 import io.ringkv.protocol.view.View;
 
 import org.junit.jupiter.api.Test;

@@ -2,12 +2,12 @@ package io.ringkv.node.core.storage.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.access.Catalog;
 import io.ringkv.node.core.TestConfigs;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.store.MemoryStore;
-import io.ringkv.protocol.access.Users;
 import io.ringkv.protocol.view.View;
 
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class DurableEffectsTest {
             }
 
             @Override
-            public void saveUsers(Users users) {}
+            public void saveCatalog(Catalog catalog) {}
 
             @Override
             public void saveView(View view) {

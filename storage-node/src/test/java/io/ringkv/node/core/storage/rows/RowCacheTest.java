@@ -2,11 +2,11 @@ package io.ringkv.node.core.storage.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.record.Row;
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

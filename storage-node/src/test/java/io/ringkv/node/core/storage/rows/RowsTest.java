@@ -5,11 +5,11 @@ import static io.ringkv.node.core.ScriptedNode.SLOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.store.MemoryStore;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import org.junit.jupiter.api.Test;

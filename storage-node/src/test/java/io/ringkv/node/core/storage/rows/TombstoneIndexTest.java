@@ -2,13 +2,13 @@ package io.ringkv.node.core.storage.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.store.MemoryStore;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import org.junit.jupiter.api.Test;

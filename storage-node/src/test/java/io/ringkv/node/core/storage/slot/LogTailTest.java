@@ -2,9 +2,9 @@ package io.ringkv.node.core.storage.slot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.protocol.memory.MemoryAccount;
-import io.ringkv.protocol.memory.MemoryBudget;
-import io.ringkv.protocol.memory.Purpose;
+import io.ringkv.model.memory.MemoryAccount;
+import io.ringkv.model.memory.MemoryBudget;
+import io.ringkv.model.memory.Purpose;
 import io.ringkv.protocol.record.Version;
 
 import org.junit.jupiter.api.Test;

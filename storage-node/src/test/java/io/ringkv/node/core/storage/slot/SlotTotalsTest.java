@@ -3,8 +3,8 @@ package io.ringkv.node.core.storage.slot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import org.junit.jupiter.api.Test;

@@ -3,12 +3,12 @@ package io.ringkv.node.core.storage.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringkv.model.record.RequestResult;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.storage.rows.StoredKey;
 import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.node.core.storage.slot.SlotWatermarks;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.protocol.record.RequestResult;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,8 @@ import static io.ringkv.node.core.ScriptedNode.SLOT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.record.RequestResult;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
@@ -14,8 +16,6 @@ import io.ringkv.node.core.storage.slot.SlotWatermarks;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.store.MemoryStore;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.protocol.record.RequestResult;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.protocol.record.Version;
 
 import org.junit.jupiter.params.ParameterizedTest;

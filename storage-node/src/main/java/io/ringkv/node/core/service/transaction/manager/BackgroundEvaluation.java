@@ -1,5 +1,7 @@
 package io.ringkv.node.core.service.transaction.manager;
 
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.request.ScanRequest;
 import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.write.BackgroundRunner;
@@ -11,8 +13,6 @@ import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.request.ScanRequest;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;

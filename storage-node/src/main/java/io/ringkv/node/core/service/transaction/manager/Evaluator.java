@@ -1,5 +1,8 @@
 package io.ringkv.node.core.service.transaction.manager;
 
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.cluster.peer.MessageLimit;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.buffer.OperationRows;
@@ -9,9 +12,6 @@ import io.ringkv.node.core.request.model.BatchAction;
 import io.ringkv.node.core.request.pending.RequestIds;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.memory.Reservation;
-import io.ringkv.protocol.record.StoredRequestId;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,9 @@
 package io.ringkv.node.core.service.transaction.manager;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.keys.KeyRange;
+import io.ringkv.model.request.ScanRequest;
+import io.ringkv.model.request.ScanRequest.Output;
 import io.ringkv.node.core.execution.buffer.KeyMerge;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.service.scan.KeyCounts;
@@ -8,12 +11,9 @@ import io.ringkv.node.core.storage.rows.ScanCursor;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.keys.KeyRange;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
-import io.ringkv.protocol.request.ScanRequest;
-import io.ringkv.protocol.request.ScanRequest.Output;
 import io.ringkv.redis.command.KeyFilter;
 
 import org.jspecify.annotations.Nullable;

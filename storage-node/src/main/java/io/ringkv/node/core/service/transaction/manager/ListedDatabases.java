@@ -1,9 +1,9 @@
 package io.ringkv.node.core.service.transaction.manager;
 
+import io.ringkv.model.request.ScanRequest;
 import io.ringkv.node.core.service.scan.KeySetCheck;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.request.ScanRequest;
 import io.ringkv.script.StoppedException;
 
 import java.util.BitSet;

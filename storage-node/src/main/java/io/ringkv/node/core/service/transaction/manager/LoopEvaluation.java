@@ -1,11 +1,11 @@
 package io.ringkv.node.core.service.transaction.manager;
 
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.request.ScanRequest;
 import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.script.TimeSliceBudget;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.memory.Purpose;
-import io.ringkv.protocol.request.ScanRequest;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;

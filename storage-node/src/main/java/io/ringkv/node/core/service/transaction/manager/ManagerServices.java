@@ -1,5 +1,6 @@
 package io.ringkv.node.core.service.transaction.manager;
 
+import io.ringkv.model.memory.MemoryAccount;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peers;
@@ -11,7 +12,6 @@ import io.ringkv.node.core.execution.write.UncommittedMessages;
 import io.ringkv.node.core.service.scan.Scans;
 import io.ringkv.node.core.service.transaction.participant.SlotLocks;
 import io.ringkv.node.core.service.transaction.participant.TransactionLog;
-import io.ringkv.protocol.memory.MemoryAccount;
 
 /**
  * What all batches of a transaction manager share. Only one thread at a time uses the engine.

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.service.transaction.manager;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.redis.tree.Head;
 import io.ringkv.redis.tree.Page;
 import io.ringkv.redis.tree.PageId;

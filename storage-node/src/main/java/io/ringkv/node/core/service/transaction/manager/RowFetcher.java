@@ -1,5 +1,6 @@
 package io.ringkv.node.core.service.transaction.manager;
 
+import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.execution.buffer.NewestRows;
 import io.ringkv.node.core.request.pending.RequestIds;
 import io.ringkv.node.core.service.transaction.wire.LockReply;
@@ -8,7 +9,6 @@ import io.ringkv.node.core.service.transaction.wire.LockResult;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.protocol.record.StoredRequestId;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,8 @@
 package io.ringkv.node.core.service.transaction.manager;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.Row;
+import io.ringkv.model.request.ScanRequest;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.execution.buffer.Audience;
 import io.ringkv.node.core.execution.buffer.NewestRows;
@@ -12,8 +14,6 @@ import io.ringkv.node.core.execution.script.ExecutionBudget;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.protocol.record.Row;
-import io.ringkv.protocol.request.ScanRequest;
 import io.ringkv.redis.tree.CachedPage;
 import io.ringkv.redis.tree.Page;
 import io.ringkv.script.StoppedException;

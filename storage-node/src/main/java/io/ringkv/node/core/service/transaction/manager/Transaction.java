@@ -1,6 +1,7 @@
 package io.ringkv.node.core.service.transaction.manager;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.PageKeys;
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.model.DataRequest;
@@ -13,7 +14,6 @@ import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.redis.command.Declaration;
 

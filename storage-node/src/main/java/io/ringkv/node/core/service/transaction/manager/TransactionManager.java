@@ -1,15 +1,15 @@
 package io.ringkv.node.core.service.transaction.manager;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.cluster.Majority;
+import io.ringkv.model.memory.Purpose;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.service.transaction.participant.TransactionLog;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.memory.Purpose;
 import io.ringkv.protocol.view.Assignment;
-import io.ringkv.protocol.view.Majority;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,7 @@
 package io.ringkv.node.core.service.transaction.manager;
 
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.PageWrite;
 import io.ringkv.node.core.execution.buffer.ReplyVersions;
@@ -13,9 +15,7 @@ import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.RequestId;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

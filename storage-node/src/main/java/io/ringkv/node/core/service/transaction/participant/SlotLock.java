@@ -1,9 +1,9 @@
 package io.ringkv.node.core.service.transaction.participant;
 
+import io.ringkv.model.record.PageKeys;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.service.transaction.wire.BatchOutcome;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.record.PageKeys;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

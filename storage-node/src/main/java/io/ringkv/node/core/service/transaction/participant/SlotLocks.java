@@ -1,5 +1,7 @@
 package io.ringkv.node.core.service.transaction.participant;
 
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.buffer.PageWrite;
@@ -13,8 +15,6 @@ import io.ringkv.node.core.service.transaction.wire.Intent;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

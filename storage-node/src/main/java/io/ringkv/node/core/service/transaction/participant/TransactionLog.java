@@ -3,6 +3,8 @@ package io.ringkv.node.core.service.transaction.participant;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.node.core.execution.buffer.PageWrite;
 import io.ringkv.node.core.execution.write.SlotChanges;
@@ -14,8 +16,6 @@ import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.record.PageKeys;
-import io.ringkv.protocol.record.Row;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,0 @@
-/** The definitions of search indexes, as the coordinators store them. Only storage nodes understand their schemas. */
-@NullMarked
-package io.ringkv.protocol.index;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The memory budget of a server process, from which all its shards and features reserve. */
-@NullMarked
-package io.ringkv.protocol.memory;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Typed forms of requests. The sender and the receiver share one type, which alone knows the options. */
-@NullMarked
-package io.ringkv.protocol.request;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-package io.ringkv.client.command.output;
-
-/** A fixture that depends on a higher layer, to prove that the architecture test detects it. */
-public interface Trespasser {
-
-    void sees(io.ringkv.client.command.Kv later);
-}

@@ -1,0 +1,89 @@
+package io.ringkv.cli.command.inspect;
+
+import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.PendingMoves;
+import io.ringkv.cli.command.cluster.Servers;
+import io.ringkv.cli.command.output.Report;
+import io.ringkv.client.KvException;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * A sample of all nodes' counters. Unreachable nodes are omitted.
+ *
+ * @param nanos the sample time, by this process's monotonic clock
+ * @param nodes the counters and latencies of each node, by name
+ * @param health null if no server reported it
+ * @param pendingMoves the pending moves; null if no coordinator reported them
+ */
+record Sample(
+        long nanos,
+        Map<String, Map<String, Long>> nodes,
+        @Nullable String health,
+        @Nullable PendingMoves pendingMoves) {
+
+    static Sample take(Cluster cluster, List<Servers.Server> servers) {
+        Map<String, Map<String, Long>> nodes = new TreeMap<>();
+        for (Servers.Server server : servers) {
+            try {
+                nodes.put(server.name(), counts(cluster, server));
+            } catch (KvException e) {
+                // The node's row shows it as "away".
+            }
+        }
+        return new Sample(System.nanoTime(), nodes, health(cluster), pendingMoves(cluster));
+    }
+
+    private static Map<String, Long> counts(Cluster cluster, Servers.Server server) {
+        Map<String, Long> counts = new TreeMap<>();
+        Request latency = Request.builder(Verb.INFO).argument("latency").build();
+        Reply percentiles = Cluster.throwIfError(cluster.send(latency, server.address()));
+        for (String name : List.of("p50-us", "p99-us", "max-us")) {
+            counts.put(name, percentiles.longField(name, 0));
+        }
+        Reply stats = Cluster.throwIfError(cluster.send(Request.of(Verb.STATS), server.address()));
+        counts.putAll(counters(stats));
+        return counts;
+    }
+
+    /** Returns the numbers in a reply to {@code STATS}. */
+    static Map<String, Long> counters(Reply stats) {
+        Map<String, Long> counts = new TreeMap<>();
+        for (Item item : stats.items()) {
+            if (Report.cell(item.word(1)) instanceof Long number) {
+                counts.put(item.word(0), number);
+            }
+        }
+        return counts;
+    }
+
+    private static @Nullable String health(Cluster cluster) {
+        try {
+            return cluster.send(Request.of(Verb.STATUS)).field("health");
+        } catch (KvException e) {
+            return null;
+        }
+    }
+
+    private static @Nullable PendingMoves pendingMoves(Cluster cluster) {
+        try {
+            Reply reply =
+                    cluster.sendToCoordinator(PendingMoves.request("STATUS").build());
+            return new PendingMoves(reply);
+        } catch (KvException e) {
+            return null;
+        }
+    }
+
+    long count(String node, String name) {
+        return nodes.getOrDefault(node, Map.of()).getOrDefault(name, 0L);
+    }
+}

@@ -1,0 +1,171 @@
+package io.ringkv.cli.command.invocation;
+
+import io.ringkv.cli.command.output.OutputFormat;
+import io.ringkv.cli.command.output.TerminalEscaper;
+import io.ringkv.client.Credentials;
+import io.ringkv.client.RingKvClient;
+import io.ringkv.client.Tls;
+import io.ringkv.client.core.Durations;
+import io.ringkv.client.core.HostAndPort;
+import io.ringkv.hashing.Slots;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ConnectionOptions;
+import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.DefaultTimeout;
+import io.ringkv.protocol.Request;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The options of every {@code kv} command, with the streams and the context of its run. */
+public abstract class CommonOptions {
+    public static final String DATABASE = "--database";
+
+    private final Streams streams;
+    private final RunContext context;
+
+    @Mixin
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @Option(
+            names = "--timeout",
+            scope = ScopeType.INHERIT,
+            paramLabel = "TIME",
+            description = "How long to try: 500ms, 5s, 1m (default: 5s).")
+    private @Nullable String timeout;
+
+    @Option(
+            names = DATABASE,
+            scope = ScopeType.INHERIT,
+            paramLabel = "0-15",
+            description = "The database of the keys (default: 0).")
+    private @Nullable String database;
+
+    @Option(
+            names = "--output",
+            scope = ScopeType.INHERIT,
+            paramLabel = "table|json|jsonl|csv|raw",
+            description = "Format of the output; raw is the data alone.")
+    private @Nullable OutputFormat output;
+
+    public CommonOptions(Streams streams, RunContext context) {
+        this.streams = streams;
+        this.context = context;
+    }
+
+    public final Streams streams() {
+        return streams;
+    }
+
+    public final RunContext context() {
+        return context;
+    }
+
+    /** Returns the format of {@code --output}, or the given one if the option is absent. */
+    public final OutputFormat output(OutputFormat orElse) {
+        OutputFormat given = output;
+        return given == null ? orElse : given;
+    }
+
+    /** Whether the output is for a person, and so may change between releases. A pipe or {@code --output} keeps it stable. */
+    public final boolean isForPerson() {
+        return output == null && context.stdoutIsTerminal();
+    }
+
+    /** Returns these options as arguments for another command line. */
+    public final List<String> toArguments() {
+        List<String> all = new ArrayList<>();
+        if (timeout != null) {
+            all.add("--timeout=" + timeout);
+        }
+        all.addAll(connection.toArguments());
+        if (database != null) {
+            all.add(DATABASE + "=" + database);
+        }
+        if (output != null) {
+            all.add("--output=" + output);
+        }
+        return all;
+    }
+
+    /** Writes a message to stderr. It may quote files and replies, so control characters are escaped. */
+    public final void printMessage(String text) {
+        streams.err()
+                .print("kv: " + context.errorPrefix().get() + TerminalEscaper.escape(text) + "\n");
+        streams.err().flush();
+    }
+
+    /**
+     * Rejects a malformed option even if the command does not use it, because the user expects it to have an effect.
+     */
+    public final void validate() {
+        requestTimeout();
+        database();
+        connection.validate(streams.env());
+    }
+
+    /** Without {@code --timeout}, a large request gets more time, as on a node. */
+    public final Duration timeoutFor(Request request) {
+        return requestTimeout()
+                .multipliedBy(timeout == null ? DefaultTimeout.factorFor(request) : 1);
+    }
+
+    public final Duration requestTimeout() {
+        if (timeout == null) {
+            return RingKvClient.DEFAULT_TIMEOUT;
+        }
+        long nanos = Durations.nanos(timeout);
+        if (nanos <= 0) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "--timeout=" + timeout + " is not a duration with its unit, from 1ms to "
+                            + Durations.LARGEST + "; write --timeout=5s");
+        }
+        return Duration.ofNanos(nanos);
+    }
+
+    public final boolean namesDatabase() {
+        return database != null;
+    }
+
+    /** Returns the selected database. */
+    public final int database() {
+        String given = database;
+        if (given == null) {
+            return 0;
+        }
+        if (!given.matches("[0-9]{1,2}") || Integer.parseInt(given) >= Slots.DATABASES) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    DATABASE + "=" + given + " is not a database number from 0 to "
+                            + (Slots.DATABASES - 1) + "; write " + DATABASE + "=1");
+        }
+        return Integer.parseInt(given);
+    }
+
+    /** Returns the user and the password; null if neither is given. */
+    public final @Nullable Credentials credentials() {
+        return connection.credentials(streams.env());
+    }
+
+    /** Returns the TLS configuration; null for plaintext. */
+    public final @Nullable Tls tls() {
+        return connection.tls(streams.env());
+    }
+
+    /** Returns a client of the Java library, for commands that send many requests at once. */
+    public final RingKvClient connect(String name, List<HostAndPort> to) {
+        return connection.connect(name, to, streams.env());
+    }
+
+    public final List<HostAndPort> servers() {
+        return connection.servers(streams.env());
+    }
+}

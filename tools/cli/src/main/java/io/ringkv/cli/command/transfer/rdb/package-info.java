@@ -1,0 +1,5 @@
+/** Loads and exports Redis' RDB files. */
+@NullMarked
+package io.ringkv.cli.command.transfer.rdb;
+
+import org.jspecify.annotations.NullMarked;

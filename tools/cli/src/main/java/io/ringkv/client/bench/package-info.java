@@ -1,5 +1,0 @@
-/** {@code kv bench}, and the load generator that it shares with the benchmarks module. */
-@NullMarked
-package io.ringkv.client.bench;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Commands that change the cluster: nodes, replicas, coordinators, and accepted losses. */
-@NullMarked
-package io.ringkv.client.command.admin;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** {@code kv backup}: takes, checks, restores, lists and schedules backups of a cluster, and deletes old ones. */
-@NullMarked
-package io.ringkv.client.command.backup;
-
-import org.jspecify.annotations.NullMarked;

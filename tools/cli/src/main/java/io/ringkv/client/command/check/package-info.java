@@ -1,5 +1,0 @@
-/** Commands that find problems and repair them: doctor, verify and repair. */
-@NullMarked
-package io.ringkv.client.command.check;
-
-import org.jspecify.annotations.NullMarked;

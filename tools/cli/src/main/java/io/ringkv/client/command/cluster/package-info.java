@@ -1,5 +1,0 @@
-/** Requests to the servers of a cluster, and waiting for its operations. */
-@NullMarked
-package io.ringkv.client.command.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Help texts and completion scripts. */
-@NullMarked
-package io.ringkv.client.command.help;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Commands that show the cluster: status, nodes, ring, stats, top, explain and others. */
-@NullMarked
-package io.ringkv.client.command.inspect;
-
-import org.jspecify.annotations.NullMarked;

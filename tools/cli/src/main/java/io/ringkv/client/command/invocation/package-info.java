@@ -1,5 +1,0 @@
-/** One run of a command: its streams, common options, prompts and exit codes. */
-@NullMarked
-package io.ringkv.client.command.invocation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Runs input lines from the interactive shell, a pipe or {@code --command}. */
-@NullMarked
-package io.ringkv.client.command.line;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The formats of a command's output: reports, JSON, CSV and progress. */
-@NullMarked
-package io.ringkv.client.command.output;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Compares the keys of Redis with those of RingKV, and copies the ones that differ. */
-@NullMarked
-package io.ringkv.client.command.redis.copy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A client for the Redis or Redis Cluster that is being copied. */
-@NullMarked
-package io.ringkv.client.command.redis.source;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The places that hold backups: directories, and S3-compatible object stores. */
-@NullMarked
-package io.ringkv.client.command.storage;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.ringkv.cli.bench;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.ringkv.cli.command.backup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.ringkv.cli.command;
+
+import org.jspecify.annotations.NullMarked;

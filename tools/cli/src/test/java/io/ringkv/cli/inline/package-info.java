@@ -1,0 +1,4 @@
+@NullMarked
+package io.ringkv.cli.inline;
+
+import org.jspecify.annotations.NullMarked;

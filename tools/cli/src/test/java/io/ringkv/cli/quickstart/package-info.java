@@ -1,0 +1,4 @@
+@NullMarked
+package io.ringkv.cli.quickstart;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.ringkv.cli.shell;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.ringkv.client.bench;
-
-import org.jspecify.annotations.NullMarked;

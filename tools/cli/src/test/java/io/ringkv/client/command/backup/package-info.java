@@ -1,4 +1,0 @@
-@NullMarked
-package io.ringkv.client.command.backup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.ringkv.client.command.bulk;
-
-import org.jspecify.annotations.NullMarked;

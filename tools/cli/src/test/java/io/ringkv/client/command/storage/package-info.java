@@ -1,4 +1,0 @@
-@NullMarked
-package io.ringkv.client.command.storage;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.ringkv.client.inline;
-
-import org.jspecify.annotations.NullMarked;

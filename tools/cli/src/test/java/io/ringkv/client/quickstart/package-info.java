@@ -1,4 +1,0 @@
-@NullMarked
-package io.ringkv.client.quickstart;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.ringkv.client.shell;
-
-import org.jspecify.annotations.NullMarked;
