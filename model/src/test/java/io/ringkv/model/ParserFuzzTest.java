@@ -19,7 +19,6 @@ import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.TermReplicaSet;
 import io.ringkv.protocol.view.ViewCodec;
-import io.ringkv.protocol.view.ViewCodecTest;
 
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,7 +75,18 @@ class ParserFuzzTest {
         terms.add(7, 3);
         terms.add(16_000, 4);
         byte[] key = bytes("key");
-        String view = new String(ViewCodec.encode(ViewCodecTest.view()), ISO_8859_1);
+        String view = """
+                cluster c1 - 9 3 100 6
+                gaps 3-5,7-7
+                coordinator c1 10.0.0.1 5000
+                coordinator c2 ::1 6
+                member n1 d1 42 127.0.0.1 5001 a 2 UP 3 whole
+                member n2 d2 43 ::1 5002 - 1 DOWN 0 doubtful
+                slots 0 7 n1 42 n1/d1,n2/d2 - sure
+                unassigned - slots 16384,16386,16388,16390,16392,16394,16396,16398 7 n1 42 n1/d1,n2/d2 - sure
+                slots 1 9 n2 43 n2/d2 n1/d1 forced 3=n1/d1 5=n1/d1,n2/d2
+                unassigned - slots 16385,16387,16389,16391,16393,16395,16397 9 n2 43 n2/d2 n1/d1 forced 3=n1/d1 5=n1/d1,n2/d2
+                """;
         return List.of(
                 new Parser("rules", rules, ParserFuzzTest::assertRulesRoundTrip),
                 Parser.ofBytes(
@@ -85,7 +95,7 @@ class ParserFuzzTest {
                         Catalog::decode),
                 Parser.ofBytes(
                         "view",
-                        bytes(view.replaceAll("(\\d+),[\\d,]{100,}", "$1")),
+                        bytes(view),
                         ViewCodec::decode),
                 Parser.ofBytes("slot terms", terms.encode(), SlotTerms::decode),
                 Parser.ofBytes(
@@ -106,11 +116,7 @@ class ParserFuzzTest {
                 new Parser("slots", "0-99,200,16000-16383", SlotSet::parse),
                 new Parser(
                         "term list",
-                        ViewCodecTest.view()
-                                .assignment(1)
-                                .priorReplicaSets()
-                                .get(1)
-                                .toString(),
+                        "5=n1/d1,n2/d2",
                         TermReplicaSet::parse),
                 new Parser("version", "12.345", Version::parse),
                 new Parser("request id", new RequestId(1, 2, 3).toString(), RequestId::parse));

@@ -11,11 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.List;
 
-public class ViewCodecTest {
+class ViewCodecTest {
     private static final Disk N1 = new Disk("n1", "d1");
     private static final Disk N2 = new Disk("n2", "d2");
 
-    public static View view() {
+    private static View view() {
         Assignment even = new Assignment(7, "n1", 42, List.of(N1, N2), List.of(), false, List.of());
         Assignment odd = new Assignment(
                 9,

@@ -146,7 +146,7 @@ public final class SimCoordinators {
 
     void createIn(int format) {
         Settings stored =
-                Settings.NONE.with(Setting.CROSS_SLOT, settings.crossSlot().toString());
+                Settings.NONE.with(Setting.CROSS_SLOT, settings.layout().crossSlot().toString());
         log.startWith(new LogEntry(
                         0,
                         List.of(
@@ -156,7 +156,7 @@ public final class SimCoordinators {
                                 new MetadataRecord.CatalogChanged(Catalog.NONE.with(stored)),
                                 new MetadataRecord.TargetSet(Target.NONE
                                         .withReplicas(replicas())
-                                        .withColocation(colocation()))))
+                                        .withColocation(settings.layout().colocation()))))
                 .encode());
     }
 
@@ -164,9 +164,6 @@ public final class SimCoordinators {
         return Math.min(settings.cluster().replicas(), settings.cluster().nodes());
     }
 
-    private Colocation colocation() {
-        return settings.startsColocated() ? Colocation.ON : Colocation.OFF;
-    }
 
     private void boot(SimHost coordinator, Consumer<CoordinatorCore> prepare) {
         CoordinatorConfig config = new CoordinatorConfig(
@@ -182,8 +179,8 @@ public final class SimCoordinators {
                 "",
                 epochSkips.getAsLong(),
                 slots,
-                colocation(),
-                settings.crossSlot());
+                settings.layout().colocation(),
+                settings.layout().crossSlot());
         CoordinatorCore core = new CoordinatorCore(
                 config,
                 network.of(coordinator),

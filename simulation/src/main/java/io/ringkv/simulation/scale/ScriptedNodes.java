@@ -61,7 +61,7 @@ final class ScriptedNodes implements Network {
                 0,
                 SlotSet.ALL,
                 Colocation.OFF,
-                CrossSlot.RELAXED);
+                CrossSlot.STRICT);
         core = new CoordinatorCore(config, this, log, () -> now / 1_000_000, what -> {});
         core.leading(now, true);
         tick();

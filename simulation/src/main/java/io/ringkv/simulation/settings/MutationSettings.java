@@ -21,6 +21,20 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
     private static final long SHORT_SESSION_NANOS = 8_000_000_000L;
 
     SimSettings without(Rule rule) {
+        return faultsFor(rule).layout(layoutFor(rule));
+    }
+
+    /** The other rules are those of slots with different primaries. */
+    private static Layout layoutFor(Rule rule) {
+        return switch (rule) {
+            case O3, O4, O5, O6, S1, S2, S3, S4, S5, S6, S7, S8, S9 -> Layout.COLOCATED;
+            // Only relaxed lets one pipeline have requests in flight to several slots.
+            case R3, R4, R6 -> Layout.RELAXED;
+            default -> Layout.SPREAD;
+        };
+    }
+
+    private SimSettings faultsFor(Rule rule) {
         return switch (rule) {
             case E2,
                     T1,

@@ -1,5 +1,6 @@
 package io.ringkv.simulation.settings;
 
+import java.util.Locale;
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.model.settings.Eviction;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  */
 public record SimSettings(
         long seed,
+        Layout layout,
         ClusterSettings cluster,
         NetworkSettings network,
         WorkloadSettings workload,
@@ -33,6 +35,10 @@ public record SimSettings(
     /** Half of all runs have one coordinator, as most clusters do. */
     private static final int[] COORDINATOR_COUNTS = {1, 1, 1, 3, 3, 5};
 
+    private static final Layout[] LAYOUTS = {
+        Layout.COLOCATED, Layout.COLOCATED, Layout.SPREAD, Layout.SPREAD, Layout.RELAXED
+    };
+
     private static final long MS = 1_000_000L;
     private static final long SECOND = 1_000 * MS;
 
@@ -40,9 +46,11 @@ public record SimSettings(
     public static SimSettings draw(long seed, long seconds, Rules rules) {
         SplittableRandom random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L + 1);
         ClusterSettings cluster = ClusterSettings.draw(random.split());
+        Layout layout = LAYOUTS[separateStream(seed, 6).nextInt(LAYOUTS.length)];
         if (rules.disabled() == null && seed % 20 == 9) {
-            // A quarter of the strict runs have one replica, as a standalone server does.
+            // As a standalone server runs.
             cluster = cluster.sized(cluster.nodes(), 1);
+            layout = Layout.COLOCATED;
         }
         NetworkSettings network = NetworkSettings.draw(random.split());
         WorkloadSettings workload = WorkloadSettings.draw(random.split());
@@ -50,7 +58,7 @@ public record SimSettings(
                 FaultSettings.draw(random.split(), cluster.replicas(), cluster.survivesPowerCut());
         Rule hunted = rules.disabled();
         SimSettings drawn =
-                new SimSettings(seed, cluster, network, workload, faults, seconds, rules, hunted);
+                new SimSettings(seed, layout, cluster, network, workload, faults, seconds, rules, hunted);
 
         long leaseNanos =
                 separateStream(seed, 4).nextInt(3) == 0 ? NodeTiming.DEFAULT.leaseNanos() : 0;
@@ -86,7 +94,7 @@ public record SimSettings(
     public SimSettings coordinators(int count) {
         SplittableRandom random = coordinatorStream(seed).split();
         return new SimSettings(
-                seed,
+                seed, layout,
                 cluster.withCoordinators(count),
                 network,
                 workload,
@@ -99,8 +107,7 @@ public record SimSettings(
     /** Returns settings with three nodes, a fast network, and no faults. */
     public static SimSettings quiet(long seed, Rules rules) {
         return new SimSettings(
-                seed,
-                new ClusterSettings(
+                seed, Layout.SPREAD, new ClusterSettings(
                         3,
                         3,
                         Durability.OS,
@@ -127,11 +134,15 @@ public record SimSettings(
     }
 
     SimSettings faults(FaultSettings newFaults) {
-        return new SimSettings(seed, cluster, network, workload, newFaults, seconds, rules, hunted);
+        return new SimSettings(seed, layout, cluster, network, workload, newFaults, seconds, rules, hunted);
     }
 
     public SimSettings seconds(long newSeconds) {
-        return new SimSettings(seed, cluster, network, workload, faults, newSeconds, rules, hunted);
+        return new SimSettings(seed, layout, cluster, network, workload, faults, newSeconds, rules, hunted);
+    }
+
+    public SimSettings layout(Layout newLayout) {
+        return new SimSettings(seed, newLayout, cluster, network, workload, faults, seconds, rules, hunted);
     }
 
     public SimSettings clients(int clients) {
@@ -139,7 +150,7 @@ public record SimSettings(
     }
 
     SimSettings workload(WorkloadSettings newWorkload) {
-        return new SimSettings(seed, cluster, network, newWorkload, faults, seconds, rules, hunted);
+        return new SimSettings(seed, layout, cluster, network, newWorkload, faults, seconds, rules, hunted);
     }
 
     /**
@@ -151,16 +162,16 @@ public record SimSettings(
     }
 
     public SimSettings cluster(ClusterSettings newCluster) {
-        return new SimSettings(seed, newCluster, network, workload, faults, seconds, rules, hunted);
+        return new SimSettings(seed, layout, newCluster, network, workload, faults, seconds, rules, hunted);
     }
 
     public SimSettings network(NetworkSettings newNetwork) {
-        return new SimSettings(seed, cluster, newNetwork, workload, faults, seconds, rules, hunted);
+        return new SimSettings(seed, layout, cluster, newNetwork, workload, faults, seconds, rules, hunted);
     }
 
     /** Returns the same run under other rules. */
     public SimSettings rules(Rules newRules) {
-        return new SimSettings(seed, cluster, network, workload, faults, seconds, newRules, hunted);
+        return new SimSettings(seed, layout, cluster, network, workload, faults, seconds, newRules, hunted);
     }
 
     /** Returns the scrub period. A run with a disabled rule has no scrubs, because they would repair the damage. */
@@ -213,24 +224,17 @@ public record SimSettings(
         return hunted == null && seed % 9 == 8;
     }
 
-    /** Whether clients run transactions across slots: in the third run of three, and in strict runs. */
+    /** Whether clients run transactions across slots: in about half of the runs. */
     public boolean usesTransactions() {
-        return isStrict() || (hunted == null ? seed % 3 == 0 : hunted.name().startsWith("X"));
+        return hunted == null ? seed % 3 == 0 || seed % 5 == 4 : hunted.name().matches("[OSX]\\d+");
     }
 
-    /** Whether the cluster must behave like one Redis throughout: in one run of five. */
+    /** Whether the cluster must behave like one Redis throughout. */
     public boolean isStrict() {
-        return hunted == null ? seed % 5 == 4 : hunted.name().startsWith("O");
+        return layout.crossSlot() == CrossSlot.STRICT;
     }
 
-    /** Whether database 0 is a consistency group from the start: in three strict runs of four. */
-    public boolean startsColocated() {
-        return isStrict() && (cluster.replicas() == 1 || hunted == null && seed % 20 != 4);
-    }
 
-    public CrossSlot crossSlot() {
-        return isStrict() ? CrossSlot.STRICT : CrossSlot.RELAXED;
-    }
 
     /** Whether a Redis client sends pipelines, and accepts no error without an excuse. */
     public boolean usesPipelines() {
@@ -245,7 +249,7 @@ public record SimSettings(
     @Override
     public String toString() {
         return "seed " + seed + ", " + seconds + " s of faults, " + rules
-                + (isStrict() ? ", strict" : "") + (isUpgraded() ? ", upgraded" : "")
+                + ", " + layout.name().toLowerCase(Locale.ROOT) + (isUpgraded() ? ", upgraded" : "")
                 + "\n  cluster: "
                 + cluster + "\n  network: " + network + "\n  workload: " + workload + "\n  faults: "
                 + faults;

@@ -254,7 +254,7 @@ public final class SimNetwork {
         return servers.computeIfAbsent(host.name(), any -> {
             ServerState server = new ServerState(0);
             server.use(
-                    Settings.NONE.with(Setting.CROSS_SLOT, settings.crossSlot().toString()));
+                    Settings.NONE.with(Setting.CROSS_SLOT, settings.layout().crossSlot().toString()));
             return server;
         });
     }

@@ -56,9 +56,7 @@ class SeedsTest {
     @ParameterizedTest
     @EnumSource(
             names = {
-                "G3", "R2", "R5", "R6", "O5", "X1", "X2", "X4", "S1", "S2", "S3", "S4", "S5", "S6",
-                "S7", "S8", "S9"
-            },
+                "G3", "R2", "R5", "R6", "O5", "X1", "X2", "X4"},
             mode = EnumSource.Mode.EXCLUDE)
     @Tag("long")
     void random_seeds_find_a_violation_for_each_disabled_rule(Rule rule) {

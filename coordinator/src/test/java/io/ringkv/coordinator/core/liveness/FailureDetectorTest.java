@@ -43,7 +43,7 @@ class FailureDetectorTest {
                     0,
                     SlotSet.ALL,
                     Colocation.OFF,
-                    CrossSlot.RELAXED),
+                    CrossSlot.STRICT),
             cluster.nodeStates,
             probing,
             cluster::view,

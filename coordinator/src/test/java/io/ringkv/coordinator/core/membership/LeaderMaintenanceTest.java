@@ -40,7 +40,7 @@ class LeaderMaintenanceTest {
                     0,
                     SlotSet.ALL,
                     Colocation.OFF,
-                    CrossSlot.RELAXED),
+                    CrossSlot.STRICT),
             cluster.metadata,
             cluster.nodeStates,
             cluster.membership,

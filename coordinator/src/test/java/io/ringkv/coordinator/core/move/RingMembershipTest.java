@@ -45,7 +45,7 @@ public class RingMembershipTest {
                 0,
                 SlotSet.ALL,
                 Colocation.OFF,
-                CrossSlot.RELAXED);
+                CrossSlot.STRICT);
     }
 
     private List<String> idsOnRing() {

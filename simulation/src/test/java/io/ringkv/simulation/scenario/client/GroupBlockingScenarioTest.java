@@ -25,7 +25,6 @@ class GroupBlockingScenarioTest extends Scenario {
 
     GroupBlockingScenarioTest() {
         super(Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN));
-        script.set(CrossSlot.STRICT);
         script.colocate();
         primary = script.primaryOf(KEY);
         other = script.replicasOf(KEY).get(1);

@@ -179,7 +179,6 @@ class LiveCopyScenarioTest extends Scenario {
 
     @Test
     void the_copy_never_shows_half_of_a_transaction_on_two_primaries() {
-        script.set(CrossSlot.STRICT);
         String one = script.keyOf(primary);
         String other = script.keyOf(replicas.get(1));
         SimLiveCopy copy = follow();
@@ -197,7 +196,6 @@ class LiveCopyScenarioTest extends Scenario {
 
     @Test
     void the_copy_discards_a_round_whose_primary_fails_halfway() {
-        script.set(CrossSlot.STRICT);
         String one = script.keyOf(relay);
         String other = script.keyOf(primary);
         SimLiveCopy copy = follow();

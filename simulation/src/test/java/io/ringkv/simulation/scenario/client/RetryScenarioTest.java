@@ -1,5 +1,6 @@
 package io.ringkv.simulation.scenario.client;
 
+import io.ringkv.model.settings.CrossSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.model.memory.Purpose;
@@ -169,7 +170,8 @@ class RetryScenarioTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"RPUSH # job", "XADD # 1-1 job 1", "EVAL redis.call('rpush',KEYS[1],1) 1 #"})
-    void a_job_waits_for_its_data_while_later_writes_go_ahead(String push) {
+    void with_relaxed_a_job_waits_for_its_data_while_later_writes_go_ahead(String push) {
+        script.set(CrossSlot.RELAXED);
         List<String> local = script.keys("local")
                 .filter(key -> script.primaryOf(key).equals(fixture.third))
                 .limit(2)

@@ -74,7 +74,6 @@ class KeyListingScenarioTest extends Scenario {
     @ParameterizedTest
     @CsvSource({"0, true", "0, false", "1, false"})
     void a_listing_of_several_rounds_has_a_renamed_key_once(int database, boolean isColocated) {
-        script.set(CrossSlot.STRICT);
         if (isColocated) {
             script.colocate();
         }
@@ -97,7 +96,6 @@ class KeyListingScenarioTest extends Scenario {
                 "EVAL return(redis.call('keys','*')) 1 " + KEY
             })
     void keys_that_never_existed_together_are_not_seen_together(String commands) {
-        script.set(CrossSlot.STRICT);
         script.redis(early, "SET " + low + " 1");
         RedisClient reader = connect(0);
         List<String> all = List.of(commands.split(";"));

@@ -43,7 +43,6 @@ class PairGroupScenarioTest {
     private final SimHost replica;
 
     PairGroupScenarioTest() {
-        script.set(CrossSlot.STRICT);
         script.colocate();
         primary = script.primaryOf(a);
         replica = script.replicasOf(a).get(1);

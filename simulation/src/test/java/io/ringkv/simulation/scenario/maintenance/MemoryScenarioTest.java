@@ -1,5 +1,6 @@
 package io.ringkv.simulation.scenario.maintenance;
 
+import io.ringkv.model.settings.CrossSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.model.memory.MemoryBudget;
@@ -66,7 +67,8 @@ class MemoryScenarioTest extends Scenario {
     }
 
     @Test
-    void a_reader_of_two_streams_gets_what_was_found_if_that_cannot_be_kept() {
+    void a_relaxed_reader_of_two_streams_gets_what_was_found_if_that_cannot_be_kept() {
+        script.set(CrossSlot.RELAXED);
         RedisClient reader = script.redis(replicas.get(2))
                 .send("XREAD BLOCK 0 STREAMS " + KEY + " " + script.keyOf(replicas.get(1))
                         + " 0 0");

@@ -38,7 +38,6 @@ final class GroupSchedules {
         others = cluster.nodes().stream().filter(node -> node != primary).toList();
         written = script.keyOf(primary);
         deleted = script.keyOf(others.get(0));
-        script.set(CrossSlot.STRICT);
         script.colocate();
         script.redis(primary, "MSET " + written + " old " + deleted + " old");
         client = script.redis(primary);

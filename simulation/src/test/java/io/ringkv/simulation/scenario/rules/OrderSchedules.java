@@ -21,7 +21,6 @@ final class OrderSchedules {
 
     OrderSchedules(Script script) {
         this.script = script;
-        script.set(CrossSlot.STRICT);
         List<SimHost> nodes = script.cluster().nodes();
         if (script.cluster().view().replicas() == 1) {
             script.colocate();

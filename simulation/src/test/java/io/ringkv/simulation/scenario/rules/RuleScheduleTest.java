@@ -1,5 +1,6 @@
 package io.ringkv.simulation.scenario.rules;
 
+import io.ringkv.simulation.settings.Layout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
@@ -153,7 +154,10 @@ class RuleScheduleTest {
         if (rule == Rule.R6) {
             return quiet.cluster(quiet.cluster().withLeases(NodeTiming.DEFAULT.leaseNanos()));
         }
-        if (EnumSet.range(Rule.O3, Rule.O6).contains(rule) || rule == Rule.S7 || rule == Rule.S8) {
+        if (EnumSet.range(Rule.O3, Rule.O6).contains(rule)) {
+            return quiet.sized(3, 1).layout(Layout.COLOCATED);
+        }
+        if (rule == Rule.S7 || rule == Rule.S8) {
             return quiet.sized(3, 1);
         }
         if (rule == Rule.G6) {

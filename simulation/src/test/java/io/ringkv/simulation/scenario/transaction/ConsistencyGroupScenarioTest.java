@@ -28,7 +28,6 @@ class ConsistencyGroupScenarioTest extends Scenario {
 
     ConsistencyGroupScenarioTest(int replicas) {
         super(Script.fewSlots(Rules.ALL).sized(Math.max(2, replicas), replicas));
-        script.set(CrossSlot.STRICT);
         script.colocate();
         primary = script.primaryOf(KEY);
     }

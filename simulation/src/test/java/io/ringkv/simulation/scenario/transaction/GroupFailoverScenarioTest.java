@@ -52,7 +52,6 @@ class GroupFailoverScenarioTest {
     private final List<RedisClient> senders = new ArrayList<>();
 
     GroupFailoverScenarioTest() {
-        script.set(CrossSlot.STRICT);
         script.colocate();
         replicas = script.replicasOf(keys.get(0));
         primary = replicas.get(0);

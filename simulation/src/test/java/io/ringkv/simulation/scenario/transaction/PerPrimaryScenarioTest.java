@@ -1,5 +1,6 @@
 package io.ringkv.simulation.scenario.transaction;
 
+import io.ringkv.simulation.settings.Layout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Rules;
@@ -19,9 +20,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.Collections;
 import java.util.List;
 
-/** A small command such as {@code MGET} or {@code DEL} of several slots reaches the node as one request. */
+/** With {@code relaxed}, a small command such as {@code MGET} or {@code DEL} of several slots reaches the node as one request. */
 class PerPrimaryScenarioTest {
-    private final Script script = new Script(Rules.ALL);
+    private final Script script = new Script(Script.fewSlots(Rules.ALL).layout(Layout.RELAXED));
     private final TransactionSchedules cluster = new TransactionSchedules(script);
     private final SimHost node = cluster.nodeOfA;
     private final String a = cluster.a;

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Deep pipelines with {@code cross-slot strict}, while database 0 is spread. */
+/** Deep pipelines while database 0 is spread. */
 class SpreadPipelineScenarioTest {
     private final Script script = new Script(Rules.ALL);
     private final SimCluster cluster = script.cluster();
@@ -31,10 +31,6 @@ class SpreadPipelineScenarioTest {
                     .id());
     private final SimHost other =
             cluster.nodes().stream().filter(node -> node != manager).findFirst().orElseThrow();
-
-    SpreadPipelineScenarioTest() {
-        script.set(CrossSlot.STRICT);
-    }
 
     /** Sends the commands for each key in turn, with the key in place of $. */
     private RedisClient send(String... commands) {

@@ -1,5 +1,6 @@
 package io.ringkv.integration.commands;
 
+import io.ringkv.integration.harness.Spread;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Transactions on keys of all nodes, with real connections, kills and backups. */
+@Spread
 class CrossSlotTransactionsTest extends SharedClusterTestBase {
 
     @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Map;
 
-/** {@code cross-slot strict} with three replicas, spread and colocated. */
+/** Ordered pipelines with three replicas, spread and colocated. */
 class StrictTest extends FaultTestBase {
     private static final double LONGER_THAN_NODE_TIMEOUT_SECONDS = 6;
 
@@ -20,18 +20,11 @@ class StrictTest extends FaultTestBase {
     void clients_see_one_redis_through_partitions_kills_and_moves() throws Exception {
         start(Map.of());
         cluster.setColocation("off");
-        try (Wire wire = node(0).wire()) {
-            assertThat(wire.call("SET_CONFIG cross-slot strict").isOk()).isTrue();
-        }
         OneRedisLoad clients = new OneRedisLoad(List.copyOf(cluster.nodes()), false);
         try (clients) {
             run("ordered pipelines through partitions, kills and moves", () -> {
                 load.slowDown();
-                cluster.setColocation("on");
-                Await.until(
-                        "colocation",
-                        Tool.TIMEOUT,
-                        () -> cluster.status().toString().contains("database 0 is colocated"));
+                cluster.place(true);
                 failOver(cluster.primaryOf("any"), clients);
                 cluster.setColocation("off");
                 Await.until(

@@ -415,8 +415,16 @@ public final class RealCluster implements AutoCloseable {
                 && everyNodeServes();
     }
 
-    public void setColocation(String mode) throws IOException {
+    /** Colocates or spreads database 0, and waits until it has its place. */
+    public void place(boolean isColocated) throws IOException {
+        setColocation(isColocated ? "on" : "off");
+        Await.until(
+                isColocated ? "database 0 is colocated" : "database 0 is spread",
+                HEALTHY_WITHIN,
+                () -> ColocatedSlots.isComplete(view()) == isColocated && isBalanced() && isSettled() && isHealthy());
+    }
 
+    public void setColocation(String mode) throws IOException {
         try (Wire wire = coordinator().wire()) {
             Reply reply = wire.call("REBALANCE --colocate=" + mode + " START");
             if (!reply.isOk()) {

@@ -1,5 +1,6 @@
 package io.ringkv.integration.harness;
 
+import org.junit.jupiter.api.TestInfo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.Reply;
@@ -25,18 +26,22 @@ public abstract class SharedClusterTestBase {
     /** The offset from a node's main port to its port for Redis Cluster clients. */
     protected static final int CLUSTER_PORT_OFFSET = 10_000;
 
+    /** Database 0 is colocated, as with {@code kv server}, unless the run asks for the other placement. */
+    private static final boolean IS_COLOCATED = !Boolean.getBoolean("ringkv.shared.spread");
+
     protected static RealCluster cluster;
     protected static RealServer node;
 
     @BeforeAll
-    static void prepareCluster() throws IOException {
+    static void prepareCluster(TestInfo info) throws IOException {
         if (cluster == null) {
             cluster = RealCluster.start(3);
             node = cluster.nodes().get(0);
             Runtime.getRuntime().addShutdownHook(new Thread(SharedClusterTestBase::closeCluster));
-            cluster.setColocation("off");
-        }
+            }
         cluster.restore();
+        Class<?> tests = info.getTestClass().orElseThrow();
+        cluster.place(IS_COLOCATED && !tests.isAnnotationPresent(Spread.class));
         try (RespWire wire = new RespWire(node.port(), Tool.TIMEOUT)) {
             assertThat(wire.call("FLUSHALL")).isEqualTo("+OK\r\n");
         }

@@ -41,7 +41,7 @@ import java.util.zip.ZipFile;
 
 /**
  * The Java API of one version: the packages {@code io.ringkv.client} and {@code io.ringkv.embedded}, and the types
- * reachable from their signatures. The members that expose the text protocol are no part of it, and the manual omits them.
+ * reachable from their signatures. The members that expose the text protocol or stored rows are no part of it, and the manual omits them.
  *
  * @param jars those of RingKV and of its libraries
  */
@@ -49,8 +49,8 @@ record JavaApi(List<Path> jars) {
     private static final Pattern ROOT = Pattern.compile(
             "io/ringkv/(client|embedded)/(?!Health\\.|ProtocolAccess\\.)[^/-]+\\.class");
 
-    private static final Pattern TEXT_PROTOCOL =
-            Pattern.compile("io\\.ringkv\\.protocol\\.(Request|Reply)\\b");
+    private static final Pattern INTERNAL =
+            Pattern.compile("io\\.ringkv\\.protocol\\.(Request|Reply|record\\.Row)\\b");
     /** Comparing these jars would only take time. A type that moves into one of them counts as removed. */
     private static final String NOT_API =
             "(?!ringkv-).*|ringkv-(cli|coordinator|storage-node|simulation)-.*";
@@ -103,7 +103,7 @@ record JavaApi(List<Path> jars) {
                 type.getInterfaces().forEach(member -> addBreaks(name, member, broken));
                 type.getConstructors().forEach(member -> addBreaks(name + "()", member, broken));
                 type.getMethods().stream()
-                        .filter(member -> !exposesTextProtocol(member))
+                        .filter(member -> !exposesInternals(member))
                         .forEach(
                                 member -> addBreaks(name + "." + member.getName(), member, broken));
                 type.getFields()
@@ -114,11 +114,11 @@ record JavaApi(List<Path> jars) {
         return broken;
     }
 
-    private static boolean exposesTextProtocol(JApiMethod method) {
+    private static boolean exposesInternals(JApiMethod method) {
         return Stream.concat(
                         Stream.of(method.getReturnType().getOldReturnType()),
                         method.getParameters().stream().map(JApiParameter::getType))
-                .anyMatch(TEXT_PROTOCOL.asPredicate());
+                .anyMatch(INTERNAL.asPredicate());
     }
 
     private static void addBreaks(String name, JApiCompatibility part, List<String> broken) {
@@ -141,7 +141,7 @@ record JavaApi(List<Path> jars) {
                 Class<?> type = Class.forName(pending.remove(), false, loader);
                 if (isVisible(type.getModifiers()) && types.add(type.getName())) {
                     signatures(type)
-                            .filter(TEXT_PROTOCOL.asPredicate().negate())
+                            .filter(INTERNAL.asPredicate().negate())
                             .flatMap(signature -> OWN_TYPE.matcher(signature).results())
                             .map(MatchResult::group)
                             .forEach(pending::add);
