@@ -1,5 +1,5 @@
 /**
- * Feeds live copies: Redis servers that follow the cluster as replicas. {@code docs/internals/decisions/live-copies.md} has the
+ * Feeds live copies: Redis servers that follow the cluster as replicas. {@code docs/internals/decisions/backups.md} has the
  * design.
  */
 @NullMarked
