@@ -16,7 +16,7 @@ if defined JAVA_HOME if not exist "%JAVA%" (
 rem With the class path in a variable, quotes and spaces in arguments survive.
 set "CLASSPATH=%LIB%\*"
 rem A server gets what is behind its name, cut off by length: %2 and its like would break arguments at commas.
-set "MAIN=client.command.Kv" & set "KIND=client" & set ARGS=%*
+set "MAIN=cli.command.Kv" & set "KIND=client" & set ARGS=%*
 if "%~1"=="server" set "MAIN=server.BothRolesCommand" & set "KIND=server" & set ARGS=%ARGS:~6%
 if "%~1"=="coordinator" set "MAIN=coordinator.server.CoordinatorCommand" & set "KIND=server,coordinator" & set ARGS=%ARGS:~11%
 if "%~1"=="node" set "MAIN=node.server.NodeCommand" & set "KIND=server" & set ARGS=%ARGS:~4%

@@ -3,7 +3,6 @@ package io.ringkv.hashing;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -44,7 +43,7 @@ public final class Ring {
     public static Ring of(List<RingMember> members, RingSettings settings) {
         List<RingMember> sorted = RingMember.nodesOf(sorted(members));
         List<Point> points = new ArrayList<>();
-        MessageDigest sha256 = sha256();
+        MessageDigest sha256 = Digests.sha256();
         for (int owner = 0; owner < sorted.size(); owner++) {
             RingMember member = sorted.get(owner);
             int count = Math.multiplyExact(member.weight(), settings.virtualNodesPerWeight());
@@ -58,7 +57,7 @@ public final class Ring {
 
     /** Returns the position of virtual node {@code i} of node {@code id}, to be read as unsigned. */
     public static long token(String id, int i) {
-        return token(sha256(), id, i);
+        return token(Digests.sha256(), id, i);
     }
 
     /** Returns the members, ordered by id. */
@@ -157,14 +156,6 @@ public final class Ring {
     private static long token(MessageDigest sha256, String id, int i) {
         byte[] hash = sha256.digest((id + ":virtual:" + i).getBytes(StandardCharsets.UTF_8));
         return ByteBuffer.wrap(hash).getLong();
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 
     /** Equal tokens are possible, though unlikely. The member with the smaller id then comes first. */

@@ -30,7 +30,7 @@ final class Layers {
             mayDependOn("hashing"),
             mayDependOn("protocol", "hashing"),
             mayDependOn("model", "hashing", "protocol"),
-            mayDependOn("redis", "hashing", "protocol"),
+            mayDependOn("redis", "hashing", "protocol", "model"),
             mayDependOn("search", "protocol", "model", "redis"),
             mayDependOn("transport", "protocol"),
             mayDependOn("runtime", "protocol", "model", "redis", "transport"),

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 record PackageOrder(String root, List<String> names, List<String> exported) {
     private static final List<String> NODE_CORE = Stream.of(
                     Stream.of("config"),
-                    layer("storage", "rows", "slot", "transfer"),
+                    layer("storage", "rows", "legacy", "slot", "transfer"),
                     layer("cluster", "peer", "coordinator", "gossip", "pubsub"),
                     layer("request", "retry", "model", "codec", "forward", "pending"),
                     layer("replication", "replica", "primary", "scrub", "recovery", "move"),
@@ -47,6 +47,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "search",
                             "transaction.wire",
                             "transaction.participant",
+                            "transaction.legacy",
                             "transaction.manager",
                             "transaction",
                             "blocking",

@@ -18,9 +18,7 @@ class TypedRequestsTest {
     void only_the_parser_and_the_adapter_know_the_options_of_data_requests() {
         ArchRuleDefinition.noClasses()
                 .that()
-                .resideOutsideOfPackage(CORE + "request.upgrade")
-                .and()
-                .haveNameNotMatching(".*[.](RequestParser|ConfirmRounds|ScriptNode)")
+                .haveNameNotMatching(".*[.](RequestParser|TextRequests|ConfirmRounds|ScriptNode)")
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(Option.class)

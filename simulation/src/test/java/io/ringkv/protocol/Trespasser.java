@@ -17,7 +17,7 @@ public interface Trespasser {
 
     void sees(io.ringkv.coordinator.core.move.Moves closed);
 
-    void sees(io.ringkv.cli.command.cluster.Cluster closed);
+    void sees(io.ringkv.cli.command.cluster.ClusterClient closed);
 
     void sees(io.ringkv.redis.types.StringCommands closed);
 

@@ -24,8 +24,8 @@ import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.runtime.AccessPolicy;
 import io.ringkv.runtime.MemberClient;
+import io.ringkv.runtime.ProcessShards;
 import io.ringkv.runtime.ServerLoop;
-import io.ringkv.runtime.ShardGroup;
 import io.ringkv.runtime.process.DataDirectoryGuard;
 import io.ringkv.runtime.process.ServerCommand;
 import io.ringkv.runtime.tls.ServerTls;
@@ -85,7 +85,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
         }
         this.loop = ServerLoop.create(
                 "coordinator",
-                new ShardGroup(memory, access),
+                new ProcessShards(memory, access),
                 0,
                 Limits.DEFAULT,
                 settings.listen().slowAfter(),

@@ -1,7 +1,10 @@
 package io.ringkv.model.access;
 
+import io.ringkv.hashing.Digests;
+
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -38,7 +41,8 @@ public record PasswordRule(boolean adds, byte[] digest) {
         char kind = rule.charAt(0);
         String rest = rule.substring(1);
         if (kind == '>' || kind == '<') {
-            return new PasswordRule(kind == '>', Digests.sha256(rest));
+            return new PasswordRule(
+                    kind == '>', Digests.sha256().digest(rest.getBytes(StandardCharsets.UTF_8)));
         }
         if (StoredPassword.isEncoded(rest) || StoredPassword.isLabel(rest)) {
             return null;
@@ -59,7 +63,7 @@ public record PasswordRule(boolean adds, byte[] digest) {
 
     /** Returns the SHA-256 of a password, which all later steps use instead of the password. */
     public static byte[] digestOf(byte[] password) {
-        return Digests.sha256(password);
+        return Digests.sha256().digest(password);
     }
 
     /** Returns the form of this rule that servers forward to each other. */

@@ -1,5 +1,8 @@
 package io.ringkv.model.access;
 
+import io.ringkv.hashing.Digests;
+
+import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /**
@@ -38,7 +41,9 @@ public record StoredPassword(int rounds, String salt, String hash) {
 
     /** Returns an identifier for this password that cannot be used to test guesses. */
     public String label() {
-        return LABEL_PREFIX + Digests.hex(Digests.sha256(text())).substring(0, LABEL_DIGITS);
+        return LABEL_PREFIX
+                + Digests.sha256Hex(text().getBytes(StandardCharsets.UTF_8))
+                        .substring(0, LABEL_DIGITS);
     }
 
     @Override

@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts the sockets of a {@link ShardGroup}, and limits them by the open files and the memory budget of the process, and by
+ * Counts the sockets of a {@link ProcessShards}, and limits them by the open files and the memory budget of the process, and by
  * {@code maxclients}.
  */
 final class ConnectionLimit {

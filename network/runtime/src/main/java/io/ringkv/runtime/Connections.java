@@ -58,7 +58,7 @@ final class Connections implements Network {
     private final EventLoop loop;
     private final Turns turns;
     private final ConnectionTable table;
-    private final ShardGroup shards;
+    private final ProcessShards shards;
     private final ShardLinks links;
     private final SiblingClients siblings;
     private final Limits limits;
@@ -99,7 +99,7 @@ final class Connections implements Network {
 
     Connections(
             ActorLoop actorLoop,
-            ShardGroup shards,
+            ProcessShards shards,
             Limits limits,
             LongSupplier stallClock,
             SlowLog slowLog) {
@@ -150,7 +150,7 @@ final class Connections implements Network {
         return loop;
     }
 
-    ShardGroup shards() {
+    ProcessShards shards() {
         return shards;
     }
 

@@ -36,7 +36,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The listening sockets of an event loop. New connections are distributed among the loops of its {@link ShardGroup}. */
+/** The listening sockets of an event loop. New connections are distributed among the loops of its {@link ProcessShards}. */
 final class Listeners {
     private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
 

@@ -31,12 +31,12 @@ public final class ServerLoop implements AutoCloseable {
     private final ActorLoop loop;
     private final Connections connections;
     private final Listeners listeners;
-    private final ShardGroup shards;
+    private final ProcessShards shards;
     private final int shard;
 
     private ServerLoop(
             String name,
-            ShardGroup shards,
+            ProcessShards shards,
             int shard,
             Limits limits,
             @Nullable LongSupplier stallClock,
@@ -58,7 +58,7 @@ public final class ServerLoop implements AutoCloseable {
     /** @param slowAfter {@code SLOWLOG} records requests that take at least this long; zero records every request */
     public static ServerLoop create(
             String name, Limits limits, Duration slowAfter, Consumer<Throwable> onFailure) {
-        return create(name, new ShardGroup(budgetOfHeap()), 0, limits, slowAfter, onFailure);
+        return create(name, new ProcessShards(budgetOfHeap()), 0, limits, slowAfter, onFailure);
     }
 
     /** Returns a new budget for a server that has the whole heap. */
@@ -69,7 +69,7 @@ public final class ServerLoop implements AutoCloseable {
     /** Creates the loop of a shard, which joins its group when it runs. Only the first shard's loop may listen. */
     public static ServerLoop create(
             String name,
-            ShardGroup shards,
+            ProcessShards shards,
             int shard,
             Limits limits,
             Duration slowAfter,
@@ -87,7 +87,13 @@ public final class ServerLoop implements AutoCloseable {
             MemoryBudget memory, LongSupplier stallClock, Consumer<Throwable> onFailure) {
         SlowLog slowLog = new SlowLog(SlowLog.SLOW_AFTER);
         return new ServerLoop(
-                "test", new ShardGroup(memory), 0, Limits.DEFAULT, stallClock, slowLog, onFailure);
+                "test",
+                new ProcessShards(memory),
+                0,
+                Limits.DEFAULT,
+                stallClock,
+                slowLog,
+                onFailure);
     }
 
     Connections connections() {

@@ -33,14 +33,14 @@ final class ShardLinks {
 
     private final EventLoop loop;
     private final Turns turns;
-    private final ShardGroup shards;
+    private final ProcessShards shards;
     private final LongSupplier nextId;
     private final Map<Long, End> open = new HashMap<>();
     private final Queue<Consumer<Actor>> inbox = new ConcurrentLinkedQueue<>();
     private final AtomicInteger inboxSize = new AtomicInteger();
     private final Runnable drain = this::drain;
 
-    ShardLinks(EventLoop loop, Turns turns, ShardGroup shards, LongSupplier nextId) {
+    ShardLinks(EventLoop loop, Turns turns, ProcessShards shards, LongSupplier nextId) {
         this.loop = loop;
         this.turns = turns;
         this.shards = shards;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.Limits;
 import io.ringkv.redis.collection.StringLimits;
-import io.ringkv.redis.collection.bloom.BlockedHeaders;
 import io.ringkv.redis.collection.bloom.ClassicHeader;
 import io.ringkv.redis.collection.bloom.ClassicLayer;
 import io.ringkv.redis.collection.bloom.FilterChunk;
+import io.ringkv.redis.collection.bloom.legacy.BlockedHeaders;
 import io.ringkv.redis.wire.RespValue;
 
 import org.junit.jupiter.api.Tag;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 
-import io.ringkv.model.value.HalfSurrogates;
+import io.ringkv.model.legacy.HalfSurrogates;
 import io.ringkv.protocol.Limits;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.wire.RespValue;

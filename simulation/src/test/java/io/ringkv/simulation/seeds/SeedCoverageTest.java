@@ -52,8 +52,8 @@ class SeedCoverageTest {
             unreached.addAll(classes);
         }
         assertThat(unreached).as("all cores").hasSizeGreaterThan(200);
-        // Only the data of version 0.4.0 has commit groups, and Format4DataTest opens that.
-        unreached.remove("io.ringkv.node.core.service.transaction.manager.GroupDecision");
+        // Only the data of earlier releases needs these, and the tests of the releases open that.
+        unreached.removeIf(name -> name.contains(".legacy."));
         unreached.removeAll(loadedClasses());
         for (long seed = 1; seed <= SEEDS_MAX && !unreached.isEmpty(); seed++) {
             SimSettings settings = SimSettings.draw(seed, SeedsTest.SECONDS, Rules.ALL);

@@ -9,7 +9,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.runtime.NodeWideRequests;
-import io.ringkv.runtime.ShardGroup;
+import io.ringkv.runtime.ProcessShards;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,10 +25,10 @@ final class AllShards implements NodeWideRequests {
     private static final Request REPAIR_STATUS =
             Request.builder(Verb.REPAIR).argument("STATUS").build();
 
-    private final ShardGroup group;
+    private final ProcessShards group;
     private final BackupPages backups;
 
-    AllShards(ShardGroup group) {
+    AllShards(ProcessShards group) {
         this.group = group;
         this.backups = new BackupPages(group);
     }

@@ -5,8 +5,8 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.runtime.ProcessShards;
 import io.ringkv.runtime.ServerLoop;
-import io.ringkv.runtime.ShardGroup;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -32,12 +32,12 @@ final class BackupPages {
     /** The next page of one shard. */
     private record Position(int shard, long page) {}
 
-    private final ShardGroup group;
+    private final ProcessShards group;
 
     /** In the order of their last use. */
     private final Map<String, Sequence> byId = new LinkedHashMap<>(BACKUPS_MAX, 1, true);
 
-    BackupPages(ShardGroup group) {
+    BackupPages(ProcessShards group) {
         this.group = group;
     }
 

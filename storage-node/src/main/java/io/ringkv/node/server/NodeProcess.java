@@ -18,8 +18,8 @@ import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.View;
 import io.ringkv.redis.state.SnapshotSaves;
 import io.ringkv.runtime.AccessPolicy;
+import io.ringkv.runtime.ProcessShards;
 import io.ringkv.runtime.ServerLoop;
-import io.ringkv.runtime.ShardGroup;
 import io.ringkv.runtime.UsersGate;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.ServerCommand;
@@ -47,7 +47,7 @@ public final class NodeProcess implements ServerCommand.Running {
     private final NodeSettings settings;
     private final OpenStore openStore;
     private final ShardCount count;
-    private final ShardGroup group;
+    private final ProcessShards group;
     private final ServerLoop loop;
     private final ServerTls tls;
     private final @Nullable ServerTls redisTls;
@@ -86,7 +86,7 @@ public final class NodeProcess implements ServerCommand.Running {
         }
         ShardDirectories directories = new ShardDirectories(listen.dataDir());
         count = ShardCount.choose(settings, directories, openStore.directory().isNew());
-        group = new ShardGroup(memory, access);
+        group = new ProcessShards(memory, access);
         Shard.Opened first =
                 Shard.Opened.of(settings, group, 0, openStore, listen.dataDir(), onFailure);
         loop = first.loop();

@@ -6,7 +6,7 @@ import io.ringkv.node.port.StoreException;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
-import io.ringkv.runtime.ShardGroup;
+import io.ringkv.runtime.ProcessShards;
 import io.ringkv.runtime.process.ServerMain;
 
 import org.slf4j.Logger;
@@ -35,7 +35,7 @@ final class RunningShards {
     private static final long HANDOFF_TIMEOUT_SECONDS = 7;
 
     private final Shard.Host host;
-    private final ShardGroup group;
+    private final ProcessShards group;
     private final AllShards allShards;
     private final ShardDirectories directories;
     private final Shard.Opened first;
@@ -47,7 +47,7 @@ final class RunningShards {
 
     RunningShards(
             Shard.Host host,
-            ShardGroup group,
+            ProcessShards group,
             ShardDirectories directories,
             Shard.Opened first,
             Consumer<Throwable> onFailure) {

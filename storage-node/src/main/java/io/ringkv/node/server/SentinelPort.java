@@ -7,8 +7,8 @@ import io.ringkv.protocol.view.View;
 import io.ringkv.redis.sentinel.SentinelActor;
 import io.ringkv.runtime.ClientPort;
 import io.ringkv.runtime.PortKind;
+import io.ringkv.runtime.ProcessShards;
 import io.ringkv.runtime.ServerLoop;
-import io.ringkv.runtime.ShardGroup;
 import io.ringkv.runtime.tls.ServerTls;
 
 import org.jspecify.annotations.Nullable;
@@ -48,7 +48,10 @@ final class SentinelPort implements AutoCloseable {
     }
 
     static SentinelPort open(
-            NodeSettings settings, ShardGroup shards, ServerTls tls, Consumer<Throwable> onFailure)
+            NodeSettings settings,
+            ProcessShards shards,
+            ServerTls tls,
+            Consumer<Throwable> onFailure)
             throws IOException {
         Requested requested = settings.sentinel();
         if (requested.port == 0) {

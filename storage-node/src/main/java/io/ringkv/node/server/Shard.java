@@ -20,8 +20,8 @@ import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
+import io.ringkv.runtime.ProcessShards;
 import io.ringkv.runtime.ServerLoop;
-import io.ringkv.runtime.ShardGroup;
 import io.ringkv.runtime.process.DataDirectoryGuard;
 import io.ringkv.runtime.process.ServerMain;
 import io.ringkv.runtime.tls.ServerTls;
@@ -62,7 +62,7 @@ final class Shard {
             Consumer<Throwable> onFailure) {
         static Opened of(
                 NodeSettings settings,
-                ShardGroup group,
+                ProcessShards group,
                 int index,
                 OpenStore store,
                 Path directory,

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 
 /**
  * In format 5, a user had some commands that its rules did not grant. This adds the rules for them, which mean the same in both
- * formats. Catalog without {@link Setting#EXPLICIT_RULES} are taken for those of format 5.
+ * formats. A catalog without {@link Setting#EXPLICIT_RULES} is taken for one of format 5.
  */
 public final class ImpliedRules {
     private static final AclCommand SELECT =

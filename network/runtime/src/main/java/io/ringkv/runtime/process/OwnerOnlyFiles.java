@@ -1,16 +1,18 @@
 package io.ringkv.runtime.process;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Keeps the other users of the machine from reading a server's files, if the file system has POSIX permissions. */
+/** Keeps the other users of the machine from reading RingKV's files, if the file system has POSIX permissions. */
 public final class OwnerOnlyFiles {
     private static final String DIRECTORY = "rwx------";
 
@@ -26,6 +28,19 @@ public final class OwnerOnlyFiles {
             Files.createDirectories(parent);
         }
         return Files.createDirectories(directory, attributes(directory, DIRECTORY));
+    }
+
+    /** Fails if the directory exists. */
+    public static void createDirectory(Path directory) throws IOException {
+        Files.createDirectory(directory, attributes(directory, DIRECTORY));
+    }
+
+    /** Opens a new file for writing. Fails if it exists. */
+    public static FileChannel create(Path file) throws IOException {
+        return FileChannel.open(
+                file,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                ofFile(file));
     }
 
     /** Restricts those subdirectories that others may enter. A platform may have opened them to a group on purpose. */

@@ -9,6 +9,7 @@ import static io.ringkv.redis.command.KeySpec.Access.READ_WRITE;
 import static io.ringkv.redis.command.KeySpec.Access.WRITE;
 
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.collection.BloomFilters;
 import io.ringkv.redis.collection.bloom.BloomFilter;
 import io.ringkv.redis.collection.bloom.BloomFilter.Layer;
 import io.ringkv.redis.collection.bloom.FilterChunk;
@@ -124,7 +125,7 @@ public final class BloomCommands {
             Args args, int first, FilterOptions options, Keyspace keys, RespWriter out)
             throws RespException {
         Head head = keys.openBloomFilter(args.bytes(1));
-        BloomFilter filter = BloomFilter.open(head);
+        BloomFilter filter = BloomFilters.open(head);
         if (filter == null) {
             filter = options.create(head);
         }
@@ -166,7 +167,7 @@ public final class BloomCommands {
     }
 
     private static @Nullable BloomFilter find(Args args, Keyspace keys) throws RespException {
-        return BloomFilter.open(keys.openBloomFilter(args.bytes(1)));
+        return BloomFilters.open(keys.openBloomFilter(args.bytes(1)));
     }
 
     private static long sum(BloomFilter filter, ToLongFunction<Layer> amount) {
@@ -242,10 +243,10 @@ public final class BloomCommands {
     private static void loadHeader(byte[] key, byte[] header, Keyspace keys) throws RespException {
         // Fails for a key of another type.
         keys.openBloomFilter(key);
-        if (!BloomFilter.isHeader(header)) {
+        if (!BloomFilters.isHeader(header)) {
             throw new RespException(
                     "ERR received bad data: this is not the first chunk of BF.SCANDUMP from RingKV, or from RedisBloom 2.2 or later");
         }
-        BloomFilter.loadHeader(keys.replace(key, ValueType.BLOOM), header);
+        BloomFilters.loadHeader(keys.replace(key, ValueType.BLOOM), header);
     }
 }

@@ -1,5 +1,6 @@
 package io.ringkv.redis.bloom;
 
+import io.ringkv.redis.collection.BloomFilters;
 import io.ringkv.redis.collection.bloom.BloomFilter;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.tree.Head;
@@ -89,7 +90,7 @@ final class FilterOptions {
         if (!creates) {
             throw notFound();
         }
-        return BloomFilter.create(
+        return BloomFilters.create(
                 head,
                 capacity,
                 Math.min(errorRate, ERROR_RATE_MAX),

@@ -51,7 +51,7 @@ public final class CollectionDump {
         this.elements = switch (type) {
             case STREAM -> new StreamDump(key, new StreamValue(trees));
             case JSON -> document(new JsonValue(new PageBuffer(pages), row));
-            case BLOOM -> chunks(key, Objects.requireNonNull(BloomFilter.open(trees)));
+            case BLOOM -> chunks(key, Objects.requireNonNull(BloomFilters.open(trees)));
             case STRING -> ranges(key, new StringValue(new PageBuffer(pages), row));
             default ->
                 (command.isEmpty() ? fields(key, new HashValue(trees)) : elements(type, trees))

@@ -2,7 +2,7 @@ package io.ringkv.redis.json;
 
 import com.fasterxml.jackson.core.io.NumberInput;
 
-import io.ringkv.model.value.HalfSurrogates;
+import io.ringkv.model.legacy.HalfSurrogates;
 import io.ringkv.redis.collection.ByteString;
 import io.ringkv.redis.collection.JsonText;
 import io.ringkv.redis.wire.RespException;

@@ -2,6 +2,7 @@ package io.ringkv.redis.rdb;
 
 import io.ringkv.model.value.Extent;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.collection.BloomFilters;
 import io.ringkv.redis.collection.ConsumerGroup;
 import io.ringkv.redis.collection.HashValue;
 import io.ringkv.redis.collection.JsonValue;
@@ -55,7 +56,7 @@ final class KeyspaceValues {
                 keys.reserve(document.length());
                 sink.element(document.text());
             }
-            case BLOOM -> read(BloomFilter.open(keys.openBloomFilter(key)), sink);
+            case BLOOM -> read(BloomFilters.open(keys.openBloomFilter(key)), sink);
         }
     }
 

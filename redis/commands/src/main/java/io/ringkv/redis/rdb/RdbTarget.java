@@ -1,8 +1,8 @@
 package io.ringkv.redis.rdb;
 
 import io.ringkv.model.keys.ExpiringField;
+import io.ringkv.model.legacy.HalfSurrogates;
 import io.ringkv.model.settings.Setting;
-import io.ringkv.model.value.HalfSurrogates;
 import io.ringkv.protocol.record.ValueType;
 import io.ringkv.redis.collection.bloom.ClassicHeader;
 import io.ringkv.redis.collection.bloom.FilterChunk;

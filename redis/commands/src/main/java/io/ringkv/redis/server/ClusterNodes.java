@@ -1,5 +1,6 @@
 package io.ringkv.redis.server;
 
+import io.ringkv.hashing.Digests;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Member;
@@ -11,11 +12,8 @@ import io.ringkv.protocol.view.ViewCodec;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -119,12 +117,6 @@ record ClusterNodes(long epoch, List<Node> all) {
 
     /** Returns an id in the format of Redis: 40 hexadecimal digits, always the same for a node. */
     static String idOf(String node) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-1")
-                            .digest(node.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-1", e);
-        }
+        return Digests.sha1Hex(node.getBytes(StandardCharsets.UTF_8));
     }
 }

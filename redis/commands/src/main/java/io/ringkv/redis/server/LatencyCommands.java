@@ -179,15 +179,13 @@ public final class LatencyCommands {
         }
     }
 
-    /** The server of a client's own session may be too old for the option. */
-    private static Request.Builder slowlog(Call call) {
-        Request.Builder request = Request.builder(Verb.SLOWLOG);
-        return call.client().isInServer() ? request.option(Option.PACKED) : request;
+    private static Request.Builder slowlog() {
+        return Request.builder(Verb.SLOWLOG).option(Option.PACKED);
     }
 
     private static void slowlogLength(Call call) {
         call.send(
-                slowlog(call),
+                slowlog(),
                 ReplyHandlers.single((reply, out) -> out.integer(reply.items().size())));
     }
 
@@ -199,7 +197,7 @@ public final class LatencyCommands {
             throw new RespException("ERR count should be greater than or equal to -1");
         }
         long count = call.count() == 2 ? SLOWLOG_DEFAULT_COUNT : call.integer(2);
-        Request.Builder request = slowlog(call);
+        Request.Builder request = slowlog();
         call.send(
                 count < 0 ? request : request.argument(Long.toString(Math.min(count, 999_999))),
                 ReplyHandlers.single((reply, out) -> {

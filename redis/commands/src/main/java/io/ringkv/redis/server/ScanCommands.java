@@ -157,9 +157,7 @@ public final class ScanCommands {
     }
 
     private static void randomkey(Call call) throws RespException {
-        // The server of a client's own session may be too old for the faster request.
-        Output output = call.client().isInServer() ? Output.RANDOM_KEY : Output.SAMPLE;
-        call.send(request(Verb.COUNT, output, call).toBuilder(), ReplyHandlers.VALUE);
+        call.send(request(Verb.COUNT, Output.RANDOM_KEY, call).toBuilder(), ReplyHandlers.VALUE);
     }
 
     /** With ASYNC and with SYNC, the keys are gone at the reply, and their space is freed later. */

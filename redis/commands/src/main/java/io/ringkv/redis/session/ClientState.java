@@ -110,7 +110,7 @@ public final class ClientState {
     /**
      * @param id unique in the cluster
      * @param clusterMode whether the client treats this node as one of a Redis Cluster, and follows {@code MOVED}
-     * @param lastCommits null outside a server, whose requests may go to an older release
+     * @param lastCommits null outside a server
      */
     public ClientState(
             long id,
@@ -227,7 +227,7 @@ public final class ClientState {
         return isServerBusy.getAsBoolean();
     }
 
-    /** Whether the requests go to a node in this process, which is of the same release. */
+    /** Whether the requests go to a node in this process. */
     public boolean isInServer() {
         return lastCommits != null;
     }

@@ -57,7 +57,7 @@ public final class InfoCommand {
     }
 
     public static void run(Call call) throws RespException {
-        List<Request> requests = requests(call.args(), call.client().isInServer());
+        List<Request> requests = requests(call.args());
         int reportSize = reportRequests(call.args()).size();
         call.send(
                 requests,
@@ -70,7 +70,7 @@ public final class InfoCommand {
 
     /** Runs the command for a script, which can wait for each reply of its node. */
     public static void run(Args args, Function<Request, Reply> node, RespWriter out) {
-        List<Reply> replies = requests(args, true).stream().map(node).toList();
+        List<Reply> replies = requests(args).stream().map(node).toList();
         int reportSize = reportRequests(args).size();
         replies.stream()
                 .limit(reportSize)
@@ -102,16 +102,14 @@ public final class InfoCommand {
         return isIncluded(args, "commandstats") ? NodeReport.REQUESTS : NodeReport.WITHOUT_COMMANDS;
     }
 
-    /** @param isInServer the server of a client's own session may be too old to leave out the random key */
-    private static List<Request> requests(Args args, boolean isInServer) {
+    private static List<Request> requests(Args args) {
         List<Request> requests = new ArrayList<>(reportRequests(args));
         if (isIncluded(args, "keyspace")) {
             // The reply counts the other databases too.
-            Request.Builder count =
-                    Request.builder(Verb.COUNT).option(Option.DB, 0).option(Option.SAMPLE);
-            if (isInServer) {
-                count.option(Option.NO_KEY);
-            }
+            Request.Builder count = Request.builder(Verb.COUNT)
+                    .option(Option.DB, 0)
+                    .option(Option.SAMPLE)
+                    .option(Option.NO_KEY);
             // Clients send a plain INFO when they connect. It must not wait for a failover.
             requests.add(
                     (isRequested(args, "keyspace") ? count : count.option(Option.TIMEOUT, "200ms"))

@@ -48,6 +48,16 @@ public record RespValue(Type type, byte[] bytes, List<RespValue> elements) {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
+    /** Returns the value of an integer, and 0 for other types. */
+    public long number() {
+        return type == Type.INTEGER ? Long.parseLong(text()) : 0;
+    }
+
+    /** Whether this is an error with the given prefix. */
+    public boolean isError(String start) {
+        return type == Type.ERROR && text().startsWith(start);
+    }
+
     /** Returns the first error of the reply, also from within an array such as that of {@code EXEC}; null if there is none. */
     public @Nullable String firstError() {
         return type == Type.ERROR

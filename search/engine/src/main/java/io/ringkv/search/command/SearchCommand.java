@@ -182,21 +182,22 @@ public final class SearchCommand {
 
     private Projection projection(ParsedQuery query, @Nullable Field sortField)
             throws RespException {
-        boolean readsKeys = hasContent && count > 0;
+        boolean readsValues = hasContent && count > 0;
         Map<String, String> sources = returned == null ? new LinkedHashMap<>() : returned;
         if (returned == null && sortField != null) {
             sources.put(sortField.name(), sortField.name());
         }
         List<Projection.Item> items = new ArrayList<>();
         for (Map.Entry<String, String> each : sources.entrySet()) {
-            Projection.Item item = readsKeys && query.distanceNamed(each.getValue()) < 0
+            Projection.Item item = readsValues && query.distanceNamed(each.getValue()) < 0
                     ? Projection.item(schema, each.getValue(), each.getKey())
                     : null;
             if (item != null) {
                 items.add(item);
             }
         }
-        return new Projection(schema, items, readsKeys && returned == null, shared.returnsArrays());
+        return new Projection(
+                schema, items, readsValues && returned == null, shared.returnsArrays());
     }
 
     public Plan plan() {

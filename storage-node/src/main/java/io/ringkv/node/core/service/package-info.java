@@ -2,6 +2,8 @@
  * The features that span slots, or outlast one request. Each package may use those before it:
  *
  * <ol>
+ *   <li>{@code turn}: the interface through which a service takes part in each turn
+ *   <li>{@code rounds}: requests to all primaries in one epoch
  *   <li>{@code scan}: lists, counts and deletes keys
  *   <li>{@code index}: keeps the search indexes up to date
  *   <li>{@code search}: the search commands

@@ -3,6 +3,7 @@
  *
  * <ol>
  *   <li>{@code rows}: the write batch of a turn, the row cache, deltas, and what is durable
+ *   <li>{@code legacy}: what only the stores of earlier releases need
  *   <li>{@code slot}: a slot's local state and its log tail
  *   <li>{@code transfer}: reading and applying a slot in chunks
  * </ol>

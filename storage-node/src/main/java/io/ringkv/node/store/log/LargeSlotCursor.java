@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A cursor over a slot with many keys, in the order that {@link SlotOrders} maintains. To hide later writes, it records
+ * A cursor over a slot with many keys, in the order that {@link SortedSlots} maintains. To hide later writes, it records
  * the old locations of the rows that change ahead of it.
  */
-final class LargeSlotCursor implements RowCursor, SlotOrders.Watcher {
+final class LargeSlotCursor implements RowCursor, SortedSlots.Watcher {
     private final Scans scans;
     private final OrderedKeys sortedKeys;
     private final int space;

@@ -16,7 +16,7 @@ import io.ringkv.node.store.log.segment.Segments;
  */
 final class LogState {
     final SlotIndex index;
-    final SlotOrders orders;
+    final SortedSlots orders;
     final Prefetch prefetch;
     final SlotRows slotRows = new SlotRows();
     private final Segments segments;
@@ -27,7 +27,7 @@ final class LogState {
 
     LogState(PageMemory memory, Segments segments, long seed) {
         this.index = new SlotIndex(memory, seed);
-        this.orders = new SlotOrders(memory, index, this::keyList);
+        this.orders = new SortedSlots(memory, index, this::keyList);
         this.segments = segments;
         this.key = new KeyRef(seed);
         this.prefetch = new Prefetch(index, slotRows, seed);

@@ -21,7 +21,7 @@ import java.util.Deque;
  * locations of rows that change before their slot has been read. The old locations are in an index like the live one. Both are
  * read in hash order, in steps that touch one page of each, so a slot may have any number of keys.
  */
-final class LogStoreSnapshot implements RowSnapshot, SlotOrders.Watcher {
+final class LogStoreSnapshot implements RowSnapshot, SortedSlots.Watcher {
     private static final int SPACE = Records.number(RowSpace.DATA);
 
     /** The recorded location of a key that had no row. */

@@ -63,7 +63,7 @@ final class Scans {
 
     void closed(RowCursor cursor) {
         open.remove(cursor);
-        if (cursor instanceof SlotOrders.Watcher watcher) {
+        if (cursor instanceof SortedSlots.Watcher watcher) {
             logState.orders.closed(watcher);
         }
     }

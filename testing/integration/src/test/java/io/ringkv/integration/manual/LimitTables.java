@@ -128,10 +128,10 @@ final class LimitTables {
                 count(constant("node.core.service.follow.Subscriptions", "SUBSCRIBERS_MAX")));
         table.row(
                 "HTTP connections, per port", count(constant("http.HttpPort", "CONNECTIONS_MAX")));
-        table.row("Users", count(constant("protocol.access.Users", "COUNT_MAX")));
+        table.row("Users", count(constant("model.access.Catalog", "COUNT_MAX")));
         table.row(
                 "Passwords of one user",
-                count(constant("protocol.access.UserRules", "PASSWORDS_MAX")));
+                count(constant("model.access.UserRules", "PASSWORDS_MAX")));
         table.row("Shards of one node", count(Shards.MAX));
         return table.toString();
     }

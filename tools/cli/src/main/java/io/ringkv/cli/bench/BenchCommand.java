@@ -3,7 +3,7 @@ package io.ringkv.cli.bench;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.cli.command.invocation.InterruptHook;
@@ -67,7 +67,7 @@ public final class BenchCommand extends InspectCommand {
     private boolean keep;
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         bench.validate();
         View view = cluster.view();
         if (!view.formed()) {

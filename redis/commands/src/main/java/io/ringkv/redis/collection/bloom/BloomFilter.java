@@ -1,18 +1,12 @@
 package io.ringkv.redis.collection.bloom;
 
-import io.ringkv.redis.tree.Head;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 
 /**
  * A scalable Bloom filter. When a layer is full, a larger one with half its error rate is added, so that the sum of their
  * rates stays below the requested one.
- *
- * <p>A filter keeps the layout with which it was created, because its items cannot be recovered from its bits.
  */
-public sealed interface BloomFilter permits ClassicFilter, BlockedFilter {
+public interface BloomFilter {
     int LAYERS_MAX = 1_000;
     int EXPANSION_MAX = 32_768;
     long CAPACITY_MAX = 1L << 40;
@@ -39,38 +33,6 @@ public sealed interface BloomFilter permits ClassicFilter, BlockedFilter {
 
         /** Returns the line of {@code BF.DEBUG}. */
         String describe();
-    }
-
-    /** Returns null if the head is empty. */
-    static @Nullable BloomFilter open(Head head) {
-        BloomFilter classic = ClassicFilter.open(head);
-        return classic == null ? BlockedFilter.open(head) : classic;
-    }
-
-    /** @param head an empty one */
-    static BloomFilter create(
-            Head head, long capacity, double errorRate, int expansion, boolean scales) {
-        return ClassicFilter.create(head, ClassicHeader.of(capacity, errorRate, expansion, scales));
-    }
-
-    /** Whether a filter can be created from this first chunk of a dump. */
-    static boolean isHeader(byte[] chunk) {
-        return ClassicHeader.decode(chunk) != null || BlockedFilter.isHeader(chunk);
-    }
-
-    /**
-     * Creates a filter without set bits.
-     *
-     * @param head an empty one
-     * @param chunk one for which {@link #isHeader} holds
-     */
-    static void loadHeader(Head head, byte[] chunk) {
-        ClassicHeader header = ClassicHeader.decode(chunk);
-        if (header == null) {
-            BlockedFilter.loadHeader(head, chunk);
-        } else {
-            ClassicFilter.create(head, header);
-        }
     }
 
     List<? extends Layer> layers();

@@ -51,7 +51,7 @@ public final class ClassicFilter implements BloomFilter {
     }
 
     /** Returns null if the head has no filter of this layout. */
-    static @Nullable ClassicFilter open(Head head) {
+    public static @Nullable ClassicFilter open(Head head) {
         byte[] stored = head.tree(0).get(HEADER_KEY);
         return stored == null ? null : new ClassicFilter(head, ClassicHeader.read(stored));
     }

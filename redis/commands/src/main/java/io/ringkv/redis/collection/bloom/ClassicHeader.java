@@ -25,7 +25,7 @@ public record ClassicHeader(int options, int expansion, List<ClassicLayer> layer
     private static final int NO_SCALING = 8;
     private static final int FIXED_BYTES = Long.BYTES + 3 * Integer.BYTES;
 
-    static ClassicHeader of(long capacity, double errorRate, int expansion, boolean scales) {
+    public static ClassicHeader of(long capacity, double errorRate, int expansion, boolean scales) {
         return new ClassicHeader(
                 scales ? CURRENT_LAYOUT : CURRENT_LAYOUT | NO_SCALING,
                 expansion,
@@ -116,7 +116,7 @@ public record ClassicHeader(int options, int expansion, List<ClassicLayer> layer
     }
 
     /** The offsets at which a layer starts and ends. */
-    record Bounds(long start, long end) {}
+    public record Bounds(long start, long end) {}
 
     /** Returns null for an offset outside all layers. */
     @Nullable

@@ -14,7 +14,7 @@ import java.util.Arrays;
  * An array of bits in the blocks of a tree, the lowest bit of each byte first. A block without any set bit is not stored,
  * and a stored one may lack zeros at its end.
  */
-final class SparseBits {
+public final class SparseBits {
     /** Four blocks fit into a page of the default size. */
     static final int BLOCK_BYTES = 960;
 
@@ -127,7 +127,7 @@ final class SparseBits {
         return Bytes.getLong(block.key(), 0) * BLOCK_BYTES;
     }
 
-    static byte[] key(long number) {
+    public static byte[] key(long number) {
         byte[] key = new byte[Long.BYTES];
         Bytes.putLong(key, 0, number);
         return key;

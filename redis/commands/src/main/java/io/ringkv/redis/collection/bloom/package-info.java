@@ -1,4 +1,4 @@
-/** Bloom filters in their two layouts, and the chunks in which they are dumped. */
+/** Bloom filters in Redis' layout, and the chunks in which they are dumped. */
 @NullMarked
 package io.ringkv.redis.collection.bloom;
 

@@ -26,7 +26,7 @@ final class HitsPart extends SearchPart {
 
     private final PartRequest request;
     private final Plan plan;
-    private final boolean readsKeys;
+    private final boolean readsValues;
     private int spareHits;
     private @Nullable Loading loading;
 
@@ -39,8 +39,9 @@ final class HitsPart extends SearchPart {
         super(setup);
         this.request = request;
         this.plan = plan;
-        this.readsKeys =
-                request.readsKeys() && request.limit() > 0 && !plan.projection().isEmpty();
+        this.readsValues = request.readsValues()
+                && request.limit() > 0
+                && !plan.projection().isEmpty();
         this.spareHits = SPARE_HITS_MIN + request.limit() / 8;
     }
 
@@ -52,7 +53,7 @@ final class HitsPart extends SearchPart {
     @Override
     void begin(long now, Scope scope) {
         int depth = plan.ranking().depth(request.limit());
-        if (!readsKeys) {
+        if (!readsValues) {
             read(
                     scope,
                     snapshot -> {

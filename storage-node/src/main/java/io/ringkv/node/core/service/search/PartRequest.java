@@ -21,7 +21,7 @@ import java.util.List;
  *
  * @param arguments those after the name of the index
  * @param limit how many hits to return
- * @param readsKeys whether they need their values
+ * @param readsValues whether they need their values
  * @param statistics those of all primaries; null if the primary uses its own
  * @param after the hit that precedes the wanted ones
  */
@@ -30,7 +30,7 @@ record PartRequest(
         boolean isAggregation,
         List<byte[]> arguments,
         int limit,
-        boolean readsKeys,
+        boolean readsValues,
         @Nullable Statistics statistics,
         @Nullable Hit after) {
 
@@ -66,7 +66,7 @@ record PartRequest(
                     .writeLong(header.timeoutNanos);
             out.writeByte(kind.ordinal()).writeBoolean(isAggregation);
             WireFields.writeWords(arguments, out);
-            out.writeInt(limit).writeBoolean(readsKeys);
+            out.writeInt(limit).writeBoolean(readsValues);
             WireFields.writeOptional(statistics, SearchFields::writeStatistics, out);
             WireFields.writeOptional(after, SearchFields::writeHit, out);
         });

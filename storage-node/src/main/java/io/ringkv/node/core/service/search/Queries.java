@@ -102,20 +102,20 @@ final class Queries {
     }
 
     private PartRequest request(
-            PartRequest.Kind kind, int limit, boolean readsKeys, @Nullable Hit after) {
+            PartRequest.Kind kind, int limit, boolean readsValues, @Nullable Hit after) {
         return new PartRequest(
-                kind, isAggregation, command.arguments(), limit, readsKeys, statistics, after);
+                kind, isAggregation, command.arguments(), limit, readsValues, statistics, after);
     }
 
     private void gatherHits(
             long now,
             int limit,
-            boolean readsKeys,
+            boolean readsValues,
             @Nullable Hit after,
             ObjLongConsumer<MergedHits> action) {
         command.gather(
                 now,
-                request(PartRequest.Kind.HITS, limit, readsKeys, after),
+                request(PartRequest.Kind.HITS, limit, readsValues, after),
                 (parts, at) -> action.accept(new MergedHits(parts, plan.ranking(), limit), at));
     }
 

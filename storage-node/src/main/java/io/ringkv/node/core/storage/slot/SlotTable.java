@@ -2,8 +2,8 @@ package io.ringkv.node.core.storage.slot;
 
 import io.ringkv.model.record.Row;
 import io.ringkv.model.record.StoredRequestId;
+import io.ringkv.node.core.storage.legacy.KeyListCheck;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.node.core.storage.rows.KeyListCheck;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.rows.TombstoneIndex;
 import io.ringkv.node.port.KeyValueStore;

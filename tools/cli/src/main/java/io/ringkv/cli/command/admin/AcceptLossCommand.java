@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.admin;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.ConfirmedChange;
 import io.ringkv.cli.command.cluster.CoordinatorStatus;
 import io.ringkv.cli.command.cluster.InspectCommand;
@@ -35,7 +35,7 @@ public final class AcceptLossCommand extends InspectCommand {
     private boolean yes;
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         Report report = new Report("losses", List.of("epoch", "slots", "what"));
         Loss first = Loss.read(cluster);
         if (first.slots() == 0) {
@@ -73,7 +73,7 @@ public final class AcceptLossCommand extends InspectCommand {
      * @param description describes the lost stores; empty if none are missing
      */
     private record Loss(CoordinatorStatus coordinator, String description, long slots) {
-        static Loss read(Cluster cluster) {
+        static Loss read(ClusterClient cluster) {
             CoordinatorStatus coordinator = CoordinatorStatus.fetch(cluster).requireCoordinator();
             return coordinator.status().items().stream()
                     .filter(item -> "accept-loss".equals(item.field("next")))
@@ -87,7 +87,7 @@ public final class AcceptLossCommand extends InspectCommand {
             return description.equals(other.description) && slots == other.slots;
         }
 
-        Reply accept(Cluster cluster) {
+        Reply accept(ClusterClient cluster) {
             return coordinator.sendChecked(
                     cluster,
                     Request.builder(Verb.ACCEPT_LOSS)

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.admin;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.CoordinatorStatus;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.invocation.Confirmation;
@@ -28,7 +28,7 @@ public final class AcknowledgeLossCommand extends InspectCommand {
     private boolean yes;
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         CoordinatorStatus coordinator = CoordinatorStatus.fetch(cluster).requireCoordinator();
         List<Item> notes = coordinator.status().items().stream()
                 .filter(item -> item.word(0).equals("NOTE") && item.field("epoch") != null)

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.admin;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.cli.command.invocation.FailureMessage;
@@ -63,7 +63,7 @@ public final class ConfigCommand extends InspectCommand {
     private List<String> words = new ArrayList<>();
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         if (action.equalsIgnoreCase("list")) {
             return show(cluster, words);
         }
@@ -89,14 +89,14 @@ public final class ConfigCommand extends InspectCommand {
     }
 
     /** Asks the nodes, because their options are the defaults of some settings. */
-    private int show(Cluster cluster, List<String> patterns) {
+    private int show(ClusterClient cluster, List<String> patterns) {
         Map<Setting, Map<String, List<String>>> nodesByValue = new EnumMap<>(Setting.class);
         KvException failure = null;
         for (Servers.Server node : Servers.nodes(cluster)) {
             try {
                 Request request =
                         Request.builder(Verb.INFO).argument(Settings.SECTION).build();
-                for (Item item : Cluster.throwIfError(cluster.send(request, node.address()))
+                for (Item item : ClusterClient.throwIfError(cluster.send(request, node.address()))
                         .items()) {
                     Setting setting = Setting.named(item.word(0));
                     if (setting != null && isSelected(setting, patterns)) {

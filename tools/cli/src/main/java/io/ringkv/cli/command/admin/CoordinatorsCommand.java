@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.admin;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.client.core.HostAndPort;
@@ -65,7 +65,7 @@ public final class CoordinatorsCommand extends InspectCommand {
     private @Nullable String coordinator;
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         String given = coordinator;
         if (action == Action.list && given != null) {
             throw usage("list takes no coordinator, so '" + given + "' does nothing; leave it out");

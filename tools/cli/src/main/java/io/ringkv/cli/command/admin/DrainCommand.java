@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.admin;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.cluster.ProgressWaiter;
 import io.ringkv.options.CommandException;
@@ -37,7 +37,7 @@ public final class DrainCommand extends InspectCommand {
     private final PlannedChange change = new PlannedChange();
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         change.validate();
         if (!change.waits() && cancel) {
             throw new CommandException(

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.admin;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.CoordinatorStatus;
 import io.ringkv.cli.command.cluster.PendingMoves;
 import io.ringkv.cli.command.output.Report;
@@ -19,7 +19,7 @@ final class MovesReport {
     private MovesReport() {}
 
     /** Returns the moves that a change would cause. Nothing is changed. */
-    static Report planned(Cluster cluster, Request.Builder change) {
+    static Report planned(ClusterClient cluster, Request.Builder change) {
         Request plan = change.option(io.ringkv.protocol.Option.PLAN).build();
         return ofPlan(
                 new PendingMoves(CoordinatorStatus.fetch(cluster)

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.admin;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.NamedNode;
 import io.ringkv.cli.command.cluster.PendingMoves;
 import io.ringkv.cli.command.cluster.ProgressWaiter;
@@ -47,7 +47,7 @@ final class NodeDrain {
         }
     }
 
-    NodeDrain(Cluster cluster, String id) {
+    NodeDrain(ClusterClient cluster, String id) {
         this.node = NamedNode.of(cluster, id);
     }
 

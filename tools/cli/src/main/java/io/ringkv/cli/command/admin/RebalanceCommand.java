@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.admin;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.CoordinatorStatus;
 import io.ringkv.cli.command.cluster.IfEpoch;
 import io.ringkv.cli.command.cluster.InspectCommand;
@@ -90,7 +90,7 @@ public final class RebalanceCommand extends InspectCommand {
     private final IfEpoch ifEpoch = new IfEpoch();
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         long throttleRate = throttle();
         Request.Builder request =
                 ifEpoch.addedTo(PendingMoves.request(action.name().toUpperCase(Locale.ROOT)));

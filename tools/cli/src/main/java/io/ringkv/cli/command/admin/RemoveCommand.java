@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.admin;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.ConfirmedChange;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.cluster.PendingMoves;
@@ -80,7 +80,7 @@ public final class RemoveCommand extends InspectCommand {
     }
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         change.validate();
         validateLosing();
         // A malformed request is refused before the user is asked.
@@ -123,7 +123,7 @@ public final class RemoveCommand extends InspectCommand {
     }
 
     /** In {@code kv server}, both roles have the same id. */
-    private boolean isCoordinator(Cluster cluster) {
+    private boolean isCoordinator(ClusterClient cluster) {
         return cluster.sendChecked(Request.of(Verb.LIST_COORDINATORS)).items().stream()
                 .anyMatch(item -> item.word(1).equals(node));
     }

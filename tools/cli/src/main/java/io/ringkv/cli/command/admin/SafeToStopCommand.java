@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.admin;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.cluster.NamedNode;
 import io.ringkv.cli.command.output.Report;
@@ -32,7 +32,7 @@ public final class SafeToStopCommand extends InspectCommand {
     private String node = "";
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         NamedNode named = NamedNode.of(cluster, node);
         Reply reply = named.sendChecked(
                 Request.builder(Verb.SAFE_TO_STOP).argument(node).build());

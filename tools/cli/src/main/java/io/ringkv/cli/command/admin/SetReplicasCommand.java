@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.admin;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.CoordinatorStatus;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.cluster.PendingMoves;
@@ -39,7 +39,7 @@ public final class SetReplicasCommand extends InspectCommand {
     private final PlannedChange change = new PlannedChange();
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         change.validate();
         if (replicas < 1 || replicas > REPLICAS_MAX) {
             throw new CommandException(

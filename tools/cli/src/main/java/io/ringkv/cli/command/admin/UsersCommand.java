@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.admin;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.options.CommandException;
@@ -68,7 +68,7 @@ public final class UsersCommand extends InspectCommand {
     private @Nullable List<String> words;
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         List<String> given = words == null ? List.of() : words;
         if (action == Action.set) {
             if (given.isEmpty()) {

@@ -2,7 +2,7 @@ package io.ringkv.cli.command.backup;
 
 import io.ringkv.cli.command.transfer.bulk.EntryReader;
 import io.ringkv.cli.command.transfer.content.ContentDigest;
-import io.ringkv.cli.command.transfer.content.Sha256;
+import io.ringkv.hashing.Digests;
 import io.ringkv.model.keys.CollectionPart;
 import io.ringkv.model.record.Row;
 import io.ringkv.protocol.Option;
@@ -43,7 +43,7 @@ final class BackupChain implements AutoCloseable {
     /** The full backup is the first. */
     private final List<StoredBackup> links;
 
-    private final MessageDigest sha256 = Sha256.create();
+    private final MessageDigest sha256 = Digests.sha256();
 
     /** For each key that an incremental backup has stored or deleted, the position of the last one that did. */
     private @Nullable KeyTable lastLinks;

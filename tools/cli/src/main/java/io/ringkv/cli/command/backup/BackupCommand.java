@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.backup;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.CrossSlotAdvice;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.invocation.Confirmation;
@@ -192,7 +192,7 @@ public final class BackupCommand extends InspectCommand {
     }
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         if (action != Action.schedule) {
             return run(cluster);
         }
@@ -206,7 +206,7 @@ public final class BackupCommand extends InspectCommand {
         return ExitCode.OK;
     }
 
-    private int run(@Nullable Cluster cluster) {
+    private int run(@Nullable ClusterClient cluster) {
         String address = path == null ? scheduledAddress(Objects.requireNonNull(cluster)) : path;
         Map<String, String> environment = options().streams().env();
         boolean namesBackup = at == null && (action == Action.verify || action == Action.restore);
@@ -227,7 +227,7 @@ public final class BackupCommand extends InspectCommand {
         }
     }
 
-    private static String scheduledAddress(Cluster cluster) {
+    private static String scheduledAddress(ClusterClient cluster) {
         BackupDestination destination = ScheduleOptions.fetch(cluster).destination();
         if (destination == null) {
             throw usage(
@@ -236,7 +236,7 @@ public final class BackupCommand extends InspectCommand {
         return destination.text();
     }
 
-    private void create(Cluster cluster, Storage storage) {
+    private void create(ClusterClient cluster, Storage storage) {
         TransferProgress transfer = new TransferProgress(options(), "saved");
         BackupCreator.Created created = new BackupCreator(
                         storage, cluster.view().clusterId(), false, transfer::print)
@@ -275,7 +275,7 @@ public final class BackupCommand extends InspectCommand {
 
     private void list(Storage storage) {
         try {
-            write(Catalog.list(storage, this::warn));
+            write(BackupListing.list(storage, this::warn));
         } catch (IOException e) {
             throw unlistable(storage, e);
         }
@@ -298,11 +298,11 @@ public final class BackupCommand extends InspectCommand {
     }
 
     /** Prefers the cluster's own backups. A new cluster has none, and takes those of the one that it replaces. */
-    private StoredBackup pick(Storage storage, @Nullable Cluster cluster) throws IOException {
+    private StoredBackup pick(Storage storage, @Nullable ClusterClient cluster) throws IOException {
         Instant limit = Objects.requireNonNull(limit());
-        Catalog users;
+        BackupListing users;
         try {
-            users = new Catalog(storage, this::warn);
+            users = new BackupListing(storage, this::warn);
         } catch (IOException e) {
             throw unlistable(storage, e);
         }
@@ -329,7 +329,7 @@ public final class BackupCommand extends InspectCommand {
     }
 
     /** Verifies the backup, and restores it if that is the action. */
-    private int use(StoredBackup backup, @Nullable Cluster cluster) throws IOException {
+    private int use(StoredBackup backup, @Nullable ClusterClient cluster) throws IOException {
         try (BackupChain chain = new BackupChain(backup)) {
             TransferProgress transfer = new TransferProgress(options(), "verified");
             List<String> problems = chain.problems(transfer::show);
@@ -348,7 +348,7 @@ public final class BackupCommand extends InspectCommand {
         }
     }
 
-    private int restoreSome(BackupChain backup, Cluster cluster) throws IOException {
+    private int restoreSome(BackupChain backup, ClusterClient cluster) throws IOException {
         RestorePreview preview = RestorePreview.of(options(), backup, scope());
         write(preview.report());
         options().streams().out().flush();
@@ -367,7 +367,7 @@ public final class BackupCommand extends InspectCommand {
         return ExitCode.OK;
     }
 
-    private int restore(Restorer restorer, Cluster cluster, boolean replacesLibraries) {
+    private int restore(Restorer restorer, ClusterClient cluster, boolean replacesLibraries) {
         boolean isWhole = scope().isEverything();
         LeftOut leftOut = new LeftOut(this::warn, false);
         MetadataRestorer metadata =
@@ -396,7 +396,7 @@ public final class BackupCommand extends InspectCommand {
         return refused[0] > 0 ? ExitCode.REJECTED : ExitCode.OK;
     }
 
-    private int restoreAll(BackupChain backup, Cluster cluster) {
+    private int restoreAll(BackupChain backup, ClusterClient cluster) {
         Manifest manifest = backup.last().manifest();
         Restorer restorer = new Restorer(options(), backup, scope());
         if (!replace) {

@@ -74,7 +74,7 @@ final class BackupCreator {
     private List<StoredBackup> chainToExtend(Instant now, Duration ageMax) {
         String obstacle;
         try {
-            StoredBackup last = new Catalog(storage, warn).newest(Instant.MAX, cluster);
+            StoredBackup last = new BackupListing(storage, warn).newest(Instant.MAX, cluster);
             if (last == null) {
                 obstacle = storage + " has no backup of this cluster";
             } else {

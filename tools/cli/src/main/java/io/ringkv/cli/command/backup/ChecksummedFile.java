@@ -1,7 +1,7 @@
 package io.ringkv.cli.command.backup;
 
 import io.ringkv.cli.command.storage.Storage;
-import io.ringkv.cli.command.transfer.content.Sha256;
+import io.ringkv.hashing.Digests;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +14,7 @@ import java.util.HexFormat;
 final class ChecksummedFile extends OutputStream {
     private final String name;
     private final Storage.NewFile file;
-    private final MessageDigest digest = Sha256.create();
+    private final MessageDigest digest = Digests.sha256();
     private long bytes;
     private @Nullable IOException failure;
 

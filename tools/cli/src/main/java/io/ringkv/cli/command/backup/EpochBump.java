@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.backup;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.FailureMessage;
 import io.ringkv.client.KvException;
 import io.ringkv.client.core.HostAndPort;
@@ -28,7 +28,7 @@ final class EpochBump {
     private EpochBump() {}
 
     /** Raises the epoch, and returns once all nodes have the new terms. */
-    static void raiseEpoch(Cluster cluster, long epochOfBackup, Duration timeout) {
+    static void raiseEpoch(ClusterClient cluster, long epochOfBackup, Duration timeout) {
         // The random part separates two clusters that restore the same backup.
         long targetEpoch =
                 epochOfBackup + ThreadLocalRandom.current().nextLong(MIN_BUMP, 2 * MIN_BUMP);
@@ -49,10 +49,11 @@ final class EpochBump {
         }
     }
 
-    private static void await(Cluster cluster, Member member, long epoch, long deadline) {
+    private static void await(ClusterClient cluster, Member member, long epoch, long deadline) {
         HostAndPort address = new HostAndPort(member.host(), member.port());
         Request request = Request.of(Verb.LIST_NODES);
-        while (Cluster.throwIfError(cluster.send(request, address)).longField("epoch", 0) < epoch) {
+        while (ClusterClient.throwIfError(cluster.send(request, address)).longField("epoch", 0)
+                < epoch) {
             if (System.nanoTime() > deadline) {
                 throw new CommandException(
                         ExitCode.LEVEL_NOT_REACHABLE,

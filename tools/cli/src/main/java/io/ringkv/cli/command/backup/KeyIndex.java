@@ -1,9 +1,7 @@
 package io.ringkv.cli.command.backup;
 
-import io.ringkv.cli.command.transfer.content.Sha256;
+import io.ringkv.hashing.Digests;
 import io.ringkv.model.keys.CollectionPart;
-
-import org.jspecify.annotations.Nullable;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -16,7 +14,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
-import java.util.UUID;
 
 /**
  * Writes the index of a backup, and decides which keys it stores. The index has a fingerprint of each stored key, and marks the
@@ -37,7 +34,7 @@ final class KeyIndex implements Closeable {
 
     private static final long PRESENT = 2;
 
-    private final MessageDigest sha256 = Sha256.create();
+    private final MessageDigest sha256 = Digests.sha256();
     private final ChecksummedFile file;
     private final DataOutputStream out;
 
@@ -92,13 +89,10 @@ final class KeyIndex implements Closeable {
 
     /**
      * Like {@link #add(int, byte[], long)}, for the first part of a collection. The version stands for the later parts.
-     *
-     * @param version null from an older server
      */
-    boolean add(int database, CollectionPart first, @Nullable String version) throws IOException {
+    boolean add(int database, CollectionPart first, String version) throws IOException {
         if (first.more()) {
-            sha256.update((version == null ? UUID.randomUUID().toString() : version)
-                    .getBytes(StandardCharsets.UTF_8));
+            sha256.update(version.getBytes(StandardCharsets.UTF_8));
         }
         return add(
                 database,

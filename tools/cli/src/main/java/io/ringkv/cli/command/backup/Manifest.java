@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 
 import io.ringkv.cli.command.output.Json;
-import io.ringkv.cli.command.transfer.content.Sha256;
+import io.ringkv.hashing.Digests;
 import io.ringkv.model.settings.CrossSlot;
 
 import org.jspecify.annotations.Nullable;
@@ -119,7 +119,8 @@ record Manifest(
         document.put("indexes", indexEntries);
         String text = Json.write(document);
         String unclosedJson = text.substring(0, text.length() - 1);
-        return (unclosedJson + CHECKSUM + Sha256.of(unclosedJson.getBytes(StandardCharsets.UTF_8))
+        return (unclosedJson + CHECKSUM
+                        + Digests.sha256Hex(unclosedJson.getBytes(StandardCharsets.UTF_8))
                         + "\"}\n")
                 .getBytes(StandardCharsets.UTF_8);
     }
@@ -128,7 +129,7 @@ record Manifest(
     static Manifest decode(String text) throws IOException {
         int end = text.lastIndexOf(CHECKSUM);
         String unclosedJson = text.substring(0, Math.max(0, end));
-        String sum = Sha256.of(unclosedJson.getBytes(StandardCharsets.UTF_8));
+        String sum = Digests.sha256Hex(unclosedJson.getBytes(StandardCharsets.UTF_8));
         if (end < 0 || !text.substring(end).equals(CHECKSUM + sum + "\"}\n")) {
             throw new IOException("it is damaged");
         }

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.backup;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.transfer.content.Definitions;
 import io.ringkv.cli.command.transfer.content.LeftOut;
@@ -19,7 +19,8 @@ import io.ringkv.protocol.view.Member;
 import java.util.List;
 
 /** Restores the function libraries, the search indexes and the settings of a backup. */
-record MetadataRestorer(CommonOptions options, Cluster cluster, Catalog saved, LeftOut leftOut) {
+record MetadataRestorer(
+        CommonOptions options, ClusterClient cluster, Catalog saved, LeftOut leftOut) {
     void libraries(boolean replace) {
         Libraries libraries = saved.libraries();
         if (!libraries.isEmpty()) {
@@ -37,7 +38,7 @@ record MetadataRestorer(CommonOptions options, Cluster cluster, Catalog saved, L
         if (indexes.isEmpty()) {
             return;
         }
-        try (RingKvClient client = Cluster.connect(options, "kv-restore")) {
+        try (RingKvClient client = ClusterClient.connect(options, "kv-restore")) {
             Definitions target = Definitions.of(client, options.requestTimeout());
             for (IndexDefinition index : indexes) {
                 if (scope.isEverything()

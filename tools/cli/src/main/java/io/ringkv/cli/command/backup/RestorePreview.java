@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.backup;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.invocation.FailureMessage;
 import io.ringkv.cli.command.output.Report;
@@ -42,7 +42,7 @@ final class RestorePreview implements RequestPipeline.ReplyHandler {
         RestorePreview preview = new RestorePreview();
         RequestPipeline pipeline = new RequestPipeline(options.requestTimeout(), preview);
         long now = System.currentTimeMillis();
-        try (RingKvClient client = Cluster.connect(options, "kv-restore")) {
+        try (RingKvClient client = ClusterClient.connect(options, "kv-restore")) {
             backup.forEach(scope::hasDatabase, new BackupChain.Entries() {
                 @Override
                 public void string(int database, Request put) {

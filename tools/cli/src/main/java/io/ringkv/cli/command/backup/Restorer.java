@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.backup;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.invocation.InterruptHook;
 import io.ringkv.cli.command.output.Report;
@@ -42,7 +42,7 @@ final class Restorer {
     }
 
     /** Refuses a cluster that has keys. */
-    void requireEmpty(Cluster cluster) {
+    void requireEmpty(ClusterClient cluster) {
         Reply count = cluster.sendChecked(Request.of(Verb.COUNT));
         long keys = count.longField("keys", 0);
         for (int database = 1; database < Slots.DATABASES; database++) {
@@ -59,7 +59,7 @@ final class Restorer {
 
     /** Returns the number of keys that the cluster has refused. Each was named, and all others are written. */
     long write() {
-        try (RingKvClient client = Cluster.connect(options, "kv-restore");
+        try (RingKvClient client = ClusterClient.connect(options, "kv-restore");
                 InterruptHook interruption = new InterruptHook(
                         () -> options.printMessage("interrupted; " + retryHint))) {
             Objects.requireNonNull(interruption);
@@ -118,7 +118,7 @@ final class Restorer {
     }
 
     /** Restores the backup's users, {@code default} last, since this command may be running as that user. */
-    void setUsers(Cluster cluster) {
+    void setUsers(ClusterClient cluster) {
         byte[] file = usersFile();
         if (file == null) {
             throw new CommandException(
@@ -148,7 +148,7 @@ final class Restorer {
         return user.startsWith("default ");
     }
 
-    private static void set(Cluster cluster, String user) {
+    private static void set(ClusterClient cluster, String user) {
         Request.Builder request = Request.builder(Verb.SET_USER);
         int end = user.indexOf(' ');
         request.argument(user.substring(0, end)).argument("reset");

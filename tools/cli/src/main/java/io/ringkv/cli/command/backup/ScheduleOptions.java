@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.backup;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.model.settings.BackupDestination;
@@ -78,7 +78,7 @@ final class ScheduleOptions {
      *
      * @param destination null to keep it
      */
-    Report apply(Cluster cluster, @Nullable BackupDestination destination) {
+    Report apply(ClusterClient cluster, @Nullable BackupDestination destination) {
         BackupSchedule before = fetch(cluster);
         Map<Setting, Object> changes = changes();
         if (destination == null && before.destination() == null && (waits || !changes.isEmpty())) {
@@ -112,7 +112,7 @@ final class ScheduleOptions {
         return Request.builder(Verb.BACKUP).argument("STATUS").build();
     }
 
-    static BackupSchedule fetch(Cluster cluster) {
+    static BackupSchedule fetch(ClusterClient cluster) {
         return scheduleOf(cluster.sendChecked(status()));
     }
 
@@ -126,10 +126,10 @@ final class ScheduleOptions {
     }
 
     /** Any node may have to take over. One that is down reports the problem when it does. */
-    private static void requireAllowed(Cluster cluster, BackupDestination destination) {
+    private static void requireAllowed(ClusterClient cluster, BackupDestination destination) {
         for (Member node : cluster.view().members()) {
             if (node.isUp()) {
-                String refusal = destination.refusal(Cluster.throwIfError(
+                String refusal = destination.refusal(ClusterClient.throwIfError(
                                 cluster.send(status(), new HostAndPort(node.host(), node.port())))
                         .items()
                         .stream()
@@ -145,7 +145,7 @@ final class ScheduleOptions {
         }
     }
 
-    private static void await(Cluster cluster, long request) {
+    private static void await(ClusterClient cluster, long request) {
         BackupSchedule schedule;
         do {
             LockSupport.parkNanos(POLL_NANOS);

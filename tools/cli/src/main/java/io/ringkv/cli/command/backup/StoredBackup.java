@@ -1,7 +1,7 @@
 package io.ringkv.cli.command.backup;
 
 import io.ringkv.cli.command.storage.Storage;
-import io.ringkv.cli.command.transfer.content.Sha256;
+import io.ringkv.hashing.Digests;
 import io.ringkv.runtime.process.FileProblem;
 
 import org.jspecify.annotations.Nullable;
@@ -43,7 +43,7 @@ record StoredBackup(Storage storage, String folder, Manifest manifest, String sh
                     storage,
                     folder,
                     Manifest.decode(new String(text, StandardCharsets.UTF_8)),
-                    Sha256.of(text));
+                    Digests.sha256Hex(text));
         } catch (NoSuchFileException e) {
             return null;
         } catch (IOException e) {
@@ -82,7 +82,7 @@ record StoredBackup(Storage storage, String folder, Manifest manifest, String sh
 
     /** Reads a file, and then compares it with its checksum. The reader may thus have seen damaged bytes. */
     void read(Manifest.DataFile file, Reader reader) throws IOException {
-        MessageDigest digest = Sha256.create();
+        MessageDigest digest = Digests.sha256();
         String problem = null;
         try (InputStream in = new DigestInputStream(storage.open(folder, file.name()), digest)) {
             try {

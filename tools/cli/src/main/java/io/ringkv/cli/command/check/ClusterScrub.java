@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.check;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.ProgressWaiter;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.client.KvException;
@@ -62,11 +62,11 @@ final class ClusterScrub implements ProgressWaiter.Progress {
         }
     }
 
-    private final Cluster cluster;
+    private final ClusterClient cluster;
     private final int slots;
     private final List<NodeScrub> nodes = new ArrayList<>();
 
-    private ClusterScrub(Cluster cluster, int slots) {
+    private ClusterScrub(ClusterClient cluster, int slots) {
         this.cluster = cluster;
         this.slots = slots;
     }
@@ -77,7 +77,7 @@ final class ClusterScrub implements ProgressWaiter.Progress {
     }
 
     /** Creates the state for all members, without contacting them yet. */
-    static ClusterScrub of(Cluster cluster) {
+    static ClusterScrub of(ClusterClient cluster) {
         View view = cluster.view();
         ClusterScrub scrub = new ClusterScrub(cluster, view.slots().size());
         for (Member member : view.members()) {
@@ -144,7 +144,7 @@ final class ClusterScrub implements ProgressWaiter.Progress {
         try {
             HostAndPort address = new HostAndPort(node.member.host(), node.member.port());
             Request request = Request.builder(Verb.REPAIR).argument(action).build();
-            node.lastReply = Cluster.throwIfError(cluster.send(request, address));
+            node.lastReply = ClusterClient.throwIfError(cluster.send(request, address));
         } catch (KvException e) {
             if (e.code().equals(ErrorCode.BAD_ARGUMENT.name())) {
                 return String.valueOf(e.getMessage());

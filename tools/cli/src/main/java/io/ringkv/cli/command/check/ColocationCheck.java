@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.check;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.client.KvException;
 import io.ringkv.protocol.Option;
@@ -24,7 +24,7 @@ final class ColocationCheck {
     private ColocationCheck() {}
 
     /** @param note the coordinator's explanation */
-    static Finding of(Cluster cluster, String note) {
+    static Finding of(ClusterClient cluster, String note) {
         Request request =
                 Request.builder(Verb.HOT_KEYS).option(Option.CROSS_SLOT).build();
         Map<String, Long> rates = new TreeMap<>();
@@ -32,7 +32,7 @@ final class ColocationCheck {
         for (Servers.Server node :
                 Servers.nodes(cluster).stream().limit(NODES_MAX).toList()) {
             try {
-                Cluster.throwIfError(cluster.send(request, node.address(), TIMEOUT))
+                ClusterClient.throwIfError(cluster.send(request, node.address(), TIMEOUT))
                         .items()
                         .forEach(item -> rates.merge(
                                 item.word(1), item.longField("per-second", 0), Long::sum));

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.check;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.CoordinatorStatus;
 import io.ringkv.cli.command.cluster.PortProbe;
 import io.ringkv.cli.command.cluster.Servers;
@@ -59,14 +59,14 @@ final class DoctorChecks {
     private static final String LOGIN_FIX =
             "log in as a user who has the permission: --user NAME --password-file FILE";
 
-    private final Cluster cluster;
+    private final ClusterClient cluster;
     private final List<Finding> findings = new ArrayList<>();
     private final Map<String, ServerProcessInfo> responders = new LinkedHashMap<>();
     private final Map<String, String> valueBytesMax = new LinkedHashMap<>();
     private long maxSkewMillis;
     private long minFileLimit = Long.MAX_VALUE;
 
-    DoctorChecks(Cluster cluster) {
+    DoctorChecks(ClusterClient cluster) {
         this.cluster = cluster;
     }
 
@@ -165,7 +165,7 @@ final class DoctorChecks {
         try {
             Request request = Request.builder(Verb.INFO).argument("process").build();
             info = ServerProcessInfo.of(
-                    Cluster.throwIfError(cluster.send(request, address, PROBE_TIMEOUT)));
+                    ClusterClient.throwIfError(cluster.send(request, address, PROBE_TIMEOUT)));
         } catch (KvException e) {
             String problem = String.valueOf(e.getMessage());
             String next = e.errorClass() == ErrorClass.AUTH
@@ -183,10 +183,11 @@ final class DoctorChecks {
         try {
             Request hello = Request.builder(Verb.HELLO).argument("1").build();
             recordValueLimit(
-                    subject, Cluster.throwIfError(cluster.send(hello, address, PROBE_TIMEOUT)));
+                    subject,
+                    ClusterClient.throwIfError(cluster.send(hello, address, PROBE_TIMEOUT)));
             checkStats(
                     subject,
-                    Cluster.throwIfError(
+                    ClusterClient.throwIfError(
                             cluster.send(Request.of(Verb.STATS), address, PROBE_TIMEOUT)));
         } catch (KvException e) {
             findings.add(Finding.wrong(subject, String.valueOf(e.getMessage()), "see its log"));

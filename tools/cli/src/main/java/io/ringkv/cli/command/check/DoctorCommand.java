@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.check;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.output.OutputFormat;
 import io.ringkv.cli.command.output.Report;
@@ -19,7 +19,7 @@ import java.util.List;
         footer = {"", "Exits with 9 if it finds a problem, and names a fix for each."})
 public final class DoctorCommand extends InspectCommand {
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         List<HostAndPort> servers = options().servers();
         DoctorChecks checks = new DoctorChecks(cluster);
         checks.run(servers, !options().context().knownServers().get().isEmpty());

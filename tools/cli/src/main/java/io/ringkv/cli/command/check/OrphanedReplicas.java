@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.check;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.ProgressWaiter;
 import io.ringkv.client.KvException;
 import io.ringkv.client.core.HostAndPort;
@@ -23,12 +23,12 @@ final class OrphanedReplicas implements ProgressWaiter.Progress {
     private static final Set<String> HELD_SLOT_COUNTERS = Set.of("slots-held", "databases-held");
     private static final int STALLED_POLLS_MAX = 15;
 
-    private final Cluster cluster;
+    private final ClusterClient cluster;
     private long count;
     private boolean movesPending;
     private int stalledPolls;
 
-    OrphanedReplicas(Cluster cluster) {
+    OrphanedReplicas(ClusterClient cluster) {
         this.cluster = cluster;
     }
 
@@ -76,10 +76,10 @@ final class OrphanedReplicas implements ProgressWaiter.Progress {
                 .sum();
     }
 
-    private static long storedSlots(Cluster cluster, Member member) {
+    private static long storedSlots(ClusterClient cluster, Member member) {
         try {
             HostAndPort address = new HostAndPort(member.host(), member.port());
-            Reply stats = Cluster.throwIfError(cluster.send(Request.of(Verb.STATS), address));
+            Reply stats = ClusterClient.throwIfError(cluster.send(Request.of(Verb.STATS), address));
             return stats.items().stream()
                     .filter(item -> HELD_SLOT_COUNTERS.contains(item.word(0)))
                     .mapToLong(OrphanedReplicas::number)

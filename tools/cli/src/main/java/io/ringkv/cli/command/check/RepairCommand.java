@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.check;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.cluster.ProgressWaiter;
 import io.ringkv.options.CommandException;
@@ -46,7 +46,7 @@ public final class RepairCommand extends InspectCommand {
     private boolean wait;
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         if (wait && action == Action.status) {
             throw new CommandException(
                     ExitCode.USAGE,

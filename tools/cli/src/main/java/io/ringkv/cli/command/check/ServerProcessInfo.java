@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A server's reply to {@code INFO process}. Fields that an older server omits are unknown. */
+/** A server's reply to {@code INFO process}. Fields that its platform lacks are unknown. */
 record ServerProcessInfo(String version, String jvm, String uptime, long clock, long filesMax) {
     static ServerProcessInfo of(Reply info) {
         Map<String, String> fields = new HashMap<>();

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.check;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.CoordinatorStatus;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.cluster.ProgressWaiter;
@@ -31,7 +31,7 @@ public final class VerifyCommand extends InspectCommand {
     private static final int ROUNDS_MAX = 3;
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         long repaired = 0;
         ClusterScrub scrub = runScrub(cluster);
         for (int round = 1; round < ROUNDS_MAX && shouldRetry(scrub); round++) {
@@ -60,7 +60,7 @@ public final class VerifyCommand extends InspectCommand {
         return problems.isEmpty() ? ExitCode.OK : ExitCode.FOUND_PROBLEMS;
     }
 
-    private ClusterScrub runScrub(Cluster cluster) {
+    private ClusterScrub runScrub(ClusterClient cluster) {
         ClusterScrub scrub = ClusterScrub.of(cluster);
         List<String> unused = scrub.start();
         return new ProgressWaiter(
@@ -69,7 +69,7 @@ public final class VerifyCommand extends InspectCommand {
     }
 
     /** Waits for orphaned replicas to be dropped while their number falls, and returns how many remain. */
-    private long awaitOrphans(Cluster cluster) {
+    private long awaitOrphans(ClusterClient cluster) {
         OrphanedReplicas orphaned = new OrphanedReplicas(cluster);
         return new ProgressWaiter(options(), "the nodes keep dropping old replicas")
                 .until(orphaned::poll, OrphanedReplicas::isDone)

@@ -36,7 +36,7 @@ public record CoordinatorStatus(
     static final int PROBES_MAX = 10;
     static final String ANSWERED_BY_FIELD = "answered-by";
 
-    public static CoordinatorStatus fetch(Cluster cluster) {
+    public static CoordinatorStatus fetch(ClusterClient cluster) {
         Reply status = cluster.sendChecked(Request.of(Verb.STATUS));
         String node = status.field(ANSWERED_BY_FIELD);
         if (node == null) {
@@ -52,7 +52,7 @@ public record CoordinatorStatus(
                 continue;
             }
             try {
-                Reply reply = Cluster.throwIfError(
+                Reply reply = ClusterClient.throwIfError(
                         cluster.send(Request.of(Verb.STATUS), address, PROBE_TIMEOUT));
                 if (reply.field(ANSWERED_BY_FIELD) == null) {
                     return new CoordinatorStatus(
@@ -99,10 +99,10 @@ public record CoordinatorStatus(
     }
 
     /** Sends a request to the coordinator that replied, and throws if the reply is an error. */
-    public Reply sendChecked(Cluster cluster, Request request) {
+    public Reply sendChecked(ClusterClient cluster, Request request) {
         HostAndPort named = coordinator;
         return named == null
                 ? cluster.sendToCoordinator(request)
-                : Cluster.throwIfError(cluster.send(request, named));
+                : ClusterClient.throwIfError(cluster.send(request, named));
     }
 }

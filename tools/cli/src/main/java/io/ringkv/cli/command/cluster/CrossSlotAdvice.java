@@ -10,7 +10,7 @@ public final class CrossSlotAdvice {
     private CrossSlotAdvice() {}
 
     public static void forSingleRedis(CommonOptions options) {
-        try (Cluster target = Cluster.of(options)) {
+        try (ClusterClient target = ClusterClient.of(options)) {
             printIfDifferent(
                     options,
                     target,
@@ -19,13 +19,13 @@ public final class CrossSlotAdvice {
         }
     }
 
-    public static void forBackup(CommonOptions options, Cluster target, CrossSlot ofSource) {
+    public static void forBackup(CommonOptions options, ClusterClient target, CrossSlot ofSource) {
         printIfDifferent(options, target, ofSource, "the backup is of a cluster with");
     }
 
     /** An older target reports no setting, and cannot change it either. */
     private static void printIfDifferent(
-            CommonOptions options, Cluster target, CrossSlot expected, String subject) {
+            CommonOptions options, ClusterClient target, CrossSlot expected, String subject) {
         String reported = target.send(Request.of(Verb.STATUS)).field("cross-slot");
         CrossSlot actual = CrossSlot.reportedAs(reported);
         if (reported != null && actual != expected) {

@@ -30,7 +30,7 @@ public abstract class Feed implements ChangeSubscriber.Listener {
     protected abstract void subscribed(String node, boolean afterFailure);
 
     /** Returns when the feed is done. Throws if it is refused, or not established within the command's timeout. */
-    public final void run(Cluster cluster, Request request, byte @Nullable [] cursor) {
+    public final void run(ClusterClient cluster, Request request, byte @Nullable [] cursor) {
         // Fail with the usual connection error if no server is reachable.
         var unused = cluster.view();
         startDeadline = System.nanoTime() + cluster.timeout().toNanos();
@@ -58,7 +58,7 @@ public abstract class Feed implements ChangeSubscriber.Listener {
     @Override
     public final void refused(Reply refusal) {
         try {
-            Reply unused = Cluster.throwIfError(refusal);
+            Reply unused = ClusterClient.throwIfError(refusal);
         } catch (KvException e) {
             failed(e);
         }

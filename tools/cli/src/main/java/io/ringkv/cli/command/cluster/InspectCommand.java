@@ -38,11 +38,11 @@ public abstract class InspectCommand implements Callable<Integer> {
     }
 
     /** Inspects the cluster, writes the result, and returns the exit code. */
-    public abstract int inspect(Cluster cluster);
+    public abstract int inspect(ClusterClient cluster);
 
     @Override
     public Integer call() {
-        try (Cluster cluster = Cluster.of(options())) {
+        try (ClusterClient cluster = ClusterClient.of(options())) {
             return inspect(cluster);
         }
     }

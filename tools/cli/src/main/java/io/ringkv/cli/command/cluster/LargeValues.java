@@ -26,7 +26,7 @@ public final class LargeValues {
     }
 
     /** Returns the timeout for a reply that may hold the largest value that the cluster accepts. */
-    public static Duration timeout(Duration base, Cluster cluster) {
+    public static Duration timeout(Duration base, ClusterClient cluster) {
         return timeout(
                 base,
                 cluster.view().members().stream()
@@ -38,7 +38,7 @@ public final class LargeValues {
     }
 
     /** Returns the sizes that every node accepts. One that does not reply refuses a larger value later. */
-    public static Limits smallestLimits(Cluster cluster, Duration timeout) {
+    public static Limits smallestLimits(ClusterClient cluster, Duration timeout) {
         return cluster.view().members().stream()
                 .filter(Member::isUp)
                 .flatMap(node -> limits(cluster, node, timeout).stream())
@@ -49,7 +49,7 @@ public final class LargeValues {
     }
 
     /** Returns the node's limits for values and strings; empty if it does not reply. */
-    private static Optional<Limits> limits(Cluster cluster, Member node, Duration timeout) {
+    private static Optional<Limits> limits(ClusterClient cluster, Member node, Duration timeout) {
         Request hello = Request.builder(Verb.HELLO).argument("1").build();
         try {
             Reply reply = cluster.send(hello, new HostAndPort(node.host(), node.port()), timeout);

@@ -24,7 +24,7 @@ final class LeaderlessStatus {
      * Returns the coordinator's reply unchanged if there is a leader or the cluster is still forming; otherwise a
      * node's status.
      */
-    static Reply withNodeFallback(Cluster cluster, Reply coordinatorStatus) {
+    static Reply withNodeFallback(ClusterClient cluster, Reply coordinatorStatus) {
         if (!"no".equals(coordinatorStatus.field("led"))
                 || coordinatorStatus.items().stream()
                         .anyMatch(item -> item.field("forming") != null)) {
@@ -43,12 +43,12 @@ final class LeaderlessStatus {
         return nodeStatus.withItems(reasons);
     }
 
-    private static @Nullable Reply nodeStatus(Cluster cluster) {
+    private static @Nullable Reply nodeStatus(ClusterClient cluster) {
         List<Member> members = cluster.view().members();
         for (Member member :
                 members.subList(0, Math.min(members.size(), CoordinatorStatus.PROBES_MAX))) {
             try {
-                Reply status = Cluster.throwIfError(cluster.send(
+                Reply status = ClusterClient.throwIfError(cluster.send(
                         Request.of(Verb.STATUS),
                         new HostAndPort(member.host(), member.port()),
                         CoordinatorStatus.PROBE_TIMEOUT));

@@ -14,10 +14,10 @@ import java.util.List;
  * A node that the user named in a command, with the coordinator that handles requests about it. If there is no such
  * node, the error lists the existing ones.
  */
-public record NamedNode(String id, Cluster cluster, CoordinatorStatus coordinator) {
+public record NamedNode(String id, ClusterClient cluster, CoordinatorStatus coordinator) {
     public static final String REMOVED = "REMOVED";
 
-    public static NamedNode of(Cluster cluster, String id) {
+    public static NamedNode of(ClusterClient cluster, String id) {
         Bounds.node(id);
         return new NamedNode(id, cluster, CoordinatorStatus.fetch(cluster).requireCoordinator());
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * {@code PLAN}.
  */
 public record PendingMoves(Reply reply) implements ProgressWaiter.Progress {
-    public static PendingMoves fetch(Cluster cluster, CoordinatorStatus coordinator) {
+    public static PendingMoves fetch(ClusterClient cluster, CoordinatorStatus coordinator) {
         return new PendingMoves(
                 coordinator.sendChecked(cluster, request("STATUS").build()));
     }

@@ -23,7 +23,7 @@ public final class Servers {
 
     private Servers() {}
 
-    public static List<Server> all(Cluster cluster, List<HostAndPort> servers) {
+    public static List<Server> all(ClusterClient cluster, List<HostAndPort> servers) {
         Map<HostAndPort, String> names = new LinkedHashMap<>();
         servers.forEach(server -> names.put(server, server.toString()));
         View view = cluster.view();
@@ -36,7 +36,7 @@ public final class Servers {
         return all;
     }
 
-    public static Server node(Cluster cluster, String id) {
+    public static Server node(ClusterClient cluster, String id) {
         List<Server> nodes = nodes(cluster.view());
         return nodes.stream()
                 .filter(node -> node.name().equals(id))
@@ -52,7 +52,7 @@ public final class Servers {
                         + (ids.isEmpty() ? "" : ", which has " + String.join(", ", ids)));
     }
 
-    public static List<Server> nodes(Cluster cluster) {
+    public static List<Server> nodes(ClusterClient cluster) {
         return nodes(cluster.view());
     }
 

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.inspect;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.invocation.FailureMessage;
 import io.ringkv.cli.command.output.Report;
@@ -35,7 +35,7 @@ public final class ExplainCommand extends InspectCommand {
     private boolean partial;
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         Reply reply = fetchExplanation(cluster);
         Report report = new Report(
                 "replicas",
@@ -103,7 +103,7 @@ public final class ExplainCommand extends InspectCommand {
      * Returns a coordinator's explanation. If none is reachable, any server supplies the replica set, and the replicas
      * supply the ring walk.
      */
-    private Reply fetchExplanation(Cluster cluster) {
+    private Reply fetchExplanation(ClusterClient cluster) {
         try {
             return cluster.sendChecked(explainRequest());
         } catch (CannotConnectException e) {
@@ -113,9 +113,9 @@ public final class ExplainCommand extends InspectCommand {
     }
 
     /** Returns a replica's state for the key; an empty reply if the node is unreachable. */
-    private Reply replicaState(Cluster cluster, Item item) {
+    private Reply replicaState(ClusterClient cluster, Item item) {
         try {
-            return Cluster.throwIfError(
+            return ClusterClient.throwIfError(
                     cluster.send(explainRequest(), HostAndPort.parse(item.word(2))));
         } catch (KvException | IllegalArgumentException e) {
             partial = true;

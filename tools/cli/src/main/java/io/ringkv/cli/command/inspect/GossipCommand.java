@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.inspect;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.cli.command.invocation.Bounds;
@@ -46,7 +46,7 @@ public final class GossipCommand extends InspectCommand {
     private @Nullable String node;
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         String id = node;
         if (id != null) {
             Bounds.node(id);
@@ -71,7 +71,7 @@ public final class GossipCommand extends InspectCommand {
         return ExitCode.OK;
     }
 
-    private static List<Servers.Server> others(Cluster cluster, List<Servers.Server> given) {
+    private static List<Servers.Server> others(ClusterClient cluster, List<Servers.Server> given) {
         List<HostAndPort> queried = given.stream().map(Servers.Server::address).toList();
         return Servers.nodes(cluster).stream()
                 .filter(server -> !queried.contains(server.address()))
@@ -84,7 +84,7 @@ public final class GossipCommand extends InspectCommand {
      * @param errors receives the errors of the nodes that did not reply
      */
     private static @Nullable Report firstReport(
-            Cluster cluster, List<Servers.Server> servers, List<String> errors) {
+            ClusterClient cluster, List<Servers.Server> servers, List<String> errors) {
         for (Servers.Server server : servers) {
             try {
                 return report(server.name(), table(cluster, server));
@@ -99,8 +99,8 @@ public final class GossipCommand extends InspectCommand {
         return null;
     }
 
-    private static Reply table(Cluster cluster, Servers.Server server) {
-        return Cluster.throwIfError(cluster.send(Request.of(Verb.GOSSIP), server.address()));
+    private static Reply table(ClusterClient cluster, Servers.Server server) {
+        return ClusterClient.throwIfError(cluster.send(Request.of(Verb.GOSSIP), server.address()));
     }
 
     /** @param queried the server's name, used if the reply has no id */

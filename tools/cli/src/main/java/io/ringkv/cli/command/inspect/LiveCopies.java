@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.inspect;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.client.KvException;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.model.cluster.LiveCopy;
@@ -42,7 +42,7 @@ record LiveCopies(List<Attached> all, List<KvException> failures) {
     }
 
     /** Asks the nodes that are up. */
-    static LiveCopies fetch(Cluster cluster, Duration timeoutPerNode) {
+    static LiveCopies fetch(ClusterClient cluster, Duration timeoutPerNode) {
         Request info = Request.builder(Verb.INFO).argument(LiveCopy.SECTION).build();
         List<Attached> all = new ArrayList<>();
         List<KvException> failures = new ArrayList<>();
@@ -52,7 +52,7 @@ record LiveCopies(List<Attached> all, List<KvException> failures) {
             try {
                 Reply reply = cluster.send(
                         info, new HostAndPort(node.host(), node.port()), timeoutPerNode);
-                LiveCopy.listOf(Cluster.throwIfError(reply))
+                LiveCopy.listOf(ClusterClient.throwIfError(reply))
                         .forEach(copy -> all.add(new Attached(node.id(), copy, askedAt)));
             } catch (KvException e) {
                 failures.add(e);

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.inspect;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.cluster.ProgressWaiter;
 import io.ringkv.cli.command.cluster.Servers;
@@ -78,7 +78,7 @@ public final class LiveCopyCommand extends InspectCommand {
     private @Nullable HostAndPort only;
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         long startedAt = System.nanoTime();
         LiveCopies copies = action == Action.status
                 ? fetch(cluster)
@@ -118,7 +118,7 @@ public final class LiveCopyCommand extends InspectCommand {
     }
 
     /** A node that does not answer may have a copy that is behind, unless the named one has been found. */
-    private LiveCopies fetch(Cluster cluster) {
+    private LiveCopies fetch(ClusterClient cluster) {
         LiveCopies copies = LiveCopies.fetch(cluster, options().requestTimeout());
         List<LiveCopies.Attached> chosen = copies.all().stream()
                 .filter(each -> only == null
@@ -131,7 +131,7 @@ public final class LiveCopyCommand extends InspectCommand {
         return new LiveCopies(chosen, List.of());
     }
 
-    private Catching catching(Cluster cluster, long startedAt) {
+    private Catching catching(ClusterClient cluster, long startedAt) {
         LiveCopies copies = fetch(cluster);
         return new Catching(
                 copies,

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.inspect;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.cli.command.invocation.Bounds;
@@ -61,7 +61,7 @@ public final class LogLevelCommand extends InspectCommand {
     private @Nullable String node;
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         Bounds.text("--logger", logger, "[A-Za-z0-9_.$]+", "a package, a class, or root");
         Bounds.text("--node", node, "[A-Za-z0-9._-]{1,64}", "an id as kv nodes lists them");
         String nodeId = node;
@@ -72,7 +72,7 @@ public final class LogLevelCommand extends InspectCommand {
         List<KvException> failures = new ArrayList<>();
         for (Servers.Server server : servers) {
             try {
-                Reply reply = Cluster.throwIfError(cluster.send(request(), server.address()));
+                Reply reply = ClusterClient.throwIfError(cluster.send(request(), server.address()));
                 report.row(
                         server.name(),
                         fieldOrDash(reply, "logger"),

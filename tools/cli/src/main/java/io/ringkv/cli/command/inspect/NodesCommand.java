@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.inspect;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.options.ExitCode;
@@ -23,7 +23,7 @@ public final class NodesCommand extends InspectCommand {
             List.of("state", "zone", "weight", "slots", "comes", "goes", "primaries", "store");
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         Reply reply = cluster.sendChecked(Request.of(Verb.LIST_NODES));
         Report report = new Report(
                 "nodes",

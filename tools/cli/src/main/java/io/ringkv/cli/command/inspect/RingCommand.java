@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.inspect;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.invocation.Bounds;
 import io.ringkv.cli.command.output.Report;
@@ -109,7 +109,7 @@ public final class RingCommand extends InspectCommand {
     }
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         View view = cluster.view();
         Reply nodeList = ViewReplies.nodes(view);
         Report report = new Report(

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.inspect;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.PendingMoves;
 import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.cli.command.output.Report;
@@ -30,7 +30,7 @@ record Sample(
         @Nullable String health,
         @Nullable PendingMoves pendingMoves) {
 
-    static Sample take(Cluster cluster, List<Servers.Server> servers) {
+    static Sample take(ClusterClient cluster, List<Servers.Server> servers) {
         Map<String, Map<String, Long>> nodes = new TreeMap<>();
         for (Servers.Server server : servers) {
             try {
@@ -42,14 +42,15 @@ record Sample(
         return new Sample(System.nanoTime(), nodes, health(cluster), pendingMoves(cluster));
     }
 
-    private static Map<String, Long> counts(Cluster cluster, Servers.Server server) {
+    private static Map<String, Long> counts(ClusterClient cluster, Servers.Server server) {
         Map<String, Long> counts = new TreeMap<>();
         Request latency = Request.builder(Verb.INFO).argument("latency").build();
-        Reply percentiles = Cluster.throwIfError(cluster.send(latency, server.address()));
+        Reply percentiles = ClusterClient.throwIfError(cluster.send(latency, server.address()));
         for (String name : List.of("p50-us", "p99-us", "max-us")) {
             counts.put(name, percentiles.longField(name, 0));
         }
-        Reply stats = Cluster.throwIfError(cluster.send(Request.of(Verb.STATS), server.address()));
+        Reply stats =
+                ClusterClient.throwIfError(cluster.send(Request.of(Verb.STATS), server.address()));
         counts.putAll(counters(stats));
         return counts;
     }
@@ -65,7 +66,7 @@ record Sample(
         return counts;
     }
 
-    private static @Nullable String health(Cluster cluster) {
+    private static @Nullable String health(ClusterClient cluster) {
         try {
             return cluster.send(Request.of(Verb.STATUS)).field("health");
         } catch (KvException e) {
@@ -73,7 +74,7 @@ record Sample(
         }
     }
 
-    private static @Nullable PendingMoves pendingMoves(Cluster cluster) {
+    private static @Nullable PendingMoves pendingMoves(ClusterClient cluster) {
         try {
             Reply reply =
                     cluster.sendToCoordinator(PendingMoves.request("STATUS").build());

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.inspect;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.cli.command.invocation.Bounds;
@@ -76,7 +76,7 @@ public final class SlowlogCommand extends InspectCommand {
     private int count = 20;
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         Bounds.number("--count", count, 1, COUNT_MAX);
         List<Servers.Server> servers = Servers.all(cluster, options().servers());
         List<Entry> entries = new ArrayList<>();
@@ -86,7 +86,7 @@ public final class SlowlogCommand extends InspectCommand {
                 Request request = Request.builder(Verb.SLOWLOG)
                         .argument(Integer.toString(count))
                         .build();
-                Reply reply = Cluster.throwIfError(cluster.send(request, server.address()));
+                Reply reply = ClusterClient.throwIfError(cluster.send(request, server.address()));
                 reply.items().forEach(item -> entries.add(new Entry(server.name(), item)));
                 answered++;
             } catch (KvException e) {

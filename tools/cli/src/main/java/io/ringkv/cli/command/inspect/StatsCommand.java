@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.inspect;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.cli.command.invocation.FailureMessage;
@@ -49,14 +49,15 @@ public final class StatsCommand extends InspectCommand {
     }
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         Map<String, Map<String, Object>> byNode = new LinkedHashMap<>();
         List<String> columns = new ArrayList<>(List.of("node"));
         List<Member> members = Servers.members(cluster.view());
         for (Member member : members) {
             try {
                 HostAndPort address = new HostAndPort(member.host(), member.port());
-                Reply reply = Cluster.throwIfError(cluster.send(Request.of(Verb.STATS), address));
+                Reply reply =
+                        ClusterClient.throwIfError(cluster.send(Request.of(Verb.STATS), address));
                 Map<String, Object> counters = counters(reply, columns);
                 if (options().isForPerson()) {
                     counters.putAll(counters(cluster.send(PROCESS_INFO, address), columns));

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.inspect;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.CoordinatorStatus;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.cluster.PendingMoves;
@@ -25,7 +25,7 @@ public final class StatusCommand extends InspectCommand {
     private static final Duration NODE_TIMEOUT = Duration.ofMillis(500);
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         CoordinatorStatus coordinator = CoordinatorStatus.fetch(cluster);
         Reply reply = coordinator.status();
         Health health = Health.of(reply);
@@ -57,7 +57,7 @@ public final class StatusCommand extends InspectCommand {
     }
 
     /** The other rows name the nodes that do not answer. A user who may not list the copies sees none. */
-    private static void addLiveCopies(Report report, Cluster cluster) {
+    private static void addLiveCopies(Report report, ClusterClient cluster) {
         try {
             LiveCopies.fetch(cluster, NODE_TIMEOUT)
                     .all()
@@ -68,7 +68,7 @@ public final class StatusCommand extends InspectCommand {
     }
 
     /** Describes the pending moves; empty if there are none, or no coordinator reports them. */
-    private static String moves(Cluster cluster, CoordinatorStatus coordinator) {
+    private static String moves(ClusterClient cluster, CoordinatorStatus coordinator) {
         try {
             PendingMoves pending = PendingMoves.fetch(cluster, coordinator);
             return pending.transfers() == 0 ? "" : pending.text() + "; see: kv rebalance status";

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.inspect;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.cluster.PendingMoves;
 import io.ringkv.cli.command.cluster.Servers;
@@ -62,7 +62,7 @@ public final class TopCommand extends InspectCommand {
     private @Nullable Integer count;
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         long pauseNanos = Durations.nanos(interval);
         if (pauseNanos == 0) {
             throw new CommandException(

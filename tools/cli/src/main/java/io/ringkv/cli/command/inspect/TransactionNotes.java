@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.inspect;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.client.KvException;
@@ -27,7 +27,7 @@ final class TransactionNotes {
     private TransactionNotes() {}
 
     /** Asks the transaction manager, and other nodes only if something is wrong. Idle nodes add no row. */
-    static void addTo(Report report, Cluster cluster, boolean isHealthy) {
+    static void addTo(Report report, ClusterClient cluster, boolean isHealthy) {
         try {
             Assignment log = cluster.view().assignment(Slots.TRANSACTION_LOG);
             String manager = log == null ? "" : log.primary();
@@ -41,7 +41,7 @@ final class TransactionNotes {
         }
     }
 
-    private static Map<String, Long> counters(Cluster cluster, Servers.Server node) {
+    private static Map<String, Long> counters(ClusterClient cluster, Servers.Server node) {
         try {
             return Sample.counters(cluster.send(Request.of(Verb.STATS), node.address(), TIMEOUT));
         } catch (KvException e) {

@@ -2,7 +2,7 @@ package io.ringkv.cli.command.keys;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.output.OutputFormat;
 import io.ringkv.cli.command.output.ReplyWriter;
@@ -62,8 +62,8 @@ public final class BatchCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Request batch = batch();
-        try (Cluster cluster = Cluster.of(options())) {
-            Reply reply = Cluster.throwIfError(cluster.send(batch));
+        try (ClusterClient cluster = ClusterClient.of(options())) {
+            Reply reply = ClusterClient.throwIfError(cluster.send(batch));
             new ReplyWriter(options().streams().out(), options().context().stdoutIsTerminal())
                     .write(batch, reply, options().output(OutputFormat.table));
             return ExitCode.of(reply);

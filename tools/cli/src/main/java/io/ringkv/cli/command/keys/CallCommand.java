@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.keys;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.output.OutputFormat;
 import io.ringkv.cli.command.output.ReplyWriter;
@@ -55,7 +55,7 @@ public final class CallCommand implements Callable<Integer> {
         if (!MessageFeed.subscribes(words.get(0))) {
             return run(common, request(utf8(words)));
         }
-        try (Cluster cluster = Cluster.of(common)) {
+        try (ClusterClient cluster = ClusterClient.of(common)) {
             feed(common).run(cluster, utf8(words));
             return ExitCode.OK;
         }
@@ -75,13 +75,13 @@ public final class CallCommand implements Callable<Integer> {
 
     /** Sends a command, prints the reply, and returns the exit code. */
     static int run(CommonOptions options, Request request) {
-        try (Cluster cluster = Cluster.of(options)) {
+        try (ClusterClient cluster = ClusterClient.of(options)) {
             return run(options, cluster, request);
         }
     }
 
-    public static int run(CommonOptions options, Cluster cluster, Request request) {
-        Reply reply = Cluster.throwIfError(CallReplies.withStatus(cluster.send(request)));
+    public static int run(CommonOptions options, ClusterClient cluster, Request request) {
+        Reply reply = ClusterClient.throwIfError(CallReplies.withStatus(cluster.send(request)));
         new ReplyWriter(options.streams().out(), options.context().stdoutIsTerminal())
                 .write(request, reply, options.output(OutputFormat.table));
         return ExitCode.of(reply);

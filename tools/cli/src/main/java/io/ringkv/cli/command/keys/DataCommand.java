@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.keys;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.invocation.InterruptHook;
 import io.ringkv.cli.command.invocation.Streams;
@@ -56,7 +56,7 @@ public abstract class DataCommand implements Callable<Integer> {
         if (shared != null) {
             return shared.applyAsInt(request);
         }
-        try (Cluster cluster = Cluster.of(options())) {
+        try (ClusterClient cluster = ClusterClient.of(options())) {
             Reply reply = send(cluster, request);
             OutputFormat format = options().output(format());
             if (ExitCode.of(reply) == ExitCode.NOT_FOUND && !format.isMachineReadable()) {
@@ -67,13 +67,13 @@ public abstract class DataCommand implements Callable<Integer> {
         }
     }
 
-    private Reply send(Cluster cluster, Request request) {
+    private Reply send(ClusterClient cluster, Request request) {
         boolean write = request.verb().supports(Option.REQUEST_ID);
         String message = "interrupted" + (write ? "; the write may have been applied" : "");
         try (InterruptHook interruption =
                 new InterruptHook(() -> options().printMessage(message))) {
             Objects.requireNonNull(interruption);
-            return Cluster.throwIfError(cluster.send(request));
+            return ClusterClient.throwIfError(cluster.send(request));
         }
     }
 

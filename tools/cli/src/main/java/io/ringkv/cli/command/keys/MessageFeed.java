@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.keys;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.Feed;
 import io.ringkv.cli.command.output.Csv;
 import io.ringkv.cli.command.output.Json;
@@ -54,7 +54,7 @@ public final class MessageFeed extends Feed {
     }
 
     /** Prints messages until the thread is interrupted, the output is closed or the limit is reached. */
-    public void run(Cluster cluster, List<byte[]> command) {
+    public void run(ClusterClient cluster, List<byte[]> command) {
         run(cluster, Request.builder(Verb.CALL).value(RespArray.encode(command)).build(), null);
     }
 

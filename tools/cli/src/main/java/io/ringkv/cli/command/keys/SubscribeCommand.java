@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.keys;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.invocation.Bounds;
 import io.ringkv.options.ExitCode;
@@ -40,7 +40,7 @@ public final class SubscribeCommand extends InspectCommand {
     private @Nullable Integer count;
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         MessageFeed feed = CallCommand.feed(options());
         if (count != null) {
             Bounds.number("--count", count, 1, COUNT_MAX);

@@ -1,7 +1,7 @@
 package io.ringkv.cli.command.line;
 
 import io.ringkv.cli.command.admin.RemoveCommand;
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.help.Help;
 import io.ringkv.cli.command.invocation.Confirmation;
 import io.ringkv.cli.command.invocation.FailureMessage;
@@ -37,7 +37,7 @@ final class LineExecutor {
     /** A no-break space in UTF-8, as it appears when each byte of the line is read as one character. */
     private static final String NO_BREAK_SPACE = "\u00C2\u00A0";
 
-    private final Cluster cluster;
+    private final ClusterClient cluster;
     private final PrintStream err;
     private final OutputFormat format;
     private final Prompter prompter;
@@ -63,7 +63,7 @@ final class LineExecutor {
 
     /** @param errorPrefix returns the prefix for error messages, which identifies the line */
     LineExecutor(
-            Cluster cluster,
+            ClusterClient cluster,
             Streams streams,
             OutputFormat format,
             Prompter prompter,

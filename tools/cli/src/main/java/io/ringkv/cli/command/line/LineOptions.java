@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.line;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.output.OutputFormat;
 import io.ringkv.options.CommandException;
@@ -52,7 +52,7 @@ public final class LineOptions {
         if (singleLine == null) {
             return runInput(options, commands);
         }
-        try (Cluster cluster = Cluster.of(options)) {
+        try (ClusterClient cluster = ClusterClient.of(options)) {
             byte[] bytes = (singleLine + "\n").getBytes(StandardCharsets.UTF_8);
             return new LineRunner(
                             cluster,
@@ -69,7 +69,7 @@ public final class LineOptions {
         if (options.streams().terminal()) {
             return ShellSession.run(options, commands);
         }
-        try (Cluster cluster = Cluster.of(options)) {
+        try (ClusterClient cluster = ClusterClient.of(options)) {
             LineRunner runner = new LineRunner(
                     cluster,
                     options.streams(),

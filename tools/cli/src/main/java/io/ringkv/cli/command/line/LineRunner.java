@@ -2,7 +2,7 @@ package io.ringkv.cli.command.line;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.FailureMessage;
 import io.ringkv.cli.command.invocation.Streams;
 import io.ringkv.cli.command.output.OutputFormat;
@@ -41,7 +41,11 @@ final class LineRunner {
     private boolean interactive;
 
     LineRunner(
-            Cluster cluster, Streams streams, OutputFormat format, LineSource source, Commands kv) {
+            ClusterClient cluster,
+            Streams streams,
+            OutputFormat format,
+            LineSource source,
+            Commands kv) {
         numbered = source.numbered();
         executor = new LineExecutor(
                 cluster, streams, format, source.prompter(), this::errorPrefix, kv);

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.cli.command.cluster.ClientLimits;
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.keys.CallCommand;
 import io.ringkv.cli.command.keys.MessageFeed;
 import io.ringkv.model.access.Login;
@@ -38,14 +38,14 @@ import java.util.function.Consumer;
  * {@code EXEC} sends it to the primary of its keys.
  */
 final class RedisLines {
-    private final Cluster cluster;
+    private final ClusterClient cluster;
     private final ClientState client = new ClientState(1, "", false);
     private final TextTransactionGuard checks = new TextTransactionGuard();
 
     /** Created by the first command about a transaction or the database. */
     private @Nullable Session session;
 
-    RedisLines(Cluster cluster) {
+    RedisLines(ClusterClient cluster) {
         this.cluster = cluster;
     }
 

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.line;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.CoordinatorStatus;
 import io.ringkv.cli.command.help.CompletionTable;
 import io.ringkv.cli.command.help.Help;
@@ -70,7 +70,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
 
     private final CommonOptions options;
     private final Streams streams;
-    private final Cluster cluster;
+    private final ClusterClient cluster;
     private final LineRunner runner;
     private final Vocabulary vocabulary;
     private final HealthPrompt prompt;
@@ -79,7 +79,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
     /** The terminal of the line that is running. */
     private @Nullable Screen screen;
 
-    private ShellSession(CommonOptions options, Cluster cluster, Commands commands) {
+    private ShellSession(CommonOptions options, ClusterClient cluster, Commands commands) {
         this.options = options;
         this.streams = options.streams();
         this.cluster = cluster;
@@ -102,7 +102,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
         String home = options.streams().env().getOrDefault("HOME", "");
         Path history =
                 Path.of(home.isEmpty() ? System.getProperty("user.home", ".") : home, HISTORY);
-        Cluster cluster = Cluster.of(options);
+        ClusterClient cluster = ClusterClient.of(options);
         cluster.discoverMembers(DISCOVERY_TIMEOUT);
         try (ShellSession session = new ShellSession(options, cluster, commands)) {
             PrintStream out = options.streams().out();
@@ -128,7 +128,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
 
     /** Queries the cluster's health, on a separate thread and connection. Also updates the list of nodes. */
     private @Nullable Health health() {
-        try (Cluster healthConnection = Cluster.of(options, members)) {
+        try (ClusterClient healthConnection = ClusterClient.of(options, members)) {
             Health health = Health.of(CoordinatorStatus.fetch(healthConnection).status());
             updateNodes(healthConnection.view());
             return health;

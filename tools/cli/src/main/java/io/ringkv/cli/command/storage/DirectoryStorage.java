@@ -1,5 +1,8 @@
 package io.ringkv.cli.command.storage;
 
+import io.ringkv.runtime.process.AtomicFile;
+import io.ringkv.runtime.process.OwnerOnlyFiles;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -76,15 +79,15 @@ record DirectoryStorage(Path root) implements Storage {
     @Override
     public String begin(String folder) throws IOException {
         if (!Files.isDirectory(root)) {
-            OwnerOnly.createFolder(root);
+            OwnerOnlyFiles.createDirectory(root);
         }
-        OwnerOnly.createFolder(root.resolve(folder + UNPUBLISHED));
+        OwnerOnlyFiles.createDirectory(root.resolve(folder + UNPUBLISHED));
         return folder + UNPUBLISHED;
     }
 
     @Override
     public NewFile create(String folder, String name) throws IOException {
-        FileChannel channel = OwnerOnly.create(root.resolve(folder).resolve(name));
+        FileChannel channel = OwnerOnlyFiles.create(root.resolve(folder).resolve(name));
         return new NewFile() {
             @Override
             public void write(byte[] from, int offset, int length) throws IOException {
@@ -108,9 +111,9 @@ record DirectoryStorage(Path root) implements Storage {
 
     @Override
     public void publish(String begun, String folder) throws IOException {
-        OwnerOnly.sync(root.resolve(begun));
+        AtomicFile.syncDirectory(root.resolve(begun));
         Path unused = Files.move(root.resolve(begun), root.resolve(folder));
-        OwnerOnly.sync(root);
+        AtomicFile.syncDirectory(root);
     }
 
     @Override

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.ringkv.cli.command.transfer.content.Sha256;
 import io.ringkv.client.Fuzz;
+import io.ringkv.hashing.Digests;
 import io.ringkv.model.settings.CrossSlot;
 
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,7 @@ class ManifestFuzzTest {
                 input -> {
                     String start = new String(input, UTF_8);
                     Manifest read = Manifest.decode(
-                            start + checksum + Sha256.of(start.getBytes(UTF_8)) + "\"}\n");
+                            start + checksum + Digests.sha256Hex(start.getBytes(UTF_8)) + "\"}\n");
                     assertThat(Manifest.decode(new String(read.encode(), UTF_8)))
                             .isEqualTo(read);
                 });

@@ -2,7 +2,7 @@ package io.ringkv.cli.command.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
@@ -21,8 +21,8 @@ import java.util.Map;
 class DoctorChecksTest {
     private static final long NOW = 1_700_000_000_000L;
 
-    private final Cluster cluster =
-            new Cluster(List.of(new HostAndPort("127.0.0.1", 1)), Duration.ofSeconds(1));
+    private final ClusterClient cluster =
+            new ClusterClient(List.of(new HostAndPort("127.0.0.1", 1)), Duration.ofSeconds(1));
     private final DoctorChecks checks = new DoctorChecks(cluster);
 
     @AfterEach

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.cli.command.KvCommands;
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.NoInput;
 import io.ringkv.cli.command.invocation.Prompter;
 import io.ringkv.cli.command.invocation.Streams;
@@ -55,7 +55,8 @@ class LineRunnerTest {
     @Test
     void aPipeGetsNoMessageInPlaceOfAMissingValue() throws IOException {
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.notFound());
-                Cluster cluster = new Cluster(List.of(node.address()), Duration.ofSeconds(5))) {
+                ClusterClient cluster =
+                        new ClusterClient(List.of(node.address()), Duration.ofSeconds(5))) {
             LineRunner runner =
                     new LineRunner(cluster, streams, OutputFormat.table, source, new KvCommands());
             runner.runLine(line("get nokey"), stdout, true);
@@ -88,8 +89,8 @@ class LineRunnerTest {
         };
         try (ScriptedServer coordinator = ScriptedServer.coordinator(
                         request -> request.verb() == Verb.STATUS ? status : Reply.ok());
-                Cluster cluster =
-                        new Cluster(List.of(coordinator.address()), Duration.ofSeconds(5))) {
+                ClusterClient cluster =
+                        new ClusterClient(List.of(coordinator.address()), Duration.ofSeconds(5))) {
             List<String> common = List.of("--server=" + coordinator.address());
             LineSource shell =
                     new LineSource(new NoInput("a test"), common, prompter, false, List::of);
@@ -113,7 +114,8 @@ class LineRunnerTest {
     @Test
     void theMissingBytesOfABlockAreCounted() throws IOException {
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.ok());
-                Cluster cluster = new Cluster(List.of(node.address()), Duration.ofSeconds(5))) {
+                ClusterClient cluster =
+                        new ClusterClient(List.of(node.address()), Duration.ofSeconds(5))) {
             LineRunner runner =
                     new LineRunner(cluster, streams, OutputFormat.table, source, new KvCommands());
             assertThat(runner.runLine(line("put --length=5 k"), stdout, false)).isFalse();
@@ -128,7 +130,8 @@ class LineRunnerTest {
     @Test
     void aBatchIsSentOnceItsLastLineArrives() throws IOException {
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.ok());
-                Cluster cluster = new Cluster(List.of(node.address()), Duration.ofSeconds(5))) {
+                ClusterClient cluster =
+                        new ClusterClient(List.of(node.address()), Duration.ofSeconds(5))) {
             LineRunner runner =
                     new LineRunner(cluster, streams, OutputFormat.table, source, new KvCommands());
             runner.runLine(line("BATCH --count=2"), stdout, false);
@@ -148,7 +151,8 @@ class LineRunnerTest {
     void aPipeGetsExactlyTheBytesOfAValue() throws IOException {
         Reply value = Reply.value("abc".getBytes(UTF_8));
         try (ScriptedServer node = ScriptedServer.node(request -> value);
-                Cluster cluster = new Cluster(List.of(node.address()), Duration.ofSeconds(5))) {
+                ClusterClient cluster =
+                        new ClusterClient(List.of(node.address()), Duration.ofSeconds(5))) {
             LineRunner runner =
                     new LineRunner(cluster, streams, OutputFormat.table, source, new KvCommands());
             runner.runLine(line("get k"), stdout, true);
@@ -178,7 +182,8 @@ class LineRunnerTest {
             return Reply.error(ErrorCode.UNAVAILABLE, "its primary is changing");
         };
         try (ScriptedServer node = ScriptedServer.node(handler::apply);
-                Cluster cluster = new Cluster(List.of(node.address()), Duration.ofSeconds(5))) {
+                ClusterClient cluster =
+                        new ClusterClient(List.of(node.address()), Duration.ofSeconds(5))) {
             LineRunner runner =
                     new LineRunner(cluster, streams, OutputFormat.table, source, new KvCommands());
             runner.runLine(line("PUT k old"), stdout, false);

@@ -5,6 +5,7 @@ import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.service.transaction.legacy.ParticipantCalls;
 import io.ringkv.node.core.service.transaction.participant.Participant;
 import io.ringkv.node.core.service.transaction.wire.BatchOutcome;
 import io.ringkv.node.core.service.transaction.wire.LockRequest;
@@ -33,7 +34,7 @@ import java.util.function.Consumer;
  * never decides anything, so its timeout may be short; it doubles each time, so that a slow node still gets its turn.
  * It also grows with the time that a repetition of the batch would take.
  */
-public final class Participants {
+public final class Participants implements ParticipantCalls {
     private static final long TIMEOUT_NANOS_MIN = 500_000_000L;
     private static final long TIMEOUT_NANOS_MAX = 16_000_000_000L;
 
@@ -94,7 +95,8 @@ public final class Participants {
         this.local = local;
     }
 
-    void startBatch(long now) {
+    @Override
+    public void startBatch(long now) {
         batchStartedAt = now;
     }
 
@@ -108,8 +110,8 @@ public final class Participants {
     }
 
     /** Returns null if the slot's primary cannot be reached, or has not replied to an earlier batch yet. */
-    @Nullable
-    String primaryOf(int slot) {
+    @Override
+    public @Nullable String primaryOf(int slot) {
         Assignment assignment = views.view().assignment(slot);
         if (assignment == null) {
             return null;
@@ -136,7 +138,8 @@ public final class Participants {
     }
 
     /** @param onResult receives the block of the reply within {@link #collect}; null after an error or a timeout */
-    void call(long now, String node, Request request, Consumer<byte @Nullable []> onResult) {
+    @Override
+    public void call(long now, String node, Request request, Consumer<byte @Nullable []> onResult) {
         Awaited call = new Awaited(linkTo(node), now, Step.of(request) == Step.LOCK, onResult);
         awaited.add(call);
         send(now, node, request, call::received);
@@ -175,12 +178,14 @@ public final class Participants {
     }
 
     /** Ignores the results of the calls in flight. */
-    void dropCalls() {
+    @Override
+    public void dropCalls() {
         awaited.clear();
     }
 
     /** Ends a batch, and ignores the results of its calls. The loss of an outcome does no harm. */
-    void sendOutcome(long now, Version batch, BatchOutcome outcome, Set<String> nodes) {
+    @Override
+    public void sendOutcome(long now, Version batch, BatchOutcome outcome, Set<String> nodes) {
         dropCalls();
         waitingForSlots.removeIf(each -> each.reply != null);
         Set<Integer> reserved = new LinkedHashSet<>();
@@ -210,12 +215,14 @@ public final class Participants {
     }
 
     /** Whether {@link #collect} has something to pass on. */
-    boolean hasReplies() {
+    @Override
+    public boolean hasReplies() {
         return !isIdle() && awaited.stream().anyMatch(call -> call.reply != null);
     }
 
     /** Passes on the results that have arrived or timed out. Returns whether all calls have their result. */
-    boolean collect(long now) {
+    @Override
+    public boolean collect(long now) {
         awaited.removeIf(call -> {
             Link link = call.link;
             if (call.reply != null) {

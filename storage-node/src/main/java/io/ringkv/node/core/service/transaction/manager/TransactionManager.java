@@ -6,6 +6,7 @@ import io.ringkv.model.memory.Purpose;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.service.transaction.legacy.CommitGroupDecision;
 import io.ringkv.node.core.service.transaction.participant.TransactionLog;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
@@ -71,7 +72,7 @@ public final class TransactionManager implements StatsSource {
     private final Deque<TransactionBatch> committing = new ArrayDeque<>(COMMITTING_MAX);
 
     /** Set while a commit group of version 0.4.0 is undecided. */
-    private @Nullable GroupDecision inheritedGroup;
+    private @Nullable CommitGroupDecision inheritedGroup;
 
     /** Whether a transaction may be ready that was not when the queue was last searched. */
     private boolean hasChanged;
@@ -235,8 +236,14 @@ public final class TransactionManager implements StatsSource {
         PrimaryRole role = services.log().role();
         if (inheritedGroup == null && role != null && role.serves()) {
             TransactionLog.Group undecided = services.log().reopenGroup();
-            inheritedGroup =
-                    undecided == null ? null : new GroupDecision(services, role, undecided);
+            inheritedGroup = undecided == null
+                    ? null
+                    : new CommitGroupDecision(
+                            services.participants(),
+                            services.log(),
+                            services.views(),
+                            role,
+                            undecided);
         }
         if (inheritedGroup != null && inheritedGroup.advance(now)) {
             inheritedGroup = null;

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.aof;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.LargeValues;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.invocation.FailureMessage;
@@ -51,7 +51,7 @@ public final class AofLoad {
         this.redisOptions = redisOptions;
         this.client = client;
         timeout = LoadRequests.outlastingAFailover(options.requestTimeout());
-        try (Cluster cluster = Cluster.of(options)) {
+        try (ClusterClient cluster = ClusterClient.of(options)) {
             limits = LargeValues.smallestLimits(cluster, options.requestTimeout());
         }
         ownership = redisOptions.amongOthers()

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.bulk;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.LargeValues;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.client.CannotConnectException;
@@ -40,8 +40,8 @@ public final class BackupSnapshot implements AutoCloseable {
     /** Keys of one database. */
     public record Page(int database, List<ListedKey> strings, List<Part> parts) {}
 
-    /** @param version that of the key; null from an older server */
-    public record Part(CollectionPart content, @Nullable String version) {}
+    /** @param version that of the key */
+    public record Part(CollectionPart content, String version) {}
 
     /** The connections to the cluster. Closing them makes the nodes release the snapshot. */
     public interface Nodes extends AutoCloseable {
@@ -67,10 +67,10 @@ public final class BackupSnapshot implements AutoCloseable {
     /** Takes a snapshot as the user of a command. */
     public static BackupSnapshot of(CommonOptions options) {
         Duration pageTimeout;
-        try (Cluster cluster = Cluster.of(options)) {
+        try (ClusterClient cluster = ClusterClient.of(options)) {
             pageTimeout = LargeValues.timeout(options.requestTimeout(), cluster);
         }
-        RingKvClient client = Cluster.connect(options, "kv-backup");
+        RingKvClient client = ClusterClient.connect(options, "kv-backup");
         return new BackupSnapshot(new Nodes() {
             @Override
             public CompletableFuture<Reply> send(Request request, @Nullable HostAndPort node) {
@@ -120,7 +120,7 @@ public final class BackupSnapshot implements AutoCloseable {
 
     private static Reply await(CompletableFuture<Reply> reply) {
         try {
-            return Cluster.throwIfError(reply.join());
+            return ClusterClient.throwIfError(reply.join());
         } catch (CompletionException e) {
             throw e.getCause() instanceof KvException kvFailure ? kvFailure : e;
         }
@@ -178,7 +178,7 @@ public final class BackupSnapshot implements AutoCloseable {
                 page.items().stream()
                         .map(part -> new Part(
                                 CollectionPart.decode(Objects.requireNonNull(part.block())),
-                                part.field("v")))
+                                Objects.requireNonNull(part.field("v"))))
                         .toList());
     }
 

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.bulk;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.invocation.TransferProgress;
 import io.ringkv.cli.command.output.Report;
@@ -24,7 +24,7 @@ public final class CountCommand extends InspectCommand {
     private KeySelection selection = new KeySelection();
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         long keys;
         Request.Builder scan = selection.scan();
         if (selection.isEverything()) {

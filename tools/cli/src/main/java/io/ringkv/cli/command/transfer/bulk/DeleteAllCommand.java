@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.bulk;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.invocation.Confirmation;
 import io.ringkv.cli.command.output.Report;
@@ -39,7 +39,7 @@ public final class DeleteAllCommand extends InspectCommand {
     private boolean yes;
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         String given = prefix;
         KeySelection.refuseEmpty("PREFIX", given);
         int database = options().database();

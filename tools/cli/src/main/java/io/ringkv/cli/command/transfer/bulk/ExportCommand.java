@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.bulk;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.cluster.LargeValues;
 import io.ringkv.cli.command.invocation.InterruptHook;
@@ -78,7 +78,7 @@ public final class ExportCommand extends InspectCommand {
     private boolean partial;
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         if (fileFormat != FileFormat.rdb && target != null) {
             throw new CommandException(
                     ExitCode.USAGE,
@@ -116,7 +116,7 @@ public final class ExportCommand extends InspectCommand {
     }
 
     /** The text formats hold one database, and a file without the others would look complete. */
-    private void refuseToOmitDatabases(Cluster cluster) {
+    private void refuseToOmitDatabases(ClusterClient cluster) {
         if (options().namesDatabase() || selection.hasPrefix()) {
             return;
         }
@@ -138,7 +138,7 @@ public final class ExportCommand extends InspectCommand {
                         + ". Export each with --database, or all with --format=rdb");
     }
 
-    private boolean hasSelectedKey(Cluster cluster, int database) {
+    private boolean hasSelectedKey(ClusterClient cluster, int database) {
         Request.Builder scan = withAllTypes(selection.scan()).option(Option.DB, database);
         if (cluster.send(scan.option(Option.LIMIT, 1).build()).isError(ErrorCode.NOT_AUTHORIZED)) {
             throw new CommandException(
@@ -158,7 +158,10 @@ public final class ExportCommand extends InspectCommand {
     }
 
     private void exportText(
-            Cluster cluster, Request.Builder scan, Duration timeout, TransferProgress transfer) {
+            ClusterClient cluster,
+            Request.Builder scan,
+            Duration timeout,
+            TransferProgress transfer) {
         EntryWriter writer = new EntryWriter(
                 fileFormat,
                 options().streams().out(),
@@ -223,7 +226,7 @@ public final class ExportCommand extends InspectCommand {
     }
 
     private long exportPages(
-            Cluster cluster,
+            ClusterClient cluster,
             Request.Builder scan,
             PageExporter exporter,
             TransferProgress transfer) {
@@ -262,7 +265,7 @@ public final class ExportCommand extends InspectCommand {
     }
 
     private void exportRdb(
-            Cluster cluster,
+            ClusterClient cluster,
             Request.Builder scan,
             Duration timeout,
             RdbTarget rdbTarget,
@@ -299,7 +302,7 @@ public final class ExportCommand extends InspectCommand {
     }
 
     private long exportDatabases(
-            Cluster cluster,
+            ClusterClient cluster,
             Request.Builder scan,
             PageExporter exporter,
             RdbExport file,

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.bulk;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.Feed;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.output.OutputFormat;
@@ -50,7 +50,7 @@ public final class FollowCommand extends InspectCommand {
     private @Nullable CursorFile file;
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         KeySelection.refuseEmpty("PREFIX", prefix);
         byte[] cursor = null;
         if (path != null) {

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.bulk;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.FailureMessage;
 import io.ringkv.client.KvException;
 import io.ringkv.options.CommandException;
@@ -21,7 +21,7 @@ final class KeyPages {
     private static final int PAGE_KEYS = 1_000;
     private static final int LOCK_TIMEOUT_SECONDS = 2;
 
-    private final Cluster cluster;
+    private final ClusterClient cluster;
     private final Request.Builder scan;
     private final String resumeOption;
     private String cursor;
@@ -33,7 +33,7 @@ final class KeyPages {
      * @param cursor where to start; empty for the first key
      * @param resumeOption the option with which a command resumes; the cursor is appended to it. Empty if it cannot
      */
-    KeyPages(Cluster cluster, Request.Builder scan, String cursor, String resumeOption) {
+    KeyPages(ClusterClient cluster, Request.Builder scan, String cursor, String resumeOption) {
         this.cluster = cluster;
         this.scan = scan;
         this.cursor = cursor;

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.bulk;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.Bounds;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.invocation.InterruptHook;
@@ -115,7 +115,7 @@ public final class LoadCommand implements Callable<Integer> {
         }
         LoadProgress progress = new LoadProgress(options(), isFromRedis(format), skip);
         try (InputStream in = new BufferedInputStream(input());
-                RingKvClient client = Cluster.connect(options(), "kv-load")) {
+                RingKvClient client = ClusterClient.connect(options(), "kv-load")) {
             format.rejectCompressed(in);
             if (format == FileFormat.aof) {
                 loadLog(in, client);

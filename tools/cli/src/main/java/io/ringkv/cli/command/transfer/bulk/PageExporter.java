@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.bulk;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.transfer.content.CollectionReader;
 import io.ringkv.cli.command.transfer.content.CommandServer;
@@ -74,7 +74,7 @@ final class PageExporter implements AutoCloseable {
 
     private RingKvClient client() {
         if (client == null) {
-            client = Cluster.connect(options, "kv-export");
+            client = ClusterClient.connect(options, "kv-export");
         }
         return client;
     }

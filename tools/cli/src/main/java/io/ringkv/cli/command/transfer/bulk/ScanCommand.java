@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.bulk;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.invocation.Bounds;
 import io.ringkv.cli.command.output.Csv;
@@ -48,7 +48,7 @@ public final class ScanCommand extends InspectCommand {
     private int limit = Integer.MAX_VALUE;
 
     @Override
-    public int inspect(Cluster cluster) {
+    public int inspect(ClusterClient cluster) {
         Bounds.number("--limit", limit, 1, Integer.MAX_VALUE);
         Request.Builder scan = selection.scan();
         if (reverse) {

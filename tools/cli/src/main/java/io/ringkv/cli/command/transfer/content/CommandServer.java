@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.content;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.options.CommandException;
@@ -56,6 +56,6 @@ public interface CommandServer {
                         reply.text().getBytes(StandardCharsets.UTF_8),
                         List.of())
                 : RespValue.parse(
-                        Objects.requireNonNull(Cluster.throwIfError(reply).block()));
+                        Objects.requireNonNull(ClusterClient.throwIfError(reply).block()));
     }
 }

@@ -1,5 +1,6 @@
 package io.ringkv.cli.command.transfer.content;
 
+import io.ringkv.hashing.Digests;
 import io.ringkv.model.keys.CollectionPart;
 import io.ringkv.model.keys.ExpiringField;
 import io.ringkv.model.value.Extent;
@@ -21,7 +22,7 @@ import java.util.Map;
 public final class ContentDigest {
     private static final byte[] NO_VALUE = {};
 
-    private final MessageDigest sha256 = Sha256.create();
+    private final MessageDigest sha256 = Digests.sha256();
 
     /** The number of elements so far, for each collection that lacks its last part. */
     private final Map<ByteBuffer, Long> elementCounts = new HashMap<>();
@@ -96,7 +97,7 @@ public final class ContentDigest {
     private void addExtents(CollectionPart part) {
         ByteBuffer key = ByteBuffer.wrap(part.key());
         StringDigest string = strings.computeIfAbsent(key, any -> {
-            MessageDigest own = Sha256.create();
+            MessageDigest own = Digests.sha256();
             begin(own, part.key().length, part.key(), part.expiryMs());
             return new StringDigest(own);
         });

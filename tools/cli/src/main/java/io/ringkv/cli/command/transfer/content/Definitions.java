@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.content;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.model.index.IndexDefinition;
 import io.ringkv.model.index.Indexes;
@@ -41,8 +41,8 @@ public final class Definitions {
                             RespValue.Type.ERROR,
                             reply.text().getBytes(StandardCharsets.UTF_8),
                             List.of())
-                    : RespValue.parse(
-                            Objects.requireNonNull(Cluster.throwIfError(reply).block()));
+                    : RespValue.parse(Objects.requireNonNull(
+                            ClusterClient.throwIfError(reply).block()));
         });
     }
 

@@ -1,8 +1,8 @@
 package io.ringkv.cli.command.transfer.content;
 
 import io.ringkv.model.keys.CollectionPart;
+import io.ringkv.model.legacy.HalfSurrogates;
 import io.ringkv.model.record.PageKeys;
-import io.ringkv.model.value.HalfSurrogates;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;

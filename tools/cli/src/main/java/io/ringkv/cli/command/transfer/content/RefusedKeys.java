@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.content;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.model.keys.CollectionPart;
@@ -70,7 +70,7 @@ public final class RefusedKeys {
     public void deleteIncomplete(RingKvClient client, Duration timeout) {
         abandoned.forEach((name, isWritten) -> {
             if (isWritten) {
-                Reply unused = Cluster.throwIfError(Window.await(ProtocolAccess.send(
+                Reply unused = ClusterClient.throwIfError(Window.await(ProtocolAccess.send(
                         client.database(name.database),
                         Request.of(Verb.DELETE, name.bytes(), null),
                         timeout)));

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.rdb;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.LargeValues;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.invocation.InterruptHook;
@@ -41,7 +41,7 @@ public final class RdbLoad {
         }
         this.options = options;
         this.isPartial = isPartial;
-        try (Cluster cluster = Cluster.of(options)) {
+        try (ClusterClient cluster = ClusterClient.of(options)) {
             limits = LargeValues.smallestLimits(cluster, options.requestTimeout());
         }
     }

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.redis;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.CrossSlotAdvice;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.invocation.FailureMessage;
@@ -86,7 +86,7 @@ final class LiveLoad {
         Set<Integer> databases;
         boolean isCompared;
         try (RedisShards shards = new RedisShards(address, tls, options.requestTimeout());
-                RingKvClient client = Cluster.connect(options, "kv-load")) {
+                RingKvClient client = ClusterClient.connect(options, "kv-load")) {
             if (!redisOptions.amongOthers()
                     && !LoadRequests.databasesWithKeys(client).isEmpty()) {
                 throw new CommandException(

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.redis;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.CrossSlotAdvice;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.invocation.Prompter;
@@ -185,7 +185,7 @@ final class LoadInPasses {
     }
 
     private int finish() {
-        try (RingKvClient client = Cluster.connect(options, "kv-load")) {
+        try (RingKvClient client = ClusterClient.connect(options, "kv-load")) {
             Definitions target = Definitions.of(client, options.requestTimeout());
             DataKind.forEach(kind -> switch (kind) {
                 case LIBRARIES -> () -> libraries.forEach(library -> target.load(library, leftOut));

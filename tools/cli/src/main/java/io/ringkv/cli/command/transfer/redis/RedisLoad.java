@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.redis;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.LargeValues;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.invocation.FailureMessage;
@@ -120,7 +120,7 @@ final class RedisLoad {
             Destination destination = Destination.of(options, database);
             try (CopiedKeys copied = CopiedKeys.open(destination.copiedKeysFile(
                             address, options.streams().env()));
-                    RingKvClient client = Cluster.connect(options, "kv-load");
+                    RingKvClient client = ClusterClient.connect(options, "kv-load");
                     InterruptHook interruption = new InterruptHook(() -> {
                         copied.flush();
                         options.printMessage("interrupted; "

@@ -12,9 +12,9 @@ import io.ringkv.cli.command.transfer.content.Window;
 import io.ringkv.cli.command.transfer.redis.source.RedisAddress;
 import io.ringkv.cli.command.transfer.redis.source.RedisCalls;
 import io.ringkv.cli.command.transfer.redis.source.RedisConnection;
-import io.ringkv.cli.command.transfer.redis.source.RedisReply;
 import io.ringkv.client.Fuzz;
 import io.ringkv.options.CommandException;
+import io.ringkv.redis.wire.RespValue;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -52,8 +52,9 @@ class RedisFuzzTest {
             channel.writeInbound(Unpooled.wrappedBuffer(input));
             channel.finishAndReleaseAll();
             assertThat(call.reply()).isDone();
-            RedisReply reply = Window.await(call.reply());
-            assertThat(reply.isPage() && reply.isError("")).isFalse();
+            RespValue reply = Window.await(call.reply());
+            assertThat(reply.elements().isEmpty() || reply.type() == RespValue.Type.ARRAY)
+                    .isTrue();
         });
     }
 }

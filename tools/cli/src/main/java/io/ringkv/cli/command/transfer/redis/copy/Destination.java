@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.redis.copy;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.LargeValues;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.transfer.redis.source.RedisAddress;
@@ -18,7 +18,7 @@ import java.util.Map;
  */
 public record Destination(String cluster, int database, Limits limits) {
     public static Destination of(CommonOptions options, int database) {
-        try (Cluster cluster = Cluster.of(options)) {
+        try (ClusterClient cluster = ClusterClient.of(options)) {
             return new Destination(
                     cluster.view().clusterId(),
                     database,

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.transfer.redis.copy;
 
-import io.ringkv.cli.command.cluster.Cluster;
+import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.transfer.content.CommandServer;
 import io.ringkv.cli.command.transfer.content.PartRequests;
 import io.ringkv.cli.command.transfer.content.Window;
@@ -108,7 +108,7 @@ public final class Target implements KeySource {
                                 .argument(part.key())
                                 .option(Option.TTL, Math.max(1, entry.ttlMs()) + "ms")
                                 .build());
-        List<Item> replies = Cluster.throwIfError(
+        List<Item> replies = ClusterClient.throwIfError(
                         Window.await(ProtocolAccess.send(client, batch, timeout)))
                 .items();
         String version = replies.get(replies.size() - 1).field("v");

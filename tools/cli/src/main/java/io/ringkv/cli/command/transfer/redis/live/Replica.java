@@ -3,11 +3,11 @@ package io.ringkv.cli.command.transfer.redis.live;
 import io.ringkv.cli.command.transfer.content.KeyCalls;
 import io.ringkv.cli.command.transfer.rdb.SnapshotLoader;
 import io.ringkv.cli.command.transfer.redis.source.RedisAddress;
-import io.ringkv.cli.command.transfer.redis.source.RedisReply;
 import io.ringkv.cli.command.transfer.redis.source.RedisServer;
 import io.ringkv.cli.command.transfer.redis.source.ReplicationSocket;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
 
@@ -73,9 +73,7 @@ public final class Replica implements AutoCloseable {
     static long offsetOf(RedisServer server) {
 
         Matcher offset = OFFSET.matcher(server.require(
-                        RedisReply.ReplyType.STRING,
-                        "INFO",
-                        server.callReconnecting("INFO", "replication"))
+                        RespValue.Type.BULK, "INFO", server.callReconnecting("INFO", "replication"))
                 .text());
         if (!offset.find()) {
             throw server.unexpected("INFO");

@@ -1,16 +1,24 @@
 package io.ringkv.cli.command.transfer.redis.source;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.redis.AbstractStringRedisMessage;
+import io.netty.handler.codec.redis.ArrayRedisMessage;
+import io.netty.handler.codec.redis.ErrorRedisMessage;
+import io.netty.handler.codec.redis.FullBulkStringRedisMessage;
+import io.netty.handler.codec.redis.IntegerRedisMessage;
 import io.netty.handler.codec.redis.RedisMessage;
 import io.netty.util.ReferenceCountUtil;
 import io.ringkv.cli.command.transfer.content.KeyCalls;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.codec.RespArray;
+import io.ringkv.redis.wire.RespValue;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -23,14 +31,14 @@ public final class RedisCalls extends ChannelInboundHandlerAdapter {
     /** One pending request. */
     public static final class Call {
         private final byte[] encoded;
-        private final CompletableFuture<RedisReply> reply = new CompletableFuture<>();
+        private final CompletableFuture<RespValue> reply = new CompletableFuture<>();
         private long sentAt;
 
         public Call(List<byte[]> words) {
             encoded = RespArray.encode(words);
         }
 
-        public CompletableFuture<RedisReply> reply() {
+        public CompletableFuture<RespValue> reply() {
             return reply;
         }
     }
@@ -91,7 +99,7 @@ public final class RedisCalls extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         try {
-            RedisReply reply = RedisReply.of((RedisMessage) message);
+            RespValue reply = valueOf((RedisMessage) message);
             Call call = pending.poll();
             if (call != null) {
                 call.reply.complete(reply);
@@ -122,5 +130,31 @@ public final class RedisCalls extends ChannelInboundHandlerAdapter {
     void fail(Call call) {
         call.reply.completeExceptionally(
                 new CommandException(ExitCode.CANNOT_CONNECT, closeReason));
+    }
+
+    /** Copies the message, whose buffers belong to the connection. Simple strings become bulk strings. */
+    private static RespValue valueOf(RedisMessage message) {
+        if (message instanceof ArrayRedisMessage array) {
+            return new RespValue(
+                    RespValue.Type.ARRAY,
+                    new byte[0],
+                    array.children().stream().map(RedisCalls::valueOf).toList());
+        }
+        if (message instanceof FullBulkStringRedisMessage bulk) {
+            return bulk.isNull()
+                    ? RespValue.NIL
+                    : new RespValue(
+                            RespValue.Type.BULK, ByteBufUtil.getBytes(bulk.content()), List.of());
+        }
+        if (message instanceof IntegerRedisMessage integer) {
+            return text(RespValue.Type.INTEGER, Long.toString(integer.value()));
+        }
+        return text(
+                message instanceof ErrorRedisMessage ? RespValue.Type.ERROR : RespValue.Type.BULK,
+                ((AbstractStringRedisMessage) message).content());
+    }
+
+    private static RespValue text(RespValue.Type type, String text) {
+        return new RespValue(type, text.getBytes(StandardCharsets.UTF_8), List.of());
     }
 }

@@ -7,6 +7,7 @@ import io.netty.handler.codec.redis.RedisDecoder;
 import io.ringkv.cli.command.transfer.content.Window;
 import io.ringkv.client.Tls;
 import io.ringkv.client.core.HostAndPort;
+import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,7 @@ public final class RedisConnection implements AutoCloseable {
     }
 
     /** Thread-safe. Requests that arrive while the I/O thread is busy share one write. */
-    CompletableFuture<RedisReply> send(List<byte[]> words) {
+    CompletableFuture<RespValue> send(List<byte[]> words) {
         RedisCalls.Call call = new RedisCalls.Call(words);
         if (enqueue(call)) {
             try {

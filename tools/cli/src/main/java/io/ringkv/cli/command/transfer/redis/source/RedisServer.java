@@ -2,10 +2,10 @@ package io.ringkv.cli.command.transfer.redis.source;
 
 import io.ringkv.cli.command.transfer.content.KeyCalls;
 import io.ringkv.cli.command.transfer.content.Window;
-import io.ringkv.cli.command.transfer.redis.source.RedisReply.ReplyType;
 import io.ringkv.client.Tls;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +34,7 @@ public final class RedisServer implements AutoCloseable {
      * Returns the reply, if necessary from a new connection. Not for commands that read keys, because the server may have
      * restarted without its data.
      */
-    public synchronized RedisReply callReconnecting(Object... command) {
+    public synchronized RespValue callReconnecting(Object... command) {
         try {
             return Window.await(send(KeyCalls.words(command)));
         } catch (CommandException connectionLost) {
@@ -48,10 +48,10 @@ public final class RedisServer implements AutoCloseable {
     private void logIn() {
         try {
             if (!address.password().isEmpty()) {
-                Window.await(expect(ReplyType.STRING, address.authCommand().toArray()));
+                Window.await(expect(RespValue.Type.BULK, address.authCommand().toArray()));
             }
             if (address.database() > 0) {
-                Window.await(expect(ReplyType.STRING, "SELECT", address.database()));
+                Window.await(expect(RespValue.Type.BULK, "SELECT", address.database()));
             }
         } catch (RuntimeException e) {
             connection.close();
@@ -92,33 +92,33 @@ public final class RedisServer implements AutoCloseable {
 
     /** HELLO needs no permission, but servers before Redis 6 lack it. */
     private boolean helloHas(String value) {
-        return Window.await(expect(ReplyType.ARRAY, "HELLO", 2)).list().stream()
+        return Window.await(expect(RespValue.Type.ARRAY, "HELLO", 2)).elements().stream()
                 .anyMatch(field -> field.text().equals(value));
     }
 
     /** Returns a section of INFO; empty if the command is forbidden or disabled. */
     Optional<String> info(String section) {
-        RedisReply reply = Window.await(send(KeyCalls.words("INFO", section)));
+        RespValue reply = Window.await(send(KeyCalls.words("INFO", section)));
         return reply.isError("NOPERM") || reply.isError("ERR unknown command")
                 ? Optional.empty()
-                : Optional.of(require(ReplyType.STRING, "INFO", reply).text());
+                : Optional.of(require(RespValue.Type.BULK, "INFO", reply).text());
     }
 
-    public CompletableFuture<RedisReply> send(List<byte[]> command) {
+    public CompletableFuture<RespValue> send(List<byte[]> command) {
         return connection.send(command);
     }
 
     /** Completes with a reply of this type, and fails for any other. */
-    CompletableFuture<RedisReply> expect(ReplyType expected, Object... command) {
+    CompletableFuture<RespValue> expect(RespValue.Type expected, Object... command) {
         return send(KeyCalls.words(command))
                 .thenApply(reply -> require(expected, command[0].toString(), reply));
     }
 
-    public RedisReply require(ReplyType expected, String command, RedisReply reply) {
+    public RespValue require(RespValue.Type expected, String command, RespValue reply) {
         if (reply.type() == expected) {
             return reply;
         }
-        throw reply.type() == ReplyType.ERROR ? refused(reply.text()) : unexpected(command);
+        throw reply.type() == RespValue.Type.ERROR ? refused(reply.text()) : unexpected(command);
     }
 
     public CommandException refused(String error) {

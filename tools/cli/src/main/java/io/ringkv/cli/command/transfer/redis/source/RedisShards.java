@@ -2,12 +2,12 @@ package io.ringkv.cli.command.transfer.redis.source;
 
 import io.ringkv.cli.command.transfer.content.KeyCalls;
 import io.ringkv.cli.command.transfer.content.Window;
-import io.ringkv.cli.command.transfer.redis.source.RedisReply.ReplyType;
 import io.ringkv.client.Tls;
 import io.ringkv.client.core.HostAndPort;
 import io.ringkv.hashing.Slots;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
 
@@ -37,9 +37,9 @@ public final class RedisShards implements AutoCloseable {
         Arrays.fill(bySlot, seed);
         try {
             if (seed.isClusterNode()) {
-                Window.await(seed.expect(ReplyType.ARRAY, "CLUSTER", "SLOTS"))
-                        .list()
-                        .forEach(range -> add(range.list(), tls, timeout));
+                Window.await(seed.expect(RespValue.Type.ARRAY, "CLUSTER", "SLOTS"))
+                        .elements()
+                        .forEach(range -> add(range.elements(), tls, timeout));
             }
             requireConsistentSource();
         } catch (RuntimeException e) {
@@ -53,14 +53,14 @@ public final class RedisShards implements AutoCloseable {
     }
 
     /** @param range the first slot, the last slot, and the primary's host and port */
-    private void add(List<RedisReply> range, @Nullable Tls tls, Duration timeout) {
-        if (range.size() < 3 || range.get(2).list().size() < 2) {
+    private void add(List<RespValue> range, @Nullable Tls tls, Duration timeout) {
+        if (range.size() < 3 || range.get(2).elements().size() < 2) {
             throw seed.unexpected("CLUSTER SLOTS");
         }
         long first = range.get(0).number();
         long last = range.get(1).number();
-        String host = range.get(2).list().get(0).text();
-        long port = range.get(2).list().get(1).number();
+        String host = range.get(2).elements().get(0).text();
+        long port = range.get(2).elements().get(1).number();
         if (first < 0 || first > last || last >= Slots.COUNT || port < 1 || port > 0xFFFF) {
             throw seed.unexpected("CLUSTER SLOTS");
         }
@@ -80,7 +80,7 @@ public final class RedisShards implements AutoCloseable {
         all().forEach(RedisServer::requireCurrentData);
         for (RedisServer primary : primaries.values()) {
             Matcher open = OPEN_SLOT.matcher(
-                    Window.await(primary.expect(ReplyType.STRING, "CLUSTER", "NODES"))
+                    Window.await(primary.expect(RespValue.Type.BULK, "CLUSTER", "NODES"))
                             .text());
             if (open.find()) {
                 throw migrating(
@@ -95,10 +95,10 @@ public final class RedisShards implements AutoCloseable {
 
     /** Valkey 9 and Redis 8.4 each list these with a command of their own. Other servers reply with an error. */
     private static boolean hasAtomicMigration(RedisServer primary, Object... command) {
-        for (RedisReply migration :
-                Window.await(primary.send(KeyCalls.words(command))).list()) {
+        for (RespValue migration :
+                Window.await(primary.send(KeyCalls.words(command))).elements()) {
             List<String> fields =
-                    migration.list().stream().map(RedisReply::text).toList();
+                    migration.elements().stream().map(RespValue::text).toList();
             int state = fields.indexOf("state") + 1;
             if (state > 0 && state < fields.size() && !ENDED_STATES.contains(fields.get(state))) {
                 return true;

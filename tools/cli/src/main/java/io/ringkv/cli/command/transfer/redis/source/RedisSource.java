@@ -4,11 +4,10 @@ import io.ringkv.cli.command.transfer.content.CommandServer;
 import io.ringkv.cli.command.transfer.content.Definitions;
 import io.ringkv.cli.command.transfer.content.KeyCalls;
 import io.ringkv.cli.command.transfer.content.Window;
-import io.ringkv.cli.command.transfer.redis.source.RedisReply.ReplyType;
 import io.ringkv.client.Tls;
 import io.ringkv.model.keys.CollectionPart;
 import io.ringkv.protocol.record.ValueType;
-import io.ringkv.redis.collection.bloom.BloomFilter;
+import io.ringkv.redis.collection.BloomFilters;
 import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
@@ -85,7 +84,7 @@ public final class RedisSource implements CommandServer, KeySource, AutoCloseabl
     }
 
     public Definitions definitions() {
-        return new Definitions(command -> Window.await(seed.send(command)).toValue());
+        return new Definitions(command -> Window.await(seed.send(command)));
     }
 
     /** Passes the keys to the consumer page by page, while prefetching the next page. */
@@ -95,25 +94,36 @@ public final class RedisSource implements CommandServer, KeySource, AutoCloseabl
     }
 
     private static void forEachPage(RedisServer server, Consumer<List<byte[]>> page) {
-        CompletableFuture<RedisReply> next = scan(server, START_CURSOR);
+        CompletableFuture<RespValue> next = scan(server, START_CURSOR);
         boolean more = true;
         while (more) {
-            RedisReply reply = Window.await(next);
-            if (!reply.isPage()) {
+            RespValue reply = Window.await(next);
+            if (!isPage(reply)) {
                 throw server.unexpected("SCAN");
             }
-            String cursor = reply.list().get(0).text();
+            String cursor = reply.elements().get(0).text();
             more = !cursor.equals(START_CURSOR);
             if (more) {
                 next = scan(server, cursor);
             }
-            page.accept(
-                    reply.list().get(1).list().stream().map(RedisReply::bytes).toList());
+            page.accept(reply.elements().get(1).elements().stream()
+                    .map(RespValue::bytes)
+                    .toList());
         }
     }
 
-    private static CompletableFuture<RedisReply> scan(RedisServer server, String cursor) {
-        return server.expect(ReplyType.ARRAY, "SCAN", cursor, "COUNT", PAGE_KEYS);
+    /** Whether the reply has a cursor and a list of keys. */
+    private static boolean isPage(RespValue reply) {
+        List<RespValue> parts = reply.elements();
+        return parts.size() == 2
+                && parts.get(0).text().matches("[0-9]+")
+                && parts.get(1).type() == RespValue.Type.ARRAY
+                && parts.get(1).elements().stream()
+                        .allMatch(key -> key.type() == RespValue.Type.BULK);
+    }
+
+    private static CompletableFuture<RespValue> scan(RedisServer server, String cursor) {
+        return server.expect(RespValue.Type.ARRAY, "SCAN", cursor, "COUNT", PAGE_KEYS);
     }
 
     /** Completes with the key's type and length. A missing key looks like an empty string. */
@@ -125,7 +135,7 @@ public final class RedisSource implements CommandServer, KeySource, AutoCloseabl
                                 ? type(key).thenApply(type -> new RedisKeyInfo(type, 0))
                                 : CompletableFuture.completedFuture(new RedisKeyInfo(
                                         RedisKeyInfo.STRING,
-                                        server.require(ReplyType.NUMBER, "STRLEN", length)
+                                        server.require(RespValue.Type.INTEGER, "STRLEN", length)
                                                 .number())));
     }
 
@@ -135,7 +145,9 @@ public final class RedisSource implements CommandServer, KeySource, AutoCloseabl
     }
 
     public CompletableFuture<Long> ttlMs(byte[] key) {
-        return shards.of(key).expect(ReplyType.NUMBER, "PTTL", key).thenApply(RedisReply::number);
+        return shards.of(key)
+                .expect(RespValue.Type.INTEGER, "PTTL", key)
+                .thenApply(RespValue::number);
     }
 
     @Override
@@ -154,7 +166,7 @@ public final class RedisSource implements CommandServer, KeySource, AutoCloseabl
     public CompletableFuture<RespValue> send(List<byte[]> command) {
         String name = CollectionPart.name(command);
         byte[] key = command.get(name.equals("XINFO") || name.equals("OBJECT") ? 2 : 1);
-        return shards.of(key).send(command).thenApply(RedisReply::toValue);
+        return shards.of(key).send(command);
     }
 
     @Override
@@ -166,7 +178,7 @@ public final class RedisSource implements CommandServer, KeySource, AutoCloseabl
 
     private CompletableFuture<String> type(byte[] key) {
         return shards.of(key)
-                .expect(ReplyType.STRING, "TYPE", key)
+                .expect(RespValue.Type.BULK, "TYPE", key)
                 .thenCompose(type -> ValueType.named(type.text()) == ValueType.BLOOM
                         ? typeOfFilter(key)
                         : CompletableFuture.completedFuture(type.text()));
@@ -177,7 +189,7 @@ public final class RedisSource implements CommandServer, KeySource, AutoCloseabl
         return send(KeyCalls.words("BF.SCANDUMP", key, START_CURSOR)).thenApply(reply -> {
             List<RespValue> chunk = reply.elements();
             boolean isUnknown = chunk.size() == 2
-                    ? !BloomFilter.isHeader(chunk.get(1).bytes())
+                    ? !BloomFilters.isHeader(chunk.get(1).bytes())
                     : reply.text().startsWith("ERR unknown command");
             return ValueType.BLOOM.typeName() + (isUnknown ? " in an unknown layout" : "");
         });
@@ -186,12 +198,12 @@ public final class RedisSource implements CommandServer, KeySource, AutoCloseabl
     /** Completes with a key's value and TTL; empty if the key is no longer a string. */
     public CompletableFuture<Optional<Entry>> entry(byte[] key) {
         RedisServer server = shards.of(key);
-        CompletableFuture<RedisReply> value = server.send(KeyCalls.words("GET", key));
+        CompletableFuture<RespValue> value = server.send(KeyCalls.words("GET", key));
         return ttlMs(key).thenCombine(value, (ttl, found) -> {
-            if (found.type() == ReplyType.NIL || found.isError(WRONG_TYPE)) {
+            if (found.type() == RespValue.Type.NIL || found.isError(WRONG_TYPE)) {
                 return Optional.empty();
             }
-            byte[] bytes = server.require(ReplyType.STRING, "GET", found).bytes();
+            byte[] bytes = server.require(RespValue.Type.BULK, "GET", found).bytes();
             return ttl == Entry.PTTL_NO_KEY
                     ? Optional.empty()
                     : Optional.of(Entry.of(RedisKeyInfo.STRING, bytes, ttl));

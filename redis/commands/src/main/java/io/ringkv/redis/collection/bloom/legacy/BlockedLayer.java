@@ -1,9 +1,11 @@
-package io.ringkv.redis.collection.bloom;
+package io.ringkv.redis.collection.bloom.legacy;
+
+import io.ringkv.redis.collection.bloom.BloomFilter;
 
 import java.nio.ByteBuffer;
 
 /** One layer of a {@link BlockedFilter}. Its blocks fill unevenly, so it needs more bits than a classic one. */
-record BlockedLayer(long capacity, long blocks, int blockBytes, int hashes, long items)
+public record BlockedLayer(long capacity, long blocks, int blockBytes, int hashes, long items)
         implements BloomFilter.Layer {
     static final int BYTES = 3 * Long.BYTES + 2 * Short.BYTES;
 

@@ -1,9 +1,12 @@
-package io.ringkv.redis.collection.bloom;
+package io.ringkv.redis.collection.bloom.legacy;
 
 import com.dynatrace.hash4j.hashing.HashValue128;
 import com.dynatrace.hash4j.hashing.Hashing;
 
 import io.ringkv.protocol.record.Bytes;
+import io.ringkv.redis.collection.bloom.BloomFilter;
+import io.ringkv.redis.collection.bloom.FilterChunk;
+import io.ringkv.redis.collection.bloom.SparseBits;
 import io.ringkv.redis.tree.Entry;
 import io.ringkv.redis.tree.EntryReader;
 import io.ringkv.redis.tree.Head;
@@ -26,7 +29,7 @@ import java.util.List;
  *   tree 1:  layer 2 | block 6   -> bits
  * </pre>
  */
-final class BlockedFilter implements BloomFilter {
+public final class BlockedFilter implements BloomFilter {
     private static final int MAGIC = 0x524B4246;
     private static final int HEADER_BYTES = 2 * Integer.BYTES + Double.BYTES;
     private static final int BLOCK_NUMBER_BITS = 48;
@@ -59,7 +62,7 @@ final class BlockedFilter implements BloomFilter {
     }
 
     /** Returns null if the head has no filter of this layout. */
-    static @Nullable BlockedFilter open(Head head) {
+    public static @Nullable BlockedFilter open(Head head) {
         byte[] stored = head.tree(0).get(Entry.empty());
         return stored == null ? null : new BlockedFilter(head, Header.read(stored));
     }
@@ -187,7 +190,7 @@ final class BlockedFilter implements BloomFilter {
         return new FilterChunk(next, Arrays.copyOf(chunk.array(), chunk.position()));
     }
 
-    static boolean isHeader(byte[] chunk) {
+    public static boolean isHeader(byte[] chunk) {
         int layerBytes = chunk.length - HEADER_BYTES;
         if (layerBytes <= 0
                 || layerBytes % BlockedLayer.BYTES != 0
@@ -203,7 +206,7 @@ final class BlockedFilter implements BloomFilter {
                 && fields.layers.stream().allMatch(BlockedLayer::isValid);
     }
 
-    static void loadHeader(Head head, byte[] chunk) {
+    public static void loadHeader(Head head, byte[] chunk) {
         new BlockedFilter(head, Header.read(chunk)).writeHeader();
     }
 

@@ -1,5 +1,6 @@
-package io.ringkv.node.core.service.transaction.manager;
+package io.ringkv.node.core.service.transaction.legacy;
 
+import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.service.transaction.participant.DurableWrites;
 import io.ringkv.node.core.service.transaction.participant.TransactionLog;
@@ -25,8 +26,10 @@ import java.util.TreeMap;
  * Ends a commit group that version 0.4.0 has left in the transaction log: has its intents synced, commits the batches before the
  * first that has lost one, and unlocks the slots (rule X14).
  */
-final class GroupDecision {
-    private final ManagerServices services;
+public final class CommitGroupDecision {
+    private final ParticipantCalls participants;
+    private final TransactionLog log;
+    private final DurableView views;
     private final PrimaryRole logRole;
     private final TransactionLog.Group group;
     private final Set<String> nodes = new LinkedHashSet<>();
@@ -40,8 +43,15 @@ final class GroupDecision {
     private int queries;
     private boolean mayQuery = true;
 
-    GroupDecision(ManagerServices services, PrimaryRole logRole, TransactionLog.Group group) {
-        this.services = services;
+    public CommitGroupDecision(
+            ParticipantCalls participants,
+            TransactionLog log,
+            DurableView views,
+            PrimaryRole logRole,
+            TransactionLog.Group group) {
+        this.participants = participants;
+        this.log = log;
+        this.views = views;
         this.logRole = logRole;
         this.group = group;
 
@@ -49,21 +59,20 @@ final class GroupDecision {
     }
 
     /** Has the slots that were unavailable queried again. */
-    void retry() {
+    public void retry() {
         mayQuery = true;
     }
 
-    boolean isStalled() {
+    public boolean isStalled() {
         return queries > 1 && !unsynced.isEmpty();
     }
 
-    boolean isReady() {
-        return services.participants().hasReplies() || decision != null && decision.isDurable();
+    public boolean isReady() {
+        return participants.hasReplies() || decision != null && decision.isDurable();
     }
 
     /** Returns whether the group has ended, or is left to the next manager. */
-    boolean advance(long now) {
-        Participants participants = services.participants();
+    public boolean advance(long now) {
 
         if (logRole.hasEnded()) {
             participants.dropCalls();
@@ -72,14 +81,14 @@ final class GroupDecision {
         if (decision == null && participants.collect(now)) {
             if (unsynced.isEmpty()) {
                 committed = countCompleteBatches(group.batches(), synced);
-                decision = services.log().decideGroup(logRole, group, committed);
+                decision = log.decideGroup(logRole, group, committed);
             } else if (mayQuery) {
                 query(now);
             }
         } else if (decision != null && decision.isDurable()) {
             decision.abandon();
 
-            services.log().closeBatch();
+            log.closeBatch();
             participants.sendOutcome(now, group.id(), new BatchOutcome(committed, false), nodes);
             return true;
         }
@@ -91,8 +100,8 @@ final class GroupDecision {
         queries++;
         Map<String, List<Intent.Prepared>> byNode = new TreeMap<>();
         for (int slot : unsynced) {
-            Assignment assignment = services.views().view().assignment(slot);
-            String node = services.participants().primaryOf(slot);
+            Assignment assignment = views.view().assignment(slot);
+            String node = participants.primaryOf(slot);
             if (assignment != null && node != null) {
                 byNode.computeIfAbsent(node, any -> new ArrayList<>())
                         .add(new Intent.Prepared(
@@ -102,11 +111,11 @@ final class GroupDecision {
             }
         }
         nodes.addAll(byNode.keySet());
-        services.participants().startBatch(now);
+        participants.startBatch(now);
         byNode.forEach((node, slots) -> {
             Request sync =
                     Step.SYNC.request(group.id(), Intent.Prepared.encode(slots)).build();
-            services.participants().call(now, node, sync, block -> accept(slots, block));
+            participants.call(now, node, sync, block -> accept(slots, block));
         });
     }
 

@@ -1,7 +1,8 @@
-package io.ringkv.node.core.storage.rows;
+package io.ringkv.node.core.storage.legacy;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.record.Row;
+import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowCursor;

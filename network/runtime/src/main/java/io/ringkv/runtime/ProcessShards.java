@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * The event loops of one process that share its ports, its memory budget and its connection limit, by the index of their shard. The first
  * one listens. Any thread may use this class.
  */
-public final class ShardGroup {
+public final class ProcessShards {
     private final MemoryBudget memory;
     private final Activity activity = new Activity();
     private final ConnectionLimit connectionLimit;
@@ -31,23 +31,24 @@ public final class ShardGroup {
     /** Only the first loop uses this. */
     private int lastChosen;
 
-    public ShardGroup(MemoryBudget memory) {
+    public ProcessShards(MemoryBudget memory) {
         this(memory, AccessPolicy.byDefault());
     }
 
-    public ShardGroup(MemoryBudget memory, AccessPolicy access) {
+    public ProcessShards(MemoryBudget memory, AccessPolicy access) {
         this(memory, new ConnectionLimit(memory), access);
     }
 
-    private ShardGroup(MemoryBudget memory, ConnectionLimit connectionLimit, AccessPolicy access) {
+    private ProcessShards(
+            MemoryBudget memory, ConnectionLimit connectionLimit, AccessPolicy access) {
         this.access = access;
         this.memory = memory;
         this.connectionLimit = connectionLimit;
     }
 
     /** Returns a new group with other ports, which shares the memory budget and the connection limit of this one. */
-    public ShardGroup withSameLimits() {
-        return new ShardGroup(memory, connectionLimit, access.withOpenGate());
+    public ProcessShards withSameLimits() {
+        return new ProcessShards(memory, connectionLimit, access.withOpenGate());
     }
 
     AccessPolicy access() {

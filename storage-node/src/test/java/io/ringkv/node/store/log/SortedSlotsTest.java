@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
 
-class SlotOrdersTest {
+class SortedSlotsTest {
     private final PageMemory memory = new PageMemory();
     private final SlotIndex index = new SlotIndex(memory, 1);
-    private final SlotOrders orders =
-            new SlotOrders(memory, index, database -> new OrderedKeys(memory));
+    private final SortedSlots orders =
+            new SortedSlots(memory, index, database -> new OrderedKeys(memory));
 
     private void fill(int slot, int keys) {
         KeyRef key = new KeyRef(1);
@@ -29,9 +29,9 @@ class SlotOrdersTest {
     @Test
     void only_some_medium_slots_keep_a_sorted_order_and_a_large_one_always_does() {
         orders.started();
-        int last = SlotOrders.MEDIUM_ORDERS_MAX;
+        int last = SortedSlots.MEDIUM_ORDERS_MAX;
         for (int slot = 0; slot <= last; slot++) {
-            fill(slot, SlotOrders.SORT_ON_DEMAND_KEYS_MAX + 1);
+            fill(slot, SortedSlots.SORT_ON_DEMAND_KEYS_MAX + 1);
         }
         assertThat(orders.of(0, last - 1)).isNotNull();
         assertThat(orders.of(0, last)).isNull();

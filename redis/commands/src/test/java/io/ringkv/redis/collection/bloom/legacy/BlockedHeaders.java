@@ -1,4 +1,4 @@
-package io.ringkv.redis.collection.bloom;
+package io.ringkv.redis.collection.bloom.legacy;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  * A blocking client for CLI commands: each call sends a request and waits for the reply. All I/O runs on the command's
  * own thread, which avoids the startup cost of a network library.
  */
-public final class Cluster implements AutoCloseable {
+public final class ClusterClient implements AutoCloseable {
     /** The timeout for a coordinator if a node can serve the request as well. */
     private static final long COORDINATOR_TIMEOUT_NANOS = 1_000_000_000L;
 
@@ -64,7 +64,7 @@ public final class Cluster implements AutoCloseable {
     private ClientCore core;
     private long lastRequestAt = System.nanoTime();
 
-    public Cluster(List<HostAndPort> servers, Duration timeout) {
+    public ClusterClient(List<HostAndPort> servers, Duration timeout) {
         this(loop(null), servers, timeout, any -> timeout, 0, null, ServerCache.of(Map.of()));
     }
 
@@ -73,7 +73,7 @@ public final class Cluster implements AutoCloseable {
      * @param credentials null for no login
      * @param serverCache the cache of servers that earlier commands discovered
      */
-    private Cluster(
+    private ClusterClient(
             CallerLoop loop,
             List<HostAndPort> servers,
             Duration timeout,
@@ -92,13 +92,13 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Connects to the cluster that the options name. */
-    public static Cluster of(CommonOptions options) {
+    public static ClusterClient of(CommonOptions options) {
         return of(options, options.context().knownServers().get());
     }
 
     /** @param others further servers of the same cluster */
-    public static Cluster of(CommonOptions options, List<HostAndPort> others) {
-        return new Cluster(
+    public static ClusterClient of(CommonOptions options, List<HostAndPort> others) {
+        return new ClusterClient(
                 loop(options.tls()),
                 union(options.servers(), others),
                 options.requestTimeout(),
@@ -110,7 +110,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Returns a client of the Java library. Like this class, it finds a known cluster although the named servers are down. */
     public static RingKvClient connect(CommonOptions options, String name) {
-        try (Cluster cluster = of(options)) {
+        try (ClusterClient cluster = of(options)) {
             View view = cluster.serverCache.lookup(cluster.seeds) == null
                     ? View.none()
                     : cluster.view();

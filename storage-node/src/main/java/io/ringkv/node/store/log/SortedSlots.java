@@ -20,7 +20,7 @@ import java.util.function.IntFunction;
  * number of keys into one slot, and databases 1–15 have one slot each. The order of such slots is maintained on each
  * write, so that a scan can start anywhere at once.
  */
-final class SlotOrders {
+final class SortedSlots {
     /** Sorting this many keys takes a fraction of a millisecond. */
     static final int SORT_ON_DEMAND_KEYS_MAX = 1_024;
 
@@ -50,7 +50,7 @@ final class SlotOrders {
     }
 
     /** @param keyLists the key list of each database */
-    SlotOrders(PageMemory memory, SlotIndex index, IntFunction<OrderedKeys> keyLists) {
+    SortedSlots(PageMemory memory, SlotIndex index, IntFunction<OrderedKeys> keyLists) {
         this.keyLists = keyLists;
         this.memory = memory;
         this.index = index;

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Finds backups among the folders of a storage. Several clusters may share that. */
-final class Catalog {
+final class BackupListing {
     /** How far the clock of the machine that names a backup may be ahead of the cluster's. */
     private static final Duration CLOCK_ERROR = Duration.ofMinutes(5);
 
@@ -26,7 +26,7 @@ final class Catalog {
     /** The newest is first. */
     private final List<String> folders;
 
-    Catalog(Storage storage, Consumer<String> warn) throws IOException {
+    BackupListing(Storage storage, Consumer<String> warn) throws IOException {
         this.storage = storage;
         this.warn = warn;
         this.folders = storage.folders().stream()

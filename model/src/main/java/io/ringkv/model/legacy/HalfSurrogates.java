@@ -1,4 +1,4 @@
-package io.ringkv.model.value;
+package io.ringkv.model.legacy;
 
 import java.util.HexFormat;
 

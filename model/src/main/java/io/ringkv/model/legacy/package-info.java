@@ -1,0 +1,5 @@
+/** What only the values that earlier releases have stored need. */
+@NullMarked
+package io.ringkv.model.legacy;
+
+import org.jspecify.annotations.NullMarked;
