@@ -55,7 +55,7 @@ public sealed interface Heartbeat {
         }
     }
 
-    /** @param usersVersion the version of the user list that the shard enforces */
+    /** @param catalogVersion the version of the user list that the shard enforces */
     record Report(
             String node,
             long incarnation,

@@ -165,7 +165,7 @@ public final class ServerLoop implements AutoCloseable {
         return connections.catalog();
     }
 
-    /** Like {@link #users}, but also while the {@link UsersGate} is closed. */
+    /** Like {@link #catalog}, but also while the {@link UsersGate} is closed. */
     public Catalog receivedUsers() {
         return connections.receivedUsers();
     }

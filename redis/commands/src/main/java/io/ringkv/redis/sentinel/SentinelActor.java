@@ -47,7 +47,7 @@ public final class SentinelActor implements Actor {
 
     /**
      * @param view returns the node's view, or {@link View#none} if that may be stale
-     * @param users returns who may log in; {@link Catalog#NONE} admits everyone
+     * @param catalog returns who may log in; {@link Catalog#NONE} admits everyone
      */
     public SentinelActor(
             String self,

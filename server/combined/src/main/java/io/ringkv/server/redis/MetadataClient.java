@@ -83,7 +83,7 @@ final class MetadataClient {
         }
     }
 
-    /** Like {@link #users}, with all changes that the leader has made so far. */
+    /** Like {@link #catalog}, with all changes that the leader has made so far. */
     Catalog currentUsers() throws InterruptedException {
         // This setting never decreases, so the leader only replies with its version.
         change(set(Setting.BACKUP_REQUESTED, "0"), "read the settings");

@@ -61,7 +61,7 @@ public final class Backups implements Service {
     private final List<PendingBackup> pending = new ArrayList<>();
     private final Deque<Retry> retries = new ArrayDeque<>();
 
-    /** @param users returns the current users, which are part of a backup */
+    /** @param catalog returns the current users, which are part of a backup */
     public Backups(
             NodeConfig config,
             Network network,
