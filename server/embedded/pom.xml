@@ -190,6 +190,19 @@
                       <pattern>org.apache.lucene.</pattern>
                       <shadedPattern>io.ringkv.embedded.internal.lucene.</shadedPattern>
                     </relocation>
+                    <!-- The plugin matches only the start of a path. -->
+                    <relocation>
+                      <pattern>META-INF/versions/19/org/apache/lucene/</pattern>
+                      <shadedPattern>META-INF/versions/19/io/ringkv/embedded/internal/lucene/</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>META-INF/versions/20/org/apache/lucene/</pattern>
+                      <shadedPattern>META-INF/versions/20/io/ringkv/embedded/internal/lucene/</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>META-INF/versions/21/org/apache/lucene/</pattern>
+                      <shadedPattern>META-INF/versions/21/io/ringkv/embedded/internal/lucene/</shadedPattern>
+                    </relocation>
                     <relocation>
                       <pattern>org.tartarus.</pattern>
                       <shadedPattern>io.ringkv.embedded.internal.tartarus.</shadedPattern>

@@ -1,4 +1,4 @@
-/** What only the values that earlier releases have stored need. */
+/** What only the values and users that earlier releases have stored need. */
 @NullMarked
 package io.ringkv.model.legacy;
 

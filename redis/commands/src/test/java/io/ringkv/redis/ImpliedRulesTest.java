@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.model.access.BadRuleException;
 import io.ringkv.model.access.Catalog;
-import io.ringkv.model.access.upgrade.ImpliedRules;
+import io.ringkv.model.legacy.ImpliedRules;
 import io.ringkv.redis.command.CommandPermissions;
 import io.ringkv.redis.wire.RespException;
 

@@ -21,11 +21,11 @@ import io.ringkv.runtime.AccessPolicy;
 import io.ringkv.runtime.ProcessShards;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.UsersGate;
+import io.ringkv.runtime.legacy.OpenServers;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.ServerCommand;
 import io.ringkv.runtime.process.ServerMain;
 import io.ringkv.runtime.tls.ServerTls;
-import io.ringkv.runtime.upgrade.OpenServers;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -12,12 +12,12 @@ import io.ringkv.runtime.AccessPolicy;
 import io.ringkv.runtime.MemberClient;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.UsersGate;
+import io.ringkv.runtime.legacy.OpenServers;
 import io.ringkv.runtime.process.AtomicFile;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 import io.ringkv.runtime.process.ServerCommand;
 import io.ringkv.runtime.process.ServerDirectory;
 import io.ringkv.runtime.tls.ServerTls;
-import io.ringkv.runtime.upgrade.OpenServers;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,4 +1,4 @@
-/** What only the users of format 5 need, in a rolling upgrade or in a backup. */
+/** What only the rolling upgrade from format 5 needs. */
 @NullMarked
 package io.ringkv.model.access.upgrade;
 

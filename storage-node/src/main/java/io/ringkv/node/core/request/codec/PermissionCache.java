@@ -2,7 +2,7 @@ package io.ringkv.node.core.request.codec;
 
 import io.ringkv.model.access.BadRuleException;
 import io.ringkv.model.access.User;
-import io.ringkv.model.access.upgrade.ImpliedRules;
+import io.ringkv.model.legacy.ImpliedRules;
 import io.ringkv.node.core.request.model.Permissions;
 
 import java.util.Iterator;

@@ -9,7 +9,7 @@ import io.ringkv.cli.command.transfer.content.ContentDigest;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.access.Catalog;
-import io.ringkv.model.access.upgrade.ImpliedRules;
+import io.ringkv.model.legacy.ImpliedRules;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Reply;

@@ -172,9 +172,17 @@ class KvLoadTest extends InProcessKv {
         Reply page = Reply.value(ListedKeys.encode(List.of(new ListedKey(
                 "k".getBytes(UTF_8), Version.NONE, Long.MAX_VALUE / 2, "v".getBytes(UTF_8)))));
 
-        assertThat(kvAgainst(request -> page, "export", "--format=lines")).isEqualTo(4);
+        assertThat(kvAgainst(
+                        request -> page, "export", "--database=0", "--match=*", "--format=lines"))
+                .isEqualTo(4);
         assertThat(err()).contains("k has an expiry");
-        assertThat(kvAgainst(request -> page, "export", "--format=lines", "--partial"))
+        assertThat(kvAgainst(
+                        request -> page,
+                        "export",
+                        "--database=0",
+                        "--match=*",
+                        "--format=lines",
+                        "--partial"))
                 .isZero();
         assertThat(out()).isEqualTo("k v\n");
     }
@@ -249,9 +257,9 @@ class KvLoadTest extends InProcessKv {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "export --format=csv",
-                "export --format=lines",
-                "export --format=resp",
+                "export --database=0 --match=* --format=csv",
+                "export --database=0 --match=* --format=lines",
+                "export --database=0 --match=* --format=resp",
                 "scan --output=csv",
                 "scan --output=raw"
             })

@@ -154,7 +154,7 @@ class RoundTripTest extends InProcessKv {
         ListedKey large = new ListedKey(bytes(1), Version.NONE, Row.NEVER, longerThanBuffers);
         stored = Stream.concat(Stream.of(large), Stream.generate(this::entry).limit(KEYS))
                 .toList();
-        run("export", "--format=" + format);
+        run("export", "--database=0", "--match=*", "--format=" + format);
         assertThat(err().contains("executes as a formula")).isEqualTo(format.equals("csv"));
         input = out.toByteArray();
         run("load", "-", "--format=" + format);

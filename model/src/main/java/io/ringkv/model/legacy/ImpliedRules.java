@@ -1,4 +1,4 @@
-package io.ringkv.model.access.upgrade;
+package io.ringkv.model.legacy;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.access.AclCommand;

@@ -1,4 +1,4 @@
-package io.ringkv.runtime.upgrade;
+package io.ringkv.runtime.legacy;
 
 import io.ringkv.model.access.Catalog;
 import io.ringkv.protocol.view.Address;
