@@ -32,6 +32,7 @@ class LayersTest {
                     io.ringkv.coordinator.Trespasser.class,
                     Trespasser.class,
                     io.ringkv.client.Trespasser.class,
+                    io.ringkv.cli.Trespasser.class,
                     io.ringkv.options.Trespasser.class,
                     io.ringkv.grpc.Trespasser.class,
                     io.ringkv.simulation.Trespasser.class,
