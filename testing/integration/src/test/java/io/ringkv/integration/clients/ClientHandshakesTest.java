@@ -69,9 +69,9 @@ class ClientHandshakesTest extends SharedClusterTestBase {
 
     @Test
     void noSlotIsMissingDuringAFailover() throws IOException {
-        RealServer killed = cluster.others(node).get(0);
+        RealServer killed = cluster.primaryOf("any");
         Object killedPort = (long) killed.port() + CLUSTER_PORT_OFFSET;
-        try (RespWire wire = new RespWire(node.port())) {
+        try (RespWire wire = new RespWire(cluster.others(killed).get(0).port())) {
             Await.until(
                     "it is the primary of some slots",
                     Tool.TIMEOUT,

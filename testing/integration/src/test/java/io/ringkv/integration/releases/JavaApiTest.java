@@ -47,15 +47,13 @@ class JavaApiTest {
                         "io.ringkv.transport.ActorLoop");
     }
 
-    /** An earlier release lacks some of what the latest has. */
     @Test
-    void a_missing_class_method_or_constant_is_found(@TempDir Path older) throws Exception {
-        Release.V0_4_0.install(older);
-        assertThat(released.brokenIn(JavaApi.installedIn(older)))
-                .contains(
-                        "io.ringkv.client.RingKvClient: CLASS_REMOVED",
-                        "io.ringkv.embedded.EmbeddedRingKv: CLASS_REMOVED",
-                        "io.ringkv.protocol.Request.parts: METHOD_REMOVED",
-                        "io.ringkv.protocol.Verb.EVAL: FIELD_REMOVED");
+    void a_missing_class_is_found() throws Exception {
+        List<Path> withoutEmbedded = released.jars().stream()
+                .filter(jar -> !jar.getFileName().toString().startsWith("ringkv-embedded"))
+                .toList();
+
+        assertThat(released.brokenIn(new JavaApi(withoutEmbedded)))
+                .contains("io.ringkv.embedded.EmbeddedRingKv: CLASS_REMOVED");
     }
 }

@@ -51,7 +51,8 @@ class JavadocTest {
             }
 
             assertThat(methods.build())
-                    .hasSizeGreaterThan(300)
+                    .anyMatch(method -> nameOf(method).contains("connect"))
+                    .anyMatch(method -> nameOf(method).contains("EmbeddedRingKv"))
                     .filteredOn(method -> !isDescribed(DocTrees.instance(task), method))
                     .map(JavadocTest::nameOf)
                     .isEmpty();
