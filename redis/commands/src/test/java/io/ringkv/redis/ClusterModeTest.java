@@ -25,7 +25,6 @@ import io.ringkv.redis.session.ClientState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -172,9 +171,7 @@ class ClusterModeTest {
         assertThat(replies(n2Down, "CLUSTER NODES")).contains(" master,fail - 0 0 9 disconnected");
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"UP", "DOWN"})
-    void anotherNodeIsShownOnlyWhileItIsThePrimaryOfSlots(MemberState state) {
+    private static Function<Request, Reply> withAllSlotsOnN1(MemberState state) {
         View view = new View(
                 "c",
                 "",
@@ -184,8 +181,27 @@ class ClusterModeTest {
                 view(state).members(),
                 List.of(assigned("n1", "0-16383")),
                 EpochGaps.NONE);
-        assertThat(replies(request -> n1(view, request), "CLUSTER NODES")).doesNotContain(N2);
-        assertThat(replies(request -> n1(view, request), "CLUSTER INFO"))
+        return request -> n1(view, request);
+    }
+
+    @Test
+    void theOnlyPrimaryIsShownWithItsReplicas() {
+        Function<Request, Reply> node = withAllSlotsOnN1(MemberState.UP);
+        assertThat(replies(node, "CLUSTER NODES"))
+                .contains(N2 + " 127.0.0.1:15002@5002 slave " + N1 + " 0 0 9 connected\n");
+        assertThat(replies(node, "CLUSTER SLOTS"))
+                .startsWith("*1\r\n*4\r\n")
+                .containsSubsequence(N1, N2);
+        assertThat(replies(node, "CLUSTER SHARDS"))
+                .startsWith("*1\r\n")
+                .containsSubsequence(N1, "master", N2, "replica");
+    }
+
+    @Test
+    void aReplicaThatIsDownIsNotShown() {
+        Function<Request, Reply> node = withAllSlotsOnN1(MemberState.DOWN);
+        assertThat(replies(node, "CLUSTER NODES")).doesNotContain(N2);
+        assertThat(replies(node, "CLUSTER INFO"))
                 .contains("cluster_state:ok\r\n", "cluster_known_nodes:1\r\n");
     }
 

@@ -3,6 +3,7 @@ package io.ringkv.redis.server;
 import io.ringkv.hashing.Digests;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
@@ -16,11 +17,14 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A view as clients of a Redis Cluster see it: this node, and every node that is the primary of some slots. This node also
- * claims the slots of nodes that have no port for such clients, and forwards their requests.
+ * claims the slots of nodes that have no port for such clients, and forwards their requests. If one node has all slots, its
+ * replicas are listed too, because a client that knows no other node could not find the next primary.
  *
  * @param all sorted by the nodes' own ids
  */
@@ -39,6 +43,7 @@ record ClusterNodes(long epoch, List<Node> all) {
      * @param port for clients in cluster mode
      * @param nodePort where nodes talk to each other
      * @param isSelf whether this is the node that the client is connected to
+     * @param primary the id of the node whose replica it is; null for a primary
      */
     record Node(
             String id,
@@ -47,6 +52,7 @@ record ClusterNodes(long epoch, List<Node> all) {
             int nodePort,
             boolean isUp,
             boolean isSelf,
+            @Nullable String primary,
             List<Range> slots) {
         int slotCount() {
             return slots.stream().mapToInt(Range::size).sum();
@@ -71,16 +77,19 @@ record ClusterNodes(long epoch, List<Node> all) {
             return null;
         }
         Map<String, BitSet> slots = slots(view, listed, self);
+        Map<String, String> primaries = primariesOfReplicas(view, slots.keySet());
         return new ClusterNodes(
                 view.epoch(),
                 // A client sends KEYS to every listed node, and fails if one is gone.
                 // It refreshes its node list only after a command for one of that node's slots.
                 listed.values().stream()
-                        .filter(member ->
-                                member.id().equals(self) || slots.containsKey(member.id()))
+                        .filter(member -> member.id().equals(self)
+                                || slots.containsKey(member.id())
+                                || member.isUp() && primaries.containsKey(member.id()))
                         .map(member -> node(
                                 member,
                                 member.id().equals(self),
+                                primaries.get(member.id()),
                                 slots.getOrDefault(member.id(), new BitSet())))
                         .toList());
     }
@@ -98,7 +107,27 @@ record ClusterNodes(long epoch, List<Node> all) {
         return slots;
     }
 
-    private static Node node(Member member, boolean isSelf, BitSet slots) {
+    private static Map<String, String> primariesOfReplicas(View view, Set<String> servers) {
+        Map<String, String> primaries = new TreeMap<>();
+        Assignment any = view.assignment(0);
+        if (servers.size() == 1 && any != null) {
+            String primary = servers.iterator().next();
+            any.voters().forEach(voter -> primaries.put(voter.node(), idOf(primary)));
+            primaries.remove(primary);
+        }
+        return primaries;
+    }
+
+    /** Returns the node, followed by its replicas. */
+    List<Node> withReplicas(Node node) {
+        return Stream.concat(
+                        Stream.of(node),
+                        all.stream().filter(other -> node.id().equals(other.primary())))
+                .toList();
+    }
+
+    private static Node node(
+            Member member, boolean isSelf, @Nullable String primary, BitSet slots) {
         List<Range> ranges = new ArrayList<>();
         for (int from = slots.nextSetBit(0); from >= 0; ) {
             int end = slots.nextClearBit(from);
@@ -112,6 +141,7 @@ record ClusterNodes(long epoch, List<Node> all) {
                 member.port(),
                 member.isUp(),
                 isSelf,
+                primary,
                 ranges);
     }
 

@@ -6,12 +6,14 @@ import io.ringkv.redis.server.ClusterNodes.Range;
 import io.ringkv.redis.wire.RespWriter;
 
 import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The replies of {@code CLUSTER}, in the format of Redis. Every node is the primary of some slots and a replica of others.
- * Clients expect one role for each node, so all are reported as primaries.
+ * The replies of {@code CLUSTER}, in the format of Redis. Clients expect one role for each node, so a node that is the
+ * primary of some slots is not reported as a replica of others.
  */
 final class ClusterReplies {
     private ClusterReplies() {}
@@ -23,20 +25,25 @@ final class ClusterReplies {
         }
         out.array(servers.size());
         servers.forEach((range, node) -> {
-            out.array(3);
+            List<Node> shard = cluster.withReplicas(node);
+            out.array(2L + shard.size());
             out.integer(range.from());
             out.integer(range.to());
-            out.array(4);
-            out.bulk(node.host());
-            out.integer(node.port());
-            out.bulk(node.id());
-            out.map(0);
+            for (Node each : shard) {
+                out.array(4);
+                out.bulk(each.host());
+                out.integer(each.port());
+                out.bulk(each.id());
+                out.map(0);
+            }
         });
     }
 
     static void shards(ClusterNodes cluster, RespWriter out) {
-        out.array(cluster.all().size());
-        for (Node node : cluster.all()) {
+        List<Node> primaries =
+                cluster.all().stream().filter(node -> node.primary() == null).toList();
+        out.array(primaries.size());
+        for (Node node : primaries) {
             out.map(2);
             out.bulk("slots");
             out.array(2L * node.slots().size());
@@ -45,23 +52,28 @@ final class ClusterReplies {
                 out.integer(range.to());
             }
             out.bulk("nodes");
-            out.array(1);
-            out.map(7);
-            out.bulk("id");
-            out.bulk(node.id());
-            out.bulk("port");
-            out.integer(node.port());
-            out.bulk("ip");
-            out.bulk(node.host());
-            out.bulk("endpoint");
-            out.bulk(node.host());
-            out.bulk("role");
-            out.bulk("master");
-            out.bulk("replication-offset");
-            out.integer(0);
-            out.bulk("health");
-            out.bulk(node.isUp() ? "online" : "fail");
+            List<Node> shard = cluster.withReplicas(node);
+            out.array(shard.size());
+            shard.forEach(each -> describe(each, out));
         }
+    }
+
+    private static void describe(Node node, RespWriter out) {
+        out.map(7);
+        out.bulk("id");
+        out.bulk(node.id());
+        out.bulk("port");
+        out.integer(node.port());
+        out.bulk("ip");
+        out.bulk(node.host());
+        out.bulk("endpoint");
+        out.bulk(node.host());
+        out.bulk("role");
+        out.bulk(node.primary() == null ? "master" : "replica");
+        out.bulk("replication-offset");
+        out.integer(0);
+        out.bulk("health");
+        out.bulk(node.isUp() ? "online" : "fail");
     }
 
     static String nodes(ClusterNodes cluster) {
@@ -69,8 +81,12 @@ final class ClusterReplies {
         for (Node node : cluster.all()) {
             text.append(node.id()).append(' ').append(node.host()).append(':').append(node.port());
             text.append('@').append(node.nodePort()).append(' ');
-            text.append(node.isSelf() ? "myself," : "").append("master");
-            text.append(node.isUp() ? "" : ",fail").append(" - 0 0 ").append(cluster.epoch());
+            text.append(node.isSelf() ? "myself," : "")
+                    .append(node.primary() == null ? "master" : "slave");
+            text.append(node.isUp() ? "" : ",fail").append(' ');
+            text.append(Objects.requireNonNullElse(node.primary(), "-"))
+                    .append(" 0 0 ")
+                    .append(cluster.epoch());
             text.append(node.isUp() ? " connected" : " disconnected");
             for (Range range : node.slots()) {
                 text.append(' ').append(range.from());
