@@ -13,8 +13,10 @@ import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.model.Origin;
 import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.node.core.request.model.WaiterAttempt;
+import io.ringkv.node.core.request.pending.TextRequests;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.codec.RespArray;
@@ -90,6 +92,18 @@ class RequestFrameTest {
                         new BatchAction(flush.action().parts(), BatchAction.Mode.FLUSH_ALL))),
                 entry("BATCH --count=2\nCALL PUBLISH c m\nPUT --if=absent k v"),
                 entry(scripts.with(new BatchAction(parts, BatchAction.Mode.EACH))));
+    }
+
+    @Test
+    void every_forwarded_request_can_be_shown_in_the_slow_log() {
+        DataRequest batch = typed("BATCH --trace=t.1" + ID + " --count=1\nPUT k v");
+        DataRequest flush = batch.with(new BatchAction(
+                ((BatchAction) batch.action()).parts(), BatchAction.Mode.FLUSH_ALL));
+
+        assertThat(TextRequests.of(flush, HEADER).name()).isEqualTo("DELETE_ALL");
+        assertThat(TextRequests.of(flush, HEADER).option(Option.TRACE)).isEqualTo("t.1");
+        assertThat(all())
+                .allMatch(entry -> TextRequests.of(entry.request(), HEADER).has(Option.FORWARDED));
     }
 
     private static DataRequest typed(String line) {
