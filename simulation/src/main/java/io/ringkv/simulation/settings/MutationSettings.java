@@ -28,8 +28,9 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
     private static Layout layoutFor(Rule rule) {
         return switch (rule) {
             case O3, O4, O5, O6, S1, S2, S3, S4, S5, S6, S7, S8, S9 -> Layout.COLOCATED;
-            // Only relaxed lets one pipeline have requests in flight to several slots.
-            case R3, R4, R6 -> Layout.RELAXED;
+            // Only relaxed lets one pipeline have requests in flight to several slots, and splits
+            // reads.
+            case R3, R4, R6, X10 -> Layout.RELAXED;
             default -> Layout.SPREAD;
         };
     }
