@@ -93,10 +93,7 @@ class ParserFuzzTest {
                         "users",
                         Catalog.NONE.with("a", List.of(rules.split(" "))).encode(),
                         Catalog::decode),
-                Parser.ofBytes(
-                        "view",
-                        bytes(view),
-                        ViewCodec::decode),
+                Parser.ofBytes("view", bytes(view), ViewCodec::decode),
                 Parser.ofBytes("slot terms", terms.encode(), SlotTerms::decode),
                 Parser.ofBytes(
                         "slot sizes", SlotSizes.encode(new long[] {5, 0, 9}), SlotSizes::decode),
@@ -114,10 +111,7 @@ class ParserFuzzTest {
                 }),
                 new Parser("key text", KeyText.of(bytes("a b\u00ff%")), KeyText::parse),
                 new Parser("slots", "0-99,200,16000-16383", SlotSet::parse),
-                new Parser(
-                        "term list",
-                        "5=n1/d1,n2/d2",
-                        TermReplicaSet::parse),
+                new Parser("term list", "5=n1/d1,n2/d2", TermReplicaSet::parse),
                 new Parser("version", "12.345", Version::parse),
                 new Parser("request id", new RequestId(1, 2, 3).toString(), RequestId::parse));
     }

@@ -1,7 +1,6 @@
 package io.ringkv.simulation.cluster;
 
 import io.ringkv.coordinator.core.CoordinatorCore;
-import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.LogEntry;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
@@ -145,8 +144,8 @@ public final class SimCoordinators {
     }
 
     void createIn(int format) {
-        Settings stored =
-                Settings.NONE.with(Setting.CROSS_SLOT, settings.layout().crossSlot().toString());
+        Settings stored = Settings.NONE.with(
+                Setting.CROSS_SLOT, settings.layout().crossSlot().toString());
         log.startWith(new LogEntry(
                         0,
                         List.of(
@@ -163,7 +162,6 @@ public final class SimCoordinators {
     private int replicas() {
         return Math.min(settings.cluster().replicas(), settings.cluster().nodes());
     }
-
 
     private void boot(SimHost coordinator, Consumer<CoordinatorCore> prepare) {
         CoordinatorConfig config = new CoordinatorConfig(

@@ -1,6 +1,5 @@
 package io.ringkv.simulation.settings;
 
-import java.util.Locale;
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.model.settings.Eviction;
@@ -13,6 +12,7 @@ import io.ringkv.node.core.config.StoreLimit;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Collection;
+import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
@@ -57,8 +57,8 @@ public record SimSettings(
         FaultSettings faults =
                 FaultSettings.draw(random.split(), cluster.replicas(), cluster.survivesPowerCut());
         Rule hunted = rules.disabled();
-        SimSettings drawn =
-                new SimSettings(seed, layout, cluster, network, workload, faults, seconds, rules, hunted);
+        SimSettings drawn = new SimSettings(
+                seed, layout, cluster, network, workload, faults, seconds, rules, hunted);
 
         long leaseNanos =
                 separateStream(seed, 4).nextInt(3) == 0 ? NodeTiming.DEFAULT.leaseNanos() : 0;
@@ -94,7 +94,8 @@ public record SimSettings(
     public SimSettings coordinators(int count) {
         SplittableRandom random = coordinatorStream(seed).split();
         return new SimSettings(
-                seed, layout,
+                seed,
+                layout,
                 cluster.withCoordinators(count),
                 network,
                 workload,
@@ -107,7 +108,9 @@ public record SimSettings(
     /** Returns settings with three nodes, a fast network, and no faults. */
     public static SimSettings quiet(long seed, Rules rules) {
         return new SimSettings(
-                seed, Layout.SPREAD, new ClusterSettings(
+                seed,
+                Layout.SPREAD,
+                new ClusterSettings(
                         3,
                         3,
                         Durability.OS,
@@ -134,15 +137,18 @@ public record SimSettings(
     }
 
     SimSettings faults(FaultSettings newFaults) {
-        return new SimSettings(seed, layout, cluster, network, workload, newFaults, seconds, rules, hunted);
+        return new SimSettings(
+                seed, layout, cluster, network, workload, newFaults, seconds, rules, hunted);
     }
 
     public SimSettings seconds(long newSeconds) {
-        return new SimSettings(seed, layout, cluster, network, workload, faults, newSeconds, rules, hunted);
+        return new SimSettings(
+                seed, layout, cluster, network, workload, faults, newSeconds, rules, hunted);
     }
 
     public SimSettings layout(Layout newLayout) {
-        return new SimSettings(seed, newLayout, cluster, network, workload, faults, seconds, rules, hunted);
+        return new SimSettings(
+                seed, newLayout, cluster, network, workload, faults, seconds, rules, hunted);
     }
 
     public SimSettings clients(int clients) {
@@ -150,7 +156,8 @@ public record SimSettings(
     }
 
     SimSettings workload(WorkloadSettings newWorkload) {
-        return new SimSettings(seed, layout, cluster, network, newWorkload, faults, seconds, rules, hunted);
+        return new SimSettings(
+                seed, layout, cluster, network, newWorkload, faults, seconds, rules, hunted);
     }
 
     /**
@@ -162,16 +169,19 @@ public record SimSettings(
     }
 
     public SimSettings cluster(ClusterSettings newCluster) {
-        return new SimSettings(seed, layout, newCluster, network, workload, faults, seconds, rules, hunted);
+        return new SimSettings(
+                seed, layout, newCluster, network, workload, faults, seconds, rules, hunted);
     }
 
     public SimSettings network(NetworkSettings newNetwork) {
-        return new SimSettings(seed, layout, cluster, newNetwork, workload, faults, seconds, rules, hunted);
+        return new SimSettings(
+                seed, layout, cluster, newNetwork, workload, faults, seconds, rules, hunted);
     }
 
     /** Returns the same run under other rules. */
     public SimSettings rules(Rules newRules) {
-        return new SimSettings(seed, layout, cluster, network, workload, faults, seconds, newRules, hunted);
+        return new SimSettings(
+                seed, layout, cluster, network, workload, faults, seconds, newRules, hunted);
     }
 
     /** Returns the scrub period. A run with a disabled rule has no scrubs, because they would repair the damage. */
@@ -233,8 +243,6 @@ public record SimSettings(
     public boolean isStrict() {
         return layout.crossSlot() == CrossSlot.STRICT;
     }
-
-
 
     /** Whether a Redis client sends pipelines, and accepts no error without an excuse. */
     public boolean usesPipelines() {

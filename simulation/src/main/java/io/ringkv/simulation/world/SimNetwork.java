@@ -253,8 +253,8 @@ public final class SimNetwork {
     private ServerState serverOf(SimHost host) {
         return servers.computeIfAbsent(host.name(), any -> {
             ServerState server = new ServerState(0);
-            server.use(
-                    Settings.NONE.with(Setting.CROSS_SLOT, settings.layout().crossSlot().toString()));
+            server.use(Settings.NONE.with(
+                    Setting.CROSS_SLOT, settings.layout().crossSlot().toString()));
             return server;
         });
     }

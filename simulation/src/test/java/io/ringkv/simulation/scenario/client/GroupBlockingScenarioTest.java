@@ -2,7 +2,6 @@ package io.ringkv.simulation.scenario.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.protocol.Verb;
 import io.ringkv.simulation.scenario.RedisClient;

@@ -3,7 +3,6 @@ package io.ringkv.simulation.scenario.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.model.request.CopyStep;
-import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;

@@ -1,9 +1,9 @@
 package io.ringkv.simulation.scenario.client;
 
-import io.ringkv.model.settings.CrossSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.model.memory.Purpose;
+import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Option;

@@ -1,11 +1,11 @@
 package io.ringkv.simulation.scenario.maintenance;
 
-import io.ringkv.model.settings.CrossSlot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.model.memory.Purpose;
 import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.world.SimHost;

@@ -1,7 +1,6 @@
 package io.ringkv.simulation.scenario.rules;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.scenario.RedisClient;

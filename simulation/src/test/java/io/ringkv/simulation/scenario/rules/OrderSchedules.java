@@ -1,6 +1,5 @@
 package io.ringkv.simulation.scenario.rules;
 
-import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;
 import io.ringkv.simulation.world.SimHost;

@@ -1,6 +1,5 @@
 package io.ringkv.simulation.scenario.rules;
 
-import io.ringkv.simulation.settings.Layout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
@@ -14,6 +13,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.scenario.Script;
+import io.ringkv.simulation.settings.Layout;
 import io.ringkv.simulation.settings.MutationSettings;
 import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.world.SimHost;

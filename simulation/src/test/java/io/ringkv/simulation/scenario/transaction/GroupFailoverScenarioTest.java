@@ -2,7 +2,6 @@ package io.ringkv.simulation.scenario.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Reply;

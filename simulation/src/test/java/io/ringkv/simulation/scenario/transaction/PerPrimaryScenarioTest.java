@@ -1,6 +1,5 @@
 package io.ringkv.simulation.scenario.transaction;
 
-import io.ringkv.simulation.settings.Layout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Rules;
@@ -10,6 +9,7 @@ import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;
 import io.ringkv.simulation.scenario.rules.CollectionSchedules;
 import io.ringkv.simulation.scenario.rules.TransactionSchedules;
+import io.ringkv.simulation.settings.Layout;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.AfterEach;

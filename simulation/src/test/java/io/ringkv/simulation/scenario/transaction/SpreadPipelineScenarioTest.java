@@ -3,7 +3,6 @@ package io.ringkv.simulation.scenario.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.service.transaction.wire.Step;
 import io.ringkv.protocol.Request;

@@ -1,6 +1,5 @@
 package io.ringkv.integration.commands;
 
-import io.ringkv.integration.harness.Spread;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
@@ -9,6 +8,7 @@ import io.ringkv.integration.harness.Bank;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.SharedClusterTestBase;
+import io.ringkv.integration.harness.Spread;
 import io.ringkv.integration.harness.Tool;
 import io.ringkv.integration.harness.Wire;
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.RealServer;
 import io.ringkv.integration.harness.Tool;
-import io.ringkv.integration.harness.Wire;
 
 import org.junit.jupiter.api.Test;
 

@@ -421,7 +421,10 @@ public final class RealCluster implements AutoCloseable {
         Await.until(
                 isColocated ? "database 0 is colocated" : "database 0 is spread",
                 HEALTHY_WITHIN,
-                () -> ColocatedSlots.isComplete(view()) == isColocated && isBalanced() && isSettled() && isHealthy());
+                () -> ColocatedSlots.isComplete(view()) == isColocated
+                        && isBalanced()
+                        && isSettled()
+                        && isHealthy());
     }
 
     public void setColocation(String mode) throws IOException {

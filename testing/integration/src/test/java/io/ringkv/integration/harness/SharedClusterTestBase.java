@@ -1,6 +1,5 @@
 package io.ringkv.integration.harness;
 
-import org.junit.jupiter.api.TestInfo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.Reply;
@@ -10,6 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInfo;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,7 +38,7 @@ public abstract class SharedClusterTestBase {
             cluster = RealCluster.start(3);
             node = cluster.nodes().get(0);
             Runtime.getRuntime().addShutdownHook(new Thread(SharedClusterTestBase::closeCluster));
-            }
+        }
         cluster.restore();
         Class<?> tests = info.getTestClass().orElseThrow();
         cluster.place(IS_COLOCATED && !tests.isAnnotationPresent(Spread.class));
