@@ -61,8 +61,8 @@ export const clients = {
     const client = createClient({ socket: { port, reconnectStrategy: false } }).on("error", ignore);
     return rounds(ofNodeRedis(await client.connect()));
   },
-  async "node-redis-cluster"(port) {
-    const rootNodes = [{ url: `redis://127.0.0.1:${port}` }];
+  async "node-redis-cluster"(...ports) {
+    const rootNodes = ports.map((port) => ({ url: `redis://127.0.0.1:${port}` }));
     return rounds(ofNodeRedis(await createCluster({ rootNodes }).on("error", ignore).connect()), true);
   },
 };

@@ -1,5 +1,5 @@
 // Rounds through one client or program until a file appears, one line for each. What lost its connection goes on
-// through the next ports. A client in cluster mode knows a single port, and finds the other nodes itself.
+// through the next ports. A client in cluster mode finds the other nodes itself.
 // Ends with 0 if everything that was acknowledged is there.
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";

@@ -60,9 +60,12 @@ class JavaScriptClientsTest extends SharedClusterTestBase {
                     "redlock")) {
                 all.add(rounds(client, ports()));
             }
-            for (int seed : List.of(node.port(), node.port() + CLUSTER_PORT_OFFSET)) {
-                all.add(rounds("ioredis-cluster", List.of(seed)));
-                all.add(rounds("node-redis-cluster", List.of(seed)));
+            for (int offset : List.of(0, CLUSTER_PORT_OFFSET)) {
+                List<Integer> seeds =
+                        ports().stream().map(each -> each + offset).toList();
+                all.add(rounds("ioredis-cluster", List.of(node.port() + offset)));
+                // It ignores replicas, so it cannot learn of other nodes from the only primary.
+                all.add(rounds("node-redis-cluster", seeds));
             }
             ScriptRounds.surviveAKill(node, all, List.of());
             assertThat(service.stop(TIMEOUT)).as(service.logText()).isZero();
