@@ -192,6 +192,10 @@ final class Workload {
         SimLiveCopy copy =
                 new SimLiveCopy(world, network.of(host), cluster.nodes(), keys, operations);
         copy.alsoPassTo((called, returned, strings) -> {
+            // In the previous format, the primaries do not start their rounds together.
+            if (settings.isUpgraded()) {
+                return;
+            }
             if (counterPair != null) {
                 counterPair.check(strings);
             }
