@@ -19,7 +19,7 @@ import java.util.TreeSet;
 /**
  * Decides when a cluster that is too old for a rolling upgrade gets the current format. Until then the leader changes nothing
  * and admits no node, so that the operator can still go back to the old release. A server that is down does not count,
- * because it may be gone for good.
+ * because it may have failed permanently.
  */
 public final class FullStopUpgrade {
     /** A running server contacts the leader, or is queried by it, several times within this. */
