@@ -12,7 +12,6 @@ import io.ringkv.model.actor.Network;
 import io.ringkv.model.actor.NodesOnly;
 import io.ringkv.model.request.Heartbeat;
 import io.ringkv.model.request.NodeRegistration;
-import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 
@@ -75,12 +74,6 @@ final class NodeRequests {
         }
     }
 
-    private static Reply clusterStartingError() {
-        return Reply.error(
-                ErrorCode.STARTING,
-                "the cluster is still being created; nothing was changed. Try again");
-    }
-
     private void register(long connection, long sequence, Request request) {
         RebuildViewCollector collector = rebuilding.get();
         Reply refusal = RegistrationValidator.refusal(request);
@@ -89,7 +82,7 @@ final class NodeRequests {
         } else if (collector != null) {
             collector.register(connection, sequence, request);
         } else if (!metadata.created()) {
-            network.sendReply(connection, sequence, clusterStartingError());
+            network.sendReply(connection, sequence, Proposals.NOT_CREATED);
         } else {
             registration.register(connection, sequence, NodeRegistration.of(request));
         }

@@ -230,6 +230,18 @@ class CoordinatorCoreTest {
     // ---- leadership
 
     @Test
+    void no_change_is_acknowledged_that_the_creation_of_the_cluster_would_undo() {
+        ScriptedCoordinator empty = ScriptedCoordinator.beforeFirstTick();
+        for (Request.Builder change : List.of(
+                Request.builder(Verb.SET_USER).argument("app").argument("on"),
+                Request.builder(Verb.SET_CONFIG).argument("initial-load").argument("s1"))) {
+            empty.core.request(empty.now(), 9, 0, change.build());
+        }
+        assertThat(empty.log.appended).isEmpty();
+        assertThat(empty.network.lastReplyOn(9).isError(ErrorCode.STARTING)).isTrue();
+    }
+
+    @Test
     void no_node_is_admitted_before_the_cluster_is_created() {
         ScriptedCoordinator empty = ScriptedCoordinator.beforeFirstTick();
         assertThat(empty.register(1, "n1", 1).isError(ErrorCode.STARTING)).isTrue();

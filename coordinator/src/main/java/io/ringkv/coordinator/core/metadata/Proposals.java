@@ -29,6 +29,10 @@ public final class Proposals {
             ErrorCode.OVERLOADED,
             "too many changes wait for the metadata log; nothing was changed. Try again soon");
 
+    public static final Reply NOT_CREATED = Reply.error(
+            ErrorCode.STARTING,
+            "the cluster is still being created; nothing was changed. Try again");
+
     private final Metadata metadata;
     private final MetadataLog log;
     private final EpochJump epochJump;
@@ -99,6 +103,9 @@ public final class Proposals {
             Decision decision = proposal.handler.get();
             if (decision.records().isEmpty() && !proposal.isAlwaysAppended) {
                 proposal.onReply.accept(decision.reply());
+            } else if (!metadata.created() && !createsCluster(decision)) {
+                // The creation replaces the whole state, so it would undo the change.
+                proposal.onReply.accept(NOT_CREATED);
             } else if (OldFormats.isTooOld(metadata.view())
                     && decision.records().stream()
                             .noneMatch(MetadataRecord.FormatRaised.class::isInstance)) {
@@ -111,6 +118,12 @@ public final class Proposals {
                 log.append(entry.encode());
             }
         }
+    }
+
+    private static boolean createsCluster(Decision decision) {
+        return decision.records().stream()
+                .anyMatch(record -> record instanceof MetadataRecord.ClusterCreated
+                        || record instanceof MetadataRecord.ClusterRebuilt);
     }
 
     /** Handles a committed entry, which was applied or skipped. */
