@@ -113,6 +113,7 @@ final class SimShard {
                 disks.dataId(host),
                 start.incarnation,
                 disk.lastRegistered(),
+                disk.markStarted(start.incarnation),
                 disk.healthAtStart(isNew ? StoreHealth.EMPTY : health),
                 Shards.nodeOf(host.name()),
                 host.port(),

@@ -19,9 +19,11 @@ import io.ringkv.simulation.settings.SimSettings;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A machine's disk. Written rows survive the process, and synced rows survive a power cut. A power cut also keeps a
@@ -44,6 +46,7 @@ public final class SimDisk implements NodeDisk {
     private @Nullable View delayedView;
     private Catalog catalog = Catalog.UNKNOWN;
     private long lastRegistered;
+    private List<Long> startedSince = List.of();
     private long syncDelayNanos;
     private boolean markedSuspect;
     private boolean bootedBefore;
@@ -121,12 +124,13 @@ public final class SimDisk implements NodeDisk {
      * A snapshot of the disk, for {@link #restore}. Like data from old releases, it has neither a key index nor slot
      * states.
      */
-    public record Copy(MemoryStore store, @Nullable View view, long lastRegistered) {}
+    public record Copy(
+            MemoryStore store, @Nullable View view, long lastRegistered, List<Long> startedSince) {}
 
     Copy copy() {
         MemoryStore rows = store.copyRows();
         StoredStates.drop(rows);
-        return new Copy(rows, view, lastRegistered);
+        return new Copy(rows, view, lastRegistered, startedSince);
     }
 
     /** Restores an old copy, as an operator might. */
@@ -134,6 +138,7 @@ public final class SimDisk implements NodeDisk {
         store.restore(copy.store);
         view = copy.view;
         lastRegistered = copy.lastRegistered;
+        startedSince = copy.startedSince;
         markedSuspect = false;
     }
 
@@ -144,6 +149,7 @@ public final class SimDisk implements NodeDisk {
         indexes.wipe();
         catalog = Catalog.UNKNOWN;
         lastRegistered = 0;
+        startedSince = List.of();
         markedSuspect = false;
         bootedBefore = false;
     }
@@ -244,6 +250,13 @@ public final class SimDisk implements NodeDisk {
         markedSuspect = false;
     }
 
+    /** Records an incarnation before it registers, and returns the others since the last that has. */
+    public List<Long> markStarted(long incarnation) {
+        List<Long> others = startedSince;
+        startedSince = Stream.concat(others.stream(), Stream.of(incarnation)).toList();
+        return others;
+    }
+
     public long lastRegistered() {
         return lastRegistered;
     }
@@ -254,6 +267,7 @@ public final class SimDisk implements NodeDisk {
         world.after(settings.syncNanos(world.network()), () -> {
             if (host.generation() == generation) {
                 lastRegistered = incarnation;
+                startedSince = List.of();
                 markedSuspect |= suspect;
             }
         });

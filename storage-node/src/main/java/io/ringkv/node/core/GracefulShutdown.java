@@ -23,8 +23,6 @@ final class GracefulShutdown {
     private static final long CLIENTS_TIMEOUT_NANOS = 2_000_000_000L;
     private static final long DRAIN_TIMEOUT_NANOS = 1_000_000_000L;
     private static final long UNREGISTER_TIMEOUT_NANOS = 1_000_000_000L;
-    /** A node whose registration is still pending has no roles to hand off, so it can afford this longer timeout. */
-    private static final long REGISTRATION_TIMEOUT_NANOS = 5_000_000_000L;
 
     private enum Step {
         HANDOFF,
@@ -84,10 +82,7 @@ final class GracefulShutdown {
             }
             case DRAINING_CLIENTS -> drainClients(now);
             case DRAINING_REQUESTS -> {
-                boolean registrationResolved =
-                        !coordinator.registrationInFlight() || waited > REGISTRATION_TIMEOUT_NANOS;
-                if (registrationResolved
-                        && (replies.inFlight() == 0 || waited > DRAIN_TIMEOUT_NANOS)) {
+                if (replies.inFlight() == 0 || waited > DRAIN_TIMEOUT_NANOS) {
                     unregister(now);
                 }
             }

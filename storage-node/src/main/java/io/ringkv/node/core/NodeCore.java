@@ -48,7 +48,9 @@ public final class NodeCore implements Actor, DiskEvents {
     @Override
     public void start(long now) {
         parts.repair.start(now);
-        parts.leases.start(now, parts.config.previous() != 0);
+        parts.leases.start(
+                now,
+                parts.config.previous() != 0 || !parts.config.startedSince().isEmpty());
         tick(now);
     }
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -160,6 +161,20 @@ public final class DataDirectory implements AutoCloseable {
         if (identityFile.raiseFormat(format)) {
             save(identity);
         }
+    }
+
+    /**
+     * Records an incarnation before it registers.
+     *
+     * @return the others that have started since {@link #lastRegistered}
+     */
+    public synchronized List<Long> markStarted(long incarnation) {
+        if (!identity.generation().startedSince().contains(incarnation)) {
+            save(identity.with(identity.generation().started(incarnation)));
+        }
+        return identity.generation().startedSince().stream()
+                .filter(other -> other != incarnation)
+                .toList();
     }
 
     /**

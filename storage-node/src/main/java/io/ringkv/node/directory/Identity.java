@@ -2,6 +2,9 @@ package io.ringkv.node.directory;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /**
  * The owner of a disk, and how its last process left it. {@link IdentityFile} defines the format.
  *
@@ -14,19 +17,33 @@ record Identity(@Nullable String clusterId, String nodeId, Generation generation
      *
      * @param suspect the store may have lost its newest writes and has not been brought in sync since
      * @param lastRegistered the incarnation that last registered with this disk; 0 for none
+     * @param startedSince the later incarnations, each of which may have registered just before it was killed
      */
-    record Generation(String dataId, boolean suspect, long lastRegistered) {
+    record Generation(
+            String dataId, boolean suspect, long lastRegistered, List<Long> startedSince) {
+        /** Forgetting a start is safe: at worst, the disk is taken for an old copy. */
+        private static final int STARTS_MAX = 32;
 
         static Generation create() {
-            return new Generation(RandomIds.dataId(), false, 0);
+            return new Generation(RandomIds.dataId(), false, 0, List.of());
         }
 
         Generation withSuspect(boolean isSuspect) {
-            return new Generation(dataId, isSuspect, lastRegistered);
+            return new Generation(dataId, isSuspect, lastRegistered, startedSince);
+        }
+
+        Generation started(long incarnation) {
+            return new Generation(
+                    dataId,
+                    suspect,
+                    lastRegistered,
+                    Stream.concat(Stream.of(incarnation), startedSince.stream())
+                            .limit(STARTS_MAX)
+                            .toList());
         }
 
         Generation registered(long incarnation) {
-            return new Generation(dataId, suspect, incarnation);
+            return new Generation(dataId, suspect, incarnation, List.of());
         }
     }
 

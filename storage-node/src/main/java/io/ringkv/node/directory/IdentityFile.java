@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The file identity.properties: human-readable "name=value" lines. The last line is a checksum of the lines before it.
@@ -82,6 +84,12 @@ final class IdentityFile {
         line(lines, "data-id", identity.generation().dataId());
         line(lines, "doubtful", identity.generation().suspect());
         line(lines, "last-registered", identity.generation().lastRegistered());
+        line(
+                lines,
+                "started-since",
+                identity.generation().startedSince().stream()
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(" ")));
         line(lines, "boot-id", identity.lastUse().uptime().bootId());
         line(lines, "mounting", identity.lastUse().uptime().mountId());
         line(lines, "clean-stop", identity.lastUse().cleanStop());
@@ -112,7 +120,11 @@ final class IdentityFile {
                 new Identity.Generation(
                         value(values, "data-id"),
                         flag(values, "doubtful"),
-                        Long.parseLong(values.getOrDefault("last-registered", "0"))),
+                        Long.parseLong(values.getOrDefault("last-registered", "0")),
+                        Stream.of(value(values, "started-since").split(" ", -1))
+                                .filter(word -> !word.isEmpty())
+                                .map(Long::valueOf)
+                                .toList()),
                 new Identity.LastUse(
                         new Uptime(value(values, "boot-id"), value(values, "mounting")),
                         flag(values, "clean-stop"),

@@ -156,6 +156,7 @@ final class Shard {
                 directory.dataId(),
                 host.incarnation,
                 directory.lastRegistered(),
+                directory.markStarted(host.incarnation),
                 directory.health(),
                 host.advertised.host(),
                 host.advertised.port(),

@@ -104,6 +104,7 @@ public final class TestConfigs {
                 "d1",
                 1,
                 previous,
+                List.of(),
                 health,
                 "n1",
                 5000,

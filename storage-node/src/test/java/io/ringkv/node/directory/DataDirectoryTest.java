@@ -115,6 +115,22 @@ class DataDirectoryTest {
     }
 
     @Test
+    void a_directory_remembers_each_start_until_one_has_registered() {
+        try (DataDirectory data = open(N1)) {
+            writeARow(data);
+            assertThat(data.markStarted(7)).isEmpty();
+        }
+        try (DataDirectory data = open(N1)) {
+            assertThat(data.markStarted(8)).containsExactly(7L);
+            data.markRegistered(8, false);
+        }
+        try (DataDirectory data = open(N1)) {
+            assertThat(data.lastRegistered()).isEqualTo(8);
+            assertThat(data.markStarted(9)).isEmpty();
+        }
+    }
+
+    @Test
     void a_directory_keeps_the_highest_format_of_its_cluster() {
         Path identity = directory.resolve("identity.properties");
         try (DataDirectory data = open(N1)) {

@@ -124,6 +124,52 @@ class LostDiskScenarioTest extends Scenario {
         return copy;
     }
 
+    /** The reply to the registration is lost with the process, so its disk has no record of it. */
+    private void startAndKillAfterRegistration(SimHost node) {
+        long before = script.memberOf(node).incarnation();
+        script.cluster().startNode(node, StoreHealth.INTACT);
+        script.killAfter(node, request -> {
+            boolean isLast = request.verb() == Verb.REGISTER_NODE;
+            if (isLast) {
+                script.cutOneWay(script.cluster().coordinators().first(), node);
+            }
+            return isLast;
+        });
+        script.heal();
+        script.waitFor("the registration", () -> script.memberOf(node).incarnation() != before);
+        assertThat(script.cluster().disks().of(node).lastRegistered())
+                .isNotEqualTo(script.memberOf(node).incarnation());
+    }
+
+    @Test
+    void a_node_that_is_killed_while_it_registers_is_no_old_copy() {
+        SimHost killed = replicas.get(1);
+        script.put(replicas.get(0), KEY, "first");
+        script.cluster().kill(killed);
+        script.cluster().kill(replicas.get(2));
+        startAndKillAfterRegistration(killed);
+        startAndKillAfterRegistration(killed);
+        script.cluster().startNode(killed, StoreHealth.INTACT);
+        script.waitFor(
+                "a write with two nodes",
+                () -> script.put(killed, KEY, "second").isOk());
+        assertThat(script.logged()).noneMatch(line -> line.contains("older copy"));
+    }
+
+    @Test
+    void an_old_copy_that_is_killed_while_it_registers_stays_one() {
+        SimHost copied = replicas.get(1);
+        SimDisks.DiskCopy copy = copyFromBeforeItsLastStart(copied);
+        script.cluster().kill(copied);
+        script.cluster().disks().restore(copied, copy);
+        startAndKillAfterRegistration(copied);
+        assertThat(script.logged()).noneMatch(line -> line.contains("older copy"));
+        script.cluster().startNode(copied, StoreHealth.INTACT);
+        script.waitFor(
+                "the old copy to be found",
+                () -> script.logged().stream().anyMatch(line -> line.contains("older copy")));
+    }
+
     /** The only other replica with the last write is down, and the remaining replica never had it. */
     @Test
     void an_old_copy_of_a_disk_cannot_outvote_what_was_acknowledged_after_it() {

@@ -18,6 +18,7 @@ import java.util.List;
  * @param incarnation unique id of this run of the process
  * @param previous the incarnation that last registered with this disk, 0 for none; a coordinator that knows a later one
  *     recognises the disk as an old copy
+ * @param startedSince the incarnations between that one and this one, which may have registered without recording it
  * @param dataId identifies the disk's generation; it changes whenever the store starts empty
  * @param savedEpoch epoch of the newest view on disk; the node accepts nothing before it has a view at least as new
  *     (rule E3)
@@ -31,6 +32,7 @@ public record NodeConfig(
         String dataId,
         long incarnation,
         long previous,
+        List<Long> startedSince,
         StoreHealth health,
         String host,
         int port,
@@ -61,6 +63,7 @@ public record NodeConfig(
                 dataId,
                 incarnation,
                 previous,
+                startedSince,
                 newHealth,
                 host,
                 port,

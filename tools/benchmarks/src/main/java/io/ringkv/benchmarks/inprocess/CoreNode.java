@@ -76,6 +76,7 @@ final class CoreNode implements Network, NodeDisk {
                 "d" + number,
                 number,
                 0,
+                List.of(),
                 StoreHealth.EMPTY,
                 "n" + number,
                 5000,

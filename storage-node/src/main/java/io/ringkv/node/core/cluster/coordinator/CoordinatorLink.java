@@ -22,6 +22,8 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.legacy.OldFormats;
 import io.ringkv.protocol.view.Address;
+import io.ringkv.protocol.view.Member;
+import io.ringkv.protocol.view.ViewCodec;
 
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +71,6 @@ public final class CoordinatorLink {
     private Consumer<Boolean> whenAdmitted = suspect -> {};
     private Runnable whenRegistered = () -> {};
     private boolean admitted;
-    private boolean registrationInFlight;
     private boolean unregistered;
     private LongConsumer onUsersVersion = version -> {};
 
@@ -107,14 +108,6 @@ public final class CoordinatorLink {
 
     public boolean registered() {
         return registered;
-    }
-
-    /**
-     * Whether this incarnation has sent its registration and does not know the outcome. The cluster may have recorded
-     * it while the disk has not. After a shutdown at that point, the disk would look like an old copy of itself.
-     */
-    public boolean registrationInFlight() {
-        return registrationInFlight;
     }
 
     /** Returns all known addresses: the configured ones, which may belong to storage nodes, and those in the view. */
@@ -195,8 +188,34 @@ public final class CoordinatorLink {
     }
 
     private void register() {
-        registrationInFlight = !admitted;
-        send(registration().toBuilder(), this::onRegistrationReply);
+        if (admitted || config.startedSince().isEmpty()) {
+            register(config.previous());
+        } else {
+            send(Request.builder(Verb.GET_VIEW), this::registerAfterUnrecordedStart);
+        }
+    }
+
+    /**
+     * A process that is killed just after its registration has not recorded it, and its disk is no old copy for that.
+     * But it has not recorded either that the cluster has found its disk to be one.
+     */
+    private void registerAfterUnrecordedStart(long now, Reply reply) {
+        byte[] block = reply.block();
+        if (block == null) {
+            onRefusal(now, reply);
+            return;
+        }
+        Member known = ViewCodec.decode(block).member(config.id());
+        register(
+                known != null
+                                && !known.suspect()
+                                && config.startedSince().contains(known.incarnation())
+                        ? known.incarnation()
+                        : config.previous());
+    }
+
+    private void register(long previous) {
+        send(registration(previous).toBuilder(), this::onRegistrationReply);
         send(Request.builder(Verb.SUBSCRIBE_VIEW), this::onViewReply);
     }
 
@@ -217,12 +236,12 @@ public final class CoordinatorLink {
         return fromThisNode(verb).option(Option.INCARNATION, config.incarnation());
     }
 
-    private NodeRegistration registration() {
+    private NodeRegistration registration(long previous) {
         NodeRegistration.Directory directory = new NodeRegistration.Directory(
                 config.dataId(),
                 views.clusterId().isEmpty() ? null : views.clusterId(),
                 Math.max(config.savedEpoch(), views.epoch()),
-                config.previous(),
+                previous,
                 config.health().wireName());
         return new NodeRegistration(
                 config.id(),
@@ -238,7 +257,6 @@ public final class CoordinatorLink {
         lastReceivedAt = now;
         addresses.responded();
         if (reply.isError(ErrorCode.NOT_LEADER)) {
-            registrationInFlight = false;
             followRedirect(now, reply);
             return;
         }
@@ -255,24 +273,26 @@ public final class CoordinatorLink {
     }
 
     private void onRegistrationReply(long now, Reply reply) {
-        registrationInFlight = reply.errorClass() == ErrorClass.UNKNOWN;
-        if (isFatal(reply)) {
-            handleRejection(now, reply.text());
+        if (!reply.isOk()) {
+            onRefusal(now, reply);
             return;
         }
-        if (reply.isOk()) {
-            clock.onCoordinatorClock(now, reply.longField("clock", 0));
-            registered = true;
-            admitted = true;
+        clock.onCoordinatorClock(now, reply.longField("clock", 0));
+        registered = true;
+        admitted = true;
+        addresses.leaderFound();
+        lastProblem = "";
+        logFilter.reset();
+        journal.event("registered with a coordinator as " + config.id());
+        whenAdmitted.accept("doubtful".equals(reply.field("store")));
+        views.registered(reply.longField("epoch", 0));
+        lastHeartbeat = 0;
+        whenRegistered.run();
+    }
 
-            addresses.leaderFound();
-            lastProblem = "";
-            logFilter.reset();
-            journal.event("registered with a coordinator as " + config.id());
-            whenAdmitted.accept("doubtful".equals(reply.field("store")));
-            views.registered(reply.longField("epoch", 0));
-            lastHeartbeat = 0;
-            whenRegistered.run();
+    private void onRefusal(long now, Reply reply) {
+        if (isFatal(reply)) {
+            handleRejection(now, reply.text());
         } else {
             logProblem(now, "not registered: " + reply.text());
             drop(now);
