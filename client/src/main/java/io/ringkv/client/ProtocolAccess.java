@@ -1,9 +1,9 @@
 package io.ringkv.client;
 
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ public final class ProtocolAccess {
 
     /** Returns a client whose connections begin with this {@code AUTH} request. */
     public static RingKvClient connect(
-            String name, List<HostAndPort> servers, @Nullable Request login, @Nullable Tls tls) {
+            String name, List<Address> servers, @Nullable Request login, @Nullable Tls tls) {
         return RingKvClient.connectWithLogin(name, servers, login, tls);
     }
 
@@ -40,7 +40,7 @@ public final class ProtocolAccess {
 
     /** Sends a request to one specific server. */
     public static CompletableFuture<Reply> send(
-            RingKvClient client, Request request, HostAndPort to, Duration timeout) {
+            RingKvClient client, Request request, Address to, Duration timeout) {
         return client.request(request, to, timeout);
     }
 }

@@ -12,6 +12,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.redis.call.ClientCall;
 import io.ringkv.transport.tls.Outgoing;
 
@@ -94,11 +95,16 @@ public final class RingKvClient implements AutoCloseable {
             @Nullable Credentials credentials,
             @Nullable Tls tls) {
         return connectWithLogin(
-                name, servers, credentials == null ? null : ProtocolAccess.login(credentials), tls);
+                name,
+                servers.stream()
+                        .map(server -> new Address(server.host(), server.port()))
+                        .toList(),
+                credentials == null ? null : ProtocolAccess.login(credentials),
+                tls);
     }
 
     static RingKvClient connectWithLogin(
-            String name, List<HostAndPort> servers, @Nullable Request login, @Nullable Tls tls) {
+            String name, List<Address> servers, @Nullable Request login, @Nullable Tls tls) {
         ClientSettings settings = ClientSettings.of(name, servers).withLogin(login);
         Outgoing protection = tls == null ? Outgoing.PLAIN : tls.protection();
         return new RingKvClient(new ClientLoop(settings, protection), 0, false);
@@ -423,7 +429,7 @@ public final class RingKvClient implements AutoCloseable {
         });
     }
 
-    CompletableFuture<Reply> request(Request request, HostAndPort to, Duration timeout) {
+    CompletableFuture<Reply> request(Request request, Address to, Duration timeout) {
         return submit(ClientRequest.of(request, Route.to(to), timeout.toNanos()));
     }
 

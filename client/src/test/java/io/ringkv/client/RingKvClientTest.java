@@ -48,7 +48,7 @@ class RingKvClientTest {
     }
 
     private RingKvClient client(ScriptedServer server) {
-        RingKvClient client = RingKvClient.connect(List.of(server.address()));
+        RingKvClient client = RingKvClient.connect(server.address().toString());
         opened.add(0, client);
         return client;
     }

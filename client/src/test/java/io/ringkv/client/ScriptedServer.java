@@ -1,6 +1,5 @@
 package io.ringkv.client;
 
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.model.access.Catalog;
 import io.ringkv.model.cluster.ViewReplies;
 import io.ringkv.protocol.Limits;
@@ -9,6 +8,7 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Actor;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.EpochGaps;
@@ -110,8 +110,8 @@ public final class ScriptedServer implements Actor, AutoCloseable {
         return new View("k1", "test", epoch, 1, 100, members, List.of(all), EpochGaps.NONE);
     }
 
-    public HostAndPort address() {
-        return new HostAndPort("127.0.0.1", loop.boundPort());
+    public Address address() {
+        return new Address("127.0.0.1", loop.boundPort());
     }
 
     /** Returns the requests that were passed to the test's function. */

@@ -1,11 +1,11 @@
 package io.ringkv.client.blocking;
 
 import io.ringkv.client.core.ClientCallback;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.redis.call.ClientCall;
 import io.ringkv.redis.wire.RespException;
 
@@ -38,14 +38,14 @@ public final class BlockingCall {
     final ClientCallback callback;
 
     /** The servers that have not been tried since the last view. */
-    final Deque<HostAndPort> untried = new ArrayDeque<>();
+    final Deque<Address> untried = new ArrayDeque<>();
 
     State state = State.PAUSED;
     long dueAt;
     long connection = NO_CONNECTION;
 
     @Nullable
-    HostAndPort address;
+    Address address;
 
     String clusterId = "";
     int unansweredProbes;

@@ -5,7 +5,6 @@ import io.ringkv.client.core.ClientCallback;
 import io.ringkv.client.core.ClientCore;
 import io.ringkv.client.core.ClientRequest;
 import io.ringkv.client.core.ClientSettings;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.client.core.Route;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
@@ -16,6 +15,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.ClientActor;
 import io.ringkv.protocol.actor.ClientNetwork;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
@@ -48,7 +48,7 @@ public final class BlockingCalls implements ClientActor {
     private static final long PROBE_NANOS = 5 * SECOND;
     private static final int UNANSWERED_PROBES_MAX = 4;
 
-    private record Idle(long connection, @Nullable HostAndPort address, long since) {}
+    private record Idle(long connection, @Nullable Address address, long since) {}
 
     private final ClientCore core;
     private final ClientSettings settings;
@@ -129,7 +129,7 @@ public final class BlockingCalls implements ClientActor {
                             Request.of(Verb.GET_VIEW), Route.ANY_SERVER, call.nanosToSend(now)),
                     new Outcome(reply -> located(call, reply), why -> fail(call, why)));
         } else {
-            HostAndPort to = call.untried.remove();
+            Address to = call.untried.remove();
             call.state = State.CONNECTING;
             call.dueAt = now + Math.min(settings.connectTimeoutNanos(), call.nanosToSend(now));
             attach(call, network.connect(to.host(), to.port()), to);
@@ -148,7 +148,7 @@ public final class BlockingCalls implements ClientActor {
         View view = ViewCodec.decode(block);
         // The primary saves a hop. The seeds are next, because advertised addresses may be
         // unreachable from here.
-        Set<HostAndPort> servers = new LinkedHashSet<>();
+        Set<Address> servers = new LinkedHashSet<>();
         Member primary = call.request.hasKey() ? view.primaryOf(call.request.slot()) : null;
         if (primary != null && primary.isUp()) {
             servers.add(addressOf(primary));
@@ -160,11 +160,11 @@ public final class BlockingCalls implements ClientActor {
         attempt(eventTime, call);
     }
 
-    private static HostAndPort addressOf(Member member) {
-        return new HostAndPort(member.host(), member.port());
+    private static Address addressOf(Member member) {
+        return new Address(member.host(), member.port());
     }
 
-    private void attach(BlockingCall call, long connection, @Nullable HostAndPort address) {
+    private void attach(BlockingCall call, long connection, @Nullable Address address) {
         call.connection = connection;
         call.address = address;
         byConnection.put(connection, call);
@@ -296,7 +296,7 @@ public final class BlockingCalls implements ClientActor {
 
     /** A waiting connection is silent, also if its machine is gone. So the core pings the nodes on its own connections. */
     private void probe(long now) {
-        Set<HostAndPort> nodes = new LinkedHashSet<>();
+        Set<Address> nodes = new LinkedHashSet<>();
         for (BlockingCall call : List.copyOf(calls)) {
             if (call.state == State.SENT && call.unansweredProbes++ >= UNANSWERED_PROBES_MAX) {
                 broken(now, call, ClientNetwork.TIMEOUT_REASON);
@@ -304,7 +304,7 @@ public final class BlockingCalls implements ClientActor {
                 nodes.add(Objects.requireNonNull(call.address));
             }
         }
-        for (HostAndPort node : nodes) {
+        for (Address node : nodes) {
             core.submit(
                     now,
                     ClientRequest.of(
@@ -319,7 +319,7 @@ public final class BlockingCalls implements ClientActor {
         }
     }
 
-    private void probed(HostAndPort node, boolean isAlive) {
+    private void probed(Address node, boolean isAlive) {
         for (BlockingCall call : calls) {
             if (isAlive && node.equals(call.address)) {
                 call.unansweredProbes = 0;

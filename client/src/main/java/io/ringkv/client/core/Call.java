@@ -5,6 +5,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +35,8 @@ final class Call {
     private long retryAt;
     private long attemptStartedAt;
     private long attemptDeadline = Long.MAX_VALUE;
-    private @Nullable HostAndPort redirect;
-    private @Nullable HostAndPort addressToAvoid;
+    private @Nullable Address redirect;
+    private @Nullable Address addressToAvoid;
     private @Nullable Link link;
     private @Nullable Reply refusal;
 
@@ -81,12 +82,12 @@ final class Call {
     }
 
     @Nullable
-    HostAndPort redirect() {
+    Address redirect() {
         return redirect;
     }
 
     @Nullable
-    HostAndPort addressToAvoid() {
+    Address addressToAvoid() {
         return addressToAvoid;
     }
 
@@ -195,7 +196,7 @@ final class Call {
     /**
      * Redirects the next attempt to this address. Returns false on every fourth redirect, so that the caller backs off.
      */
-    boolean redirectTo(HostAndPort address) {
+    boolean redirectTo(Address address) {
         redirect = address;
         return ++redirects % 4 != 0;
     }
@@ -205,7 +206,7 @@ final class Call {
     }
 
     /** Records that the attempt ended without a reply, so the request may have been applied. */
-    void replyLost(HostAndPort address) {
+    void replyLost(Address address) {
         mayBeApplied |= isWrite();
         addressToAvoid = address;
     }

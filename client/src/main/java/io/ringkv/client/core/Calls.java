@@ -5,6 +5,7 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.ClientNetwork;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
@@ -51,11 +52,11 @@ final class Calls implements Links.Listener {
         return routing.view();
     }
 
-    List<HostAndPort> servers() {
+    List<Address> servers() {
         return routing.servers();
     }
 
-    void addCachedServers(String cluster, List<HostAndPort> servers) {
+    void addCachedServers(String cluster, List<Address> servers) {
         routing.setCachedServers(servers);
         links.addCachedServers(cluster, servers);
     }
@@ -93,7 +94,7 @@ final class Calls implements Links.Listener {
     }
 
     private void dispatch(long now, Call call) {
-        HostAndPort to = routing.choose(now, call);
+        Address to = routing.choose(now, call);
         if (to != null) {
             waiting.remove(call);
             links.send(now, call, to);
@@ -188,7 +189,7 @@ final class Calls implements Links.Listener {
         refresh.requestRefresh();
         call.refused(reply);
         call.waitUntil(now);
-        HostAndPort address = HostAndPort.orNull(reply.field("addr"));
+        Address address = Address.orNull(reply.field("addr"));
         if (address != null && call.redirectTo(address)) {
             dispatch(now, call);
         } else {
@@ -239,7 +240,7 @@ final class Calls implements Links.Listener {
     }
 
     @Override
-    public void lost(long now, Call call, HostAndPort address) {
+    public void lost(long now, Call call, Address address) {
         call.replyLost(address);
         retryOrFail(now, call);
     }
@@ -254,7 +255,7 @@ final class Calls implements Links.Listener {
     }
 
     @Override
-    public void epochReported(long now, long epoch, HostAndPort from) {
+    public void epochReported(long now, long epoch, Address from) {
         refresh.epochReported(epoch, from);
     }
 

@@ -8,6 +8,7 @@ import io.ringkv.protocol.actor.ClientActor;
 import io.ringkv.protocol.actor.ClientNetwork;
 import io.ringkv.protocol.keys.KeyText;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.ViewCodec;
 
@@ -126,21 +127,21 @@ public final class ChangeSubscriber implements ClientActor {
     }
 
     private void connect(long now) {
-        HostAndPort to = node == null ? anyServer() : addressOf(node);
+        Address to = node == null ? anyServer() : addressOf(node);
         lastReceivedAt = now;
         pingedAt = now;
         isOpen = false;
         connection = network.connect(to.host(), to.port());
     }
 
-    private HostAndPort anyServer() {
-        List<HostAndPort> all = new ArrayList<>(settings.seeds());
+    private Address anyServer() {
+        List<Address> all = new ArrayList<>(settings.seeds());
         members.forEach(member -> all.add(addressOf(member)));
         return all.get(random.nextInt(all.size()));
     }
 
-    private static HostAndPort addressOf(Member member) {
-        return new HostAndPort(member.host(), member.port());
+    private static Address addressOf(Member member) {
+        return new Address(member.host(), member.port());
     }
 
     @Override

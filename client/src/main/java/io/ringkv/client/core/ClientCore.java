@@ -3,6 +3,7 @@ package io.ringkv.client.core;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.actor.ClientActor;
 import io.ringkv.protocol.actor.ClientNetwork;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.View;
 
 import java.util.List;
@@ -31,7 +32,7 @@ public final class ClientCore implements ClientActor {
     }
 
     /** Returns the seed servers, and those discovered since. */
-    public List<HostAndPort> servers() {
+    public List<Address> servers() {
         return calls.servers();
     }
 
@@ -39,7 +40,7 @@ public final class ClientCore implements ClientActor {
      * Adds servers that were discovered earlier, as a fallback for the seeds. Each must still belong to the named
      * cluster.
      */
-    public void addCachedServers(String cluster, List<HostAndPort> servers) {
+    public void addCachedServers(String cluster, List<Address> servers) {
         calls.addCachedServers(cluster, servers);
     }
 

@@ -1,6 +1,7 @@
 package io.ringkv.client.core;
 
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,7 @@ import java.util.List;
  */
 public record ClientSettings(
         String name,
-        List<HostAndPort> seeds,
+        List<Address> seeds,
         long connectTimeoutNanos,
         int pendingRequestsMax,
         int pipelineMax,
@@ -39,7 +40,7 @@ public record ClientSettings(
         }
     }
 
-    public static ClientSettings of(String name, List<HostAndPort> seeds) {
+    public static ClientSettings of(String name, List<Address> seeds) {
         long each = ALL_SEEDS_NANOS / Math.max(1, seeds.size());
         long connect = Math.max(CONNECT_NANOS_MIN, Math.min(CONNECT_NANOS_MAX, each));
         return new ClientSettings(name, seeds, connect, 65_536, 512, null);

@@ -1,6 +1,7 @@
 package io.ringkv.client.core;
 
 import io.ringkv.protocol.actor.ClientNetwork;
+import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,7 @@ final class Link {
         COORDINATOR
     }
 
-    private final HostAndPort address;
+    private final Address address;
     private final Deque<Call> queue = new ArrayDeque<>();
     private final Map<String, Call> sent = new LinkedHashMap<>();
     State state = State.CLOSED;
@@ -47,11 +48,11 @@ final class Link {
     int failures;
     String lastError = "not tried yet";
 
-    Link(HostAndPort address) {
+    Link(Address address) {
         this.address = address;
     }
 
-    HostAndPort address() {
+    Address address() {
         return address;
     }
 

@@ -6,6 +6,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.ClientNetwork;
+import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,7 @@ final class Links {
         void wrongRole(long now, Call call);
 
         /** The request was sent, but no reply will come. */
-        void lost(long now, Call call, HostAndPort address);
+        void lost(long now, Call call, Address address);
 
         /** The connection failed. All its calls have already been returned. */
         void failed(long now, Link link);
@@ -38,7 +39,7 @@ final class Links {
         void refused(long now, Call call, Reply why);
 
         /** A server reported its epoch. */
-        void epochReported(long now, long epoch, HostAndPort from);
+        void epochReported(long now, long epoch, Address from);
     }
 
     private static final String HELLO_TAG = "hello";
@@ -51,13 +52,13 @@ final class Links {
     private final ClientNetwork network;
     private final Backoff backoff;
     private final Listener listener;
-    private final Map<HostAndPort, Link> links = new TreeMap<>();
+    private final Map<Address, Link> links = new TreeMap<>();
     private final Map<Long, Link> byConnection = new TreeMap<>();
     private final Session session = new Session();
     private String clusterId = "";
     private long epoch;
     private String cachedClusterId = "";
-    private List<HostAndPort> cachedServers = List.of();
+    private List<Address> cachedServers = List.of();
     private long lastTag;
 
     Links(
@@ -81,17 +82,17 @@ final class Links {
      * Adds cached servers, which must belong to the given cluster until the client has its own view. The seeds are
      * exempt, because they may have started a new cluster.
      */
-    void addCachedServers(String cluster, List<HostAndPort> servers) {
+    void addCachedServers(String cluster, List<Address> servers) {
         cachedClusterId = cluster;
         cachedServers = List.copyOf(servers);
     }
 
-    Link at(HostAndPort address) {
+    Link at(Address address) {
         return links.computeIfAbsent(address, Link::new);
     }
 
     /** Whether a request could be sent to this address now. */
-    boolean usable(HostAndPort address, long now) {
+    boolean usable(Address address, long now) {
         Link link = links.get(address);
         return link == null || link.state != Link.State.CLOSED || link.retryAt <= now;
     }
@@ -100,22 +101,22 @@ final class Links {
      * Whether the address has not failed since its last success. An unhealthy address is reconnected in the background,
      * while others serve.
      */
-    boolean healthy(HostAndPort address) {
+    boolean healthy(Address address) {
         Link link = links.get(address);
         return link == null || link.failures == 0;
     }
 
-    boolean isOpen(HostAndPort address) {
+    boolean isOpen(Address address) {
         Link link = links.get(address);
         return link != null && link.state == Link.State.READY;
     }
 
-    Link.Role role(HostAndPort address) {
+    Link.Role role(Address address) {
         Link link = links.get(address);
         return link == null ? Link.Role.UNKNOWN : link.role;
     }
 
-    void send(long now, Call call, HostAndPort address) {
+    void send(long now, Call call, Address address) {
         Link link = at(address);
         link.add(call);
         open(now, link);
@@ -148,7 +149,7 @@ final class Links {
         network.request(connection, hello(link.address()));
     }
 
-    private Request hello(HostAndPort to) {
+    private Request hello(Address to) {
         String cluster = clusterId.isEmpty()
                         && cachedServers.contains(to)
                         && !settings.seeds().contains(to)

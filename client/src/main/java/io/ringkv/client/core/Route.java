@@ -1,11 +1,12 @@
 package io.ringkv.client.core;
 
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
 
 /** The destination of a request: the primary of its key, any node, any coordinator, any process, or one address. */
-public record Route(Kind kind, @Nullable HostAndPort address) {
+public record Route(Kind kind, @Nullable Address address) {
     enum Kind {
         PRIMARY,
         NODE,
@@ -28,7 +29,7 @@ public record Route(Kind kind, @Nullable HostAndPort address) {
         };
     }
 
-    public static Route to(HostAndPort address) {
+    public static Route to(Address address) {
         return new Route(Kind.ADDRESS, address);
     }
 }

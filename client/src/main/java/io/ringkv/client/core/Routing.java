@@ -2,6 +2,7 @@ package io.ringkv.client.core;
 
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
@@ -24,19 +25,19 @@ final class Routing {
     /** How many times each address that refuses connections is tried before a call that was never sent fails. */
     private static final int CONNECT_ROUNDS = 3;
 
-    private final List<HostAndPort> seeds;
+    private final List<Address> seeds;
     private final Links links;
-    private List<HostAndPort> cachedServers = List.of();
+    private List<Address> cachedServers = List.of();
     private View view = View.none();
     private boolean viewKnown;
 
-    Routing(List<HostAndPort> seeds, Links links) {
+    Routing(List<Address> seeds, Links links) {
         this.seeds = seeds;
         this.links = links;
     }
 
     /** Sets the servers cached from earlier commands. A call tries them last, after it has failed to connect. */
-    void setCachedServers(List<HostAndPort> servers) {
+    void setCachedServers(List<Address> servers) {
         cachedServers = List.copyOf(servers);
     }
 
@@ -54,8 +55,8 @@ final class Routing {
     }
 
     /** Returns the seeds, then all members and coordinators of the view. */
-    List<HostAndPort> servers() {
-        Set<HostAndPort> all = new LinkedHashSet<>(seeds);
+    List<Address> servers() {
+        Set<Address> all = new LinkedHashSet<>(seeds);
         addMembers(all, 0);
         addCoordinators(all, 0);
         return new ArrayList<>(all);
@@ -63,18 +64,18 @@ final class Routing {
 
     /** Returns the next address; null while no server that could serve the call can be reached. */
     @Nullable
-    HostAndPort choose(long now, Call call) {
-        HostAndPort best = call.failedConnects() > 0 ? null : best(call);
+    Address choose(long now, Call call) {
+        Address best = call.failedConnects() > 0 ? null : best(call);
         if (best != null && isPreferred(now, best, call)) {
             return best;
         }
-        List<HostAndPort> candidates = candidates(call);
-        HostAndPort connected = call.failedConnects() > 0 ? connected(now, call, candidates) : null;
+        List<Address> candidates = candidates(call);
+        Address connected = call.failedConnects() > 0 ? connected(now, call, candidates) : null;
         if (connected != null) {
             return connected;
         }
-        HostAndPort fallback = null;
-        for (HostAndPort candidate : candidates) {
+        Address fallback = null;
+        for (Address candidate : candidates) {
             if (isPreferred(now, candidate, call)) {
                 return candidate;
             }
@@ -86,14 +87,14 @@ final class Routing {
         return fallback;
     }
 
-    private boolean isPreferred(long now, HostAndPort candidate, Call call) {
+    private boolean isPreferred(long now, Address candidate, Call call) {
         return links.usable(candidate, now)
                 && links.healthy(candidate)
                 && !candidate.equals(call.addressToAvoid());
     }
 
     /** Returns the best candidate if it can be found without listing all candidates, as for nearly every call. */
-    private @Nullable HostAndPort best(Call call) {
+    private @Nullable Address best(Call call) {
         if (call.redirect() != null) {
             return call.redirect();
         }
@@ -110,7 +111,7 @@ final class Routing {
         if (assignment == null) {
             return null;
         }
-        for (HostAndPort seed : seeds) {
+        for (Address seed : seeds) {
             String node = links.at(seed).node;
             Member home = node == null ? null : view.member(node);
             if (home != null) {
@@ -131,10 +132,10 @@ final class Routing {
      * from here. The connected server may itself be partitioned and reject every call, so retries also open a second
      * connection.
      */
-    private @Nullable HostAndPort connected(long now, Call call, List<HostAndPort> candidates) {
-        HostAndPort first = null;
-        HostAndPort standby = null;
-        for (HostAndPort candidate : candidates) {
+    private @Nullable Address connected(long now, Call call, List<Address> candidates) {
+        Address first = null;
+        Address standby = null;
+        for (Address candidate : candidates) {
             if (links.isOpen(candidate)) {
                 boolean isNext = first == null && !candidate.equals(call.addressToAvoid());
                 first = isNext ? candidate : first;
@@ -149,13 +150,13 @@ final class Routing {
     }
 
     /** Returns every address that could serve the call, the best first. */
-    List<HostAndPort> candidates(Call call) {
-        Set<HostAndPort> all = new LinkedHashSet<>();
-        HostAndPort redirect = call.redirect();
+    List<Address> candidates(Call call) {
+        Set<Address> all = new LinkedHashSet<>();
+        Address redirect = call.redirect();
         if (redirect != null) {
             all.add(redirect);
         }
-        HostAndPort address = call.route().address();
+        Address address = call.route().address();
         switch (call.route().kind()) {
             case ADDRESS -> {
                 if (address != null) {
@@ -178,7 +179,7 @@ final class Routing {
             }
         }
         if (call.failedConnects() > 0 && address == null) {
-            for (HostAndPort known : cachedServers) {
+            for (Address known : cachedServers) {
                 if (links.role(known) != roleThatCannotServe(call)) {
                     all.add(known);
                 }
@@ -196,7 +197,7 @@ final class Routing {
         };
     }
 
-    private void addForKey(Set<HostAndPort> all, Call call) {
+    private void addForKey(Set<Address> all, Call call) {
         if (!viewKnown) {
             return;
         }
@@ -208,7 +209,7 @@ final class Routing {
         addSeeds(all, call, Link.Role.COORDINATOR);
     }
 
-    private void addMembers(Set<HostAndPort> all, int from) {
+    private void addMembers(Set<Address> all, int from) {
         List<Member> members = view.members();
         for (int pass = 0; pass < 2; pass++) {
             for (int i = 0; i < members.size(); i++) {
@@ -220,28 +221,28 @@ final class Routing {
         }
     }
 
-    private void addCoordinators(Set<HostAndPort> all, int from) {
+    private void addCoordinators(Set<Address> all, int from) {
         List<Coordinator> coordinators = view.coordinators();
         for (int i = 0; i < coordinators.size(); i++) {
             all.add(addressOf(coordinators.get((from + i) % coordinators.size())));
         }
     }
 
-    private void addSeeds(Set<HostAndPort> all, Call call, Link.@Nullable Role excludedRole) {
+    private void addSeeds(Set<Address> all, Call call, Link.@Nullable Role excludedRole) {
         for (int i = 0; i < seeds.size(); i++) {
-            HostAndPort seed = seeds.get((call.attempts() + i) % seeds.size());
+            Address seed = seeds.get((call.attempts() + i) % seeds.size());
             if (links.role(seed) != excludedRole) {
                 all.add(seed);
             }
         }
     }
 
-    private static HostAndPort addressOf(Member member) {
-        return new HostAndPort(member.host(), member.port());
+    private static Address addressOf(Member member) {
+        return new Address(member.host(), member.port());
     }
 
-    private static HostAndPort addressOf(Coordinator coordinator) {
-        return new HostAndPort(coordinator.host(), coordinator.port());
+    private static Address addressOf(Coordinator coordinator) {
+        return new Address(coordinator.host(), coordinator.port());
     }
 
     /**
@@ -249,7 +250,7 @@ final class Routing {
      * only be slow gets the call's whole timeout.
      */
     boolean shouldGiveUp(Call call) {
-        HostAndPort only = call.route().address();
+        Address only = call.route().address();
         if (only != null) {
             Link link = links.at(only);
             return call.failedConnects() > 0
@@ -266,10 +267,10 @@ final class Routing {
     }
 
     /** Returns the candidates, preceded by the seeds if the call still needs to fetch a view from them. */
-    private Set<HostAndPort> addressesToTry(Call call) {
-        List<HostAndPort> candidates = candidates(call);
+    private Set<Address> addressesToTry(Call call) {
+        List<Address> candidates = candidates(call);
         boolean needsSeeds = call.route().address() == null && (!viewKnown || candidates.isEmpty());
-        Set<HostAndPort> all = new LinkedHashSet<>(needsSeeds ? seeds : List.of());
+        Set<Address> all = new LinkedHashSet<>(needsSeeds ? seeds : List.of());
         all.addAll(candidates);
         return all;
     }
@@ -281,13 +282,13 @@ final class Routing {
                     + call.request().verb() + "; name one with --server";
         }
         StringJoiner text = new StringJoiner(", nor ", "cannot reach ", "");
-        for (HostAndPort address : addressesToTry(call)) {
+        for (Address address : addressesToTry(call)) {
             text.add(describe(address) + " (" + links.at(address).unreachableReason() + ")");
         }
         return text.toString();
     }
 
-    private String describe(HostAndPort address) {
+    private String describe(Address address) {
         for (Member member : view.members()) {
             if (addressOf(member).equals(address)) {
                 return member.id() + " at " + address;

@@ -5,6 +5,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 
@@ -26,7 +27,7 @@ final class ViewRefresh implements ClientCallback {
     private final Consumer<Reply> refused;
     private boolean inFlight;
     private boolean wanted = true;
-    private @Nullable HostAndPort newerViewSource;
+    private @Nullable Address newerViewSource;
     private long reportedEpoch;
     private long nextAt = Long.MIN_VALUE;
 
@@ -47,7 +48,7 @@ final class ViewRefresh implements ClientCallback {
     }
 
     /** Records the epoch that a server reported. */
-    void epochReported(long epoch, HostAndPort from) {
+    void epochReported(long epoch, Address from) {
         if (epoch > Math.max(reportedEpoch, routing.view().epoch())) {
             reportedEpoch = epoch;
             newerViewSource = from;

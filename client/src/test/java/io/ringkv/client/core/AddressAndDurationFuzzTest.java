@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.ringkv.client.Fuzz;
+import io.ringkv.protocol.view.Address;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,8 +21,8 @@ class AddressAndDurationFuzzTest {
                 IllegalArgumentException.class,
                 List.of("host:5000", "[::1]:65535", "http://a.b:1/"),
                 input -> {
-                    HostAndPort address = HostAndPort.parse(new String(input, ISO_8859_1));
-                    assertThat(HostAndPort.orNull(address.toString())).isEqualTo(address);
+                    Address address = Address.parse(new String(input, ISO_8859_1));
+                    assertThat(Address.orNull(address.toString())).isEqualTo(address);
                 });
     }
 

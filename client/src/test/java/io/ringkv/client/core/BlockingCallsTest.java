@@ -11,6 +11,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.redis.call.ClientCall;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 /** Commands that wait or publish, next to the other requests of a client. */
 class BlockingCallsTest extends ClientCoreTestBase {
     private final BlockingCalls blocking = new BlockingCalls(
-            client, ClientSettings.of("test", List.of(HostAndPort.parse("c:1"))), servers);
+            client, ClientSettings.of("test", List.of(Address.parse("c:1"))), servers);
 
     @BeforeEach
     void wrapTheCore() {

@@ -6,6 +6,7 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,7 @@ class ChangeSubscriberTest implements ChangeSubscriber.Listener {
     @Test
     void theTimeInABlockedListenerIsNotSilenceOfTheNode() {
         FakeServers servers = new FakeServers();
-        ClientSettings settings = ClientSettings.of("test", List.of(HostAndPort.parse("n1:7")));
+        ClientSettings settings = ClientSettings.of("test", List.of(Address.parse("n1:7")));
         servers.serve(
                 new ChangeSubscriber(
                         settings,

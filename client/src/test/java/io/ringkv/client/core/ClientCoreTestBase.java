@@ -3,6 +3,7 @@ package io.ringkv.client.core;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 
 import org.junit.jupiter.api.BeforeEach;
 
@@ -21,8 +22,7 @@ abstract class ClientCoreTestBase {
     ClientCore client = newClient("c:1");
 
     ClientCore newClient(String... seeds) {
-        List<HostAndPort> addresses =
-                Arrays.stream(seeds).map(HostAndPort::parse).toList();
+        List<Address> addresses = Arrays.stream(seeds).map(Address::parse).toList();
         return new ClientCore(
                 ClientSettings.of("test", addresses), servers, new SplittableRandom(1));
     }

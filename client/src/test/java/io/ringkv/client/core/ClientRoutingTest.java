@@ -7,6 +7,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.View;
 
 import org.junit.jupiter.api.Test;
@@ -69,7 +70,7 @@ class ClientRoutingTest extends ClientCoreTestBase {
 
     @Test
     void cachedServersAreUsedWhenNoSeedResponds() {
-        client.addCachedServers("k1", List.of(HostAndPort.parse("n2:7")));
+        client.addCachedServers("k1", List.of(Address.parse("n2:7")));
         get();
         assertThat(servers.clusterInHello("c:1"))
                 .as("a seed may belong to any cluster")
@@ -79,7 +80,7 @@ class ClientRoutingTest extends ClientCoreTestBase {
             outcomes.clear();
             unavailable.add("c:1");
             client = newClient("c:1");
-            client.addCachedServers("k1", List.of(HostAndPort.parse("n2:7")));
+            client.addCachedServers("k1", List.of(Address.parse("n2:7")));
             servers.serve(client, FakeServers.viewOf(5, "n1"));
             get();
             while (servers.sent.isEmpty()) {
@@ -97,7 +98,7 @@ class ClientRoutingTest extends ClientCoreTestBase {
 
     @Test
     void aSeedMayBelongToAnotherClusterThanTheCachedOne() {
-        client.addCachedServers("k1", List.of(HostAndPort.parse("c:1")));
+        client.addCachedServers("k1", List.of(Address.parse("c:1")));
         get();
         assertThat(servers.clusterInHello("c:1")).isNull();
         servers.answer(Reply.notFound());
@@ -137,7 +138,7 @@ class ClientRoutingTest extends ClientCoreTestBase {
 
     @Test
     void aServerThatHashesAPasswordIsNotMistakenForUnresponsive() {
-        Route server = Route.to(HostAndPort.parse("c:1"));
+        Route server = Route.to(Address.parse("c:1"));
         timeout = 30 * SECOND;
         submit(Request.builder(Verb.SET_USER).argument("app").build(), server, false);
         servers.advance(100);
@@ -153,7 +154,7 @@ class ClientRoutingTest extends ClientCoreTestBase {
         timeout = 40 * SECOND;
         servers.silent.add("c:1");
         get();
-        submit(Request.of(Verb.PING), Route.to(HostAndPort.parse("c:1")), false);
+        submit(Request.of(Verb.PING), Route.to(Address.parse("c:1")), false);
 
         servers.advance(39_000);
         assertThat(outcomes).isEmpty();
@@ -164,7 +165,7 @@ class ClientRoutingTest extends ClientCoreTestBase {
 
     @Test
     void deadCachedServersNeitherShortenTheWaitForASlowSeedNorHideItsAddress() {
-        client.addCachedServers("k0", List.of(HostAndPort.parse("old:7")));
+        client.addCachedServers("k0", List.of(Address.parse("old:7")));
         servers.down.add("old:7");
         servers.silent.add("c:1");
         timeout = 20 * SECOND;
@@ -203,7 +204,7 @@ class ClientRoutingTest extends ClientCoreTestBase {
         servers.serve(client, FakeServers.viewOf(5, "n1"));
         servers.down.add("n3:7");
         for (int attempt = 1; attempt <= 2; attempt++) {
-            submit(Request.of(Verb.STATS), Route.to(HostAndPort.parse("n3:7")), false);
+            submit(Request.of(Verb.STATS), Route.to(Address.parse("n3:7")), false);
             servers.advance(1000);
             assertThat(outcomes).hasSize(attempt);
         }
@@ -229,7 +230,7 @@ class ClientRoutingTest extends ClientCoreTestBase {
     /** The coordinator's address is cached, and it is the only server that responds. */
     @Test
     void aNodeRequestFailsInsteadOfPollingTheCoordinatorForever() {
-        client.addCachedServers("k1", List.of(HostAndPort.parse("c:1")));
+        client.addCachedServers("k1", List.of(Address.parse("c:1")));
         servers.down.addAll(List.of("n1:7", "n2:7", "n3:7"));
         submit(Request.of(Verb.STATS), Route.NODE, false);
         servers.advance(6_000);

@@ -6,6 +6,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.ClientNetwork;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Disk;
@@ -193,7 +194,7 @@ final class FakeServers implements ClientNetwork {
         if (coordinators.contains(address)) {
             return reply.with("role", "coordinator");
         }
-        Reply ofNode = reply.with("node", HostAndPort.parse(address).host());
+        Reply ofNode = reply.with("node", Address.parse(address).host());
         return !issuesSessions
                 ? ofNode
                 : ofNode.with("session", (1700 + now / 100_000_000_000L) + "-" + sessionSuffix);

@@ -84,7 +84,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
         parts.now = at;
         parts.pauseDetector.start(at);
         parts.group.start(at);
-        parts.enforcedUsers.start();
+        parts.enforcedCatalog.start();
     }
 
     @Override
@@ -173,7 +173,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
     @Override
     public void endTurn(long at) {
         parts.now = at;
-        parts.userPropagation.endTurn(at);
+        parts.catalogPropagation.endTurn(at);
     }
 
     // Events of the metadata log
@@ -189,7 +189,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
     }
 
     private void enforceCatalog() {
-        parts.enforcedUsers.metadataChanged(
+        parts.enforcedCatalog.metadataChanged(
                 parts.proposals.leading() && parts.rebuilding() == null);
     }
 
@@ -209,11 +209,11 @@ public final class CoordinatorCore implements Actor, LogEvents {
         LogEntry entry = LogEntry.decode(bytes);
         View before = parts.metadata.view();
         boolean created = parts.metadata.created();
-        long usersBefore = parts.metadata.catalog().version();
+        long catalogBefore = parts.metadata.catalog().version();
         boolean applied = parts.metadata.apply(entry);
         enforceCatalog();
-        if (parts.metadata.catalog().version() != usersBefore) {
-            parts.subscribers.announceUsers(parts.metadata.catalog().version());
+        if (parts.metadata.catalog().version() != catalogBefore) {
+            parts.subscribers.announceCatalog(parts.metadata.catalog().version());
         }
         if (!created && parts.metadata.created()) {
             // Members of a rebuilt cluster need time to register again.

@@ -1,5 +1,9 @@
 package io.ringkv.coordinator.core;
 
+import io.ringkv.coordinator.core.catalog.AccessWarnings;
+import io.ringkv.coordinator.core.catalog.CatalogChanges;
+import io.ringkv.coordinator.core.catalog.CatalogPropagation;
+import io.ringkv.coordinator.core.catalog.EnforcedCatalog;
 import io.ringkv.coordinator.core.connection.CoordinatorHandshakes;
 import io.ringkv.coordinator.core.connection.Forwarding;
 import io.ringkv.coordinator.core.connection.OutboundConnections;
@@ -35,10 +39,6 @@ import io.ringkv.coordinator.core.move.RingMembership;
 import io.ringkv.coordinator.core.status.ClusterStatus;
 import io.ringkv.coordinator.core.status.SafeToStop;
 import io.ringkv.coordinator.core.status.SlowRecoveries;
-import io.ringkv.coordinator.core.users.AccessWarnings;
-import io.ringkv.coordinator.core.users.EnforcedUsers;
-import io.ringkv.coordinator.core.users.UserChanges;
-import io.ringkv.coordinator.core.users.UserPropagation;
 import io.ringkv.coordinator.port.MetadataLog;
 import io.ringkv.model.actor.Network;
 import io.ringkv.model.actor.WallClock;
@@ -77,10 +77,10 @@ final class CoordinatorParts {
     final CoordinatorMembers members;
     final OperatorRequests operatorRequests;
     final NodeRequests nodeRequests;
-    final UserPropagation userPropagation = new UserPropagation(metadata, nodeStates);
-    final UserChanges userChanges;
+    final CatalogPropagation catalogPropagation = new CatalogPropagation(metadata, nodeStates);
+    final CatalogChanges catalogChanges;
     final AccessWarnings accessWarnings;
-    final EnforcedUsers enforcedUsers;
+    final EnforcedCatalog enforcedCatalog;
     /** The time of the event that is being handled. */
     long now;
 
@@ -102,7 +102,7 @@ final class CoordinatorParts {
         this.proposals =
                 new Proposals(metadata, log, new EpochJump(config.epochJump()), fullStop::refusal);
         this.accessWarnings = new AccessWarnings(metadata);
-        this.enforcedUsers = new EnforcedUsers(network, config.secret(), metadata, log::group);
+        this.enforcedCatalog = new EnforcedCatalog(network, config.secret(), metadata, log::group);
         this.subscribers = new Subscribers(network);
         Probing probing = new Probing(network, config.secret(), metadata::view);
         this.detector =
@@ -114,8 +114,8 @@ final class CoordinatorParts {
                 fullStop,
                 () -> log.group().self(),
                 config.crossSlot());
-        this.userChanges =
-                new UserChanges(metadata, nodeStates, proposals, formatUpgrade, userPropagation);
+        this.catalogChanges = new CatalogChanges(
+                metadata, nodeStates, proposals, formatUpgrade, catalogPropagation);
         this.colocator = new Colocator(metadata, nodeStates, moves, journal);
         LossReport lossReport = new LossReport(metadata);
         LostMajorities lostMajorities = new LostMajorities(metadata);
@@ -184,7 +184,7 @@ final class CoordinatorParts {
                         clock,
                         config.nodeTimeoutNanos()),
                 this::rebuilding);
-        outbound.add(probing, forwarding, candidateCheck, formatUpgrade, enforcedUsers);
+        outbound.add(probing, forwarding, candidateCheck, formatUpgrade, enforcedCatalog);
     }
 
     /** Rebuilds the metadata from the nodes' saved views, unless the log has metadata (rule M4). */

@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core;
 
+import io.ringkv.coordinator.core.catalog.AccessWarnings;
 import io.ringkv.coordinator.core.connection.CoordinatorHandshakes;
 import io.ringkv.coordinator.core.group.FormatUpgrade;
 import io.ringkv.coordinator.core.group.WaitingCoordinators;
@@ -7,7 +8,6 @@ import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.coordinator.core.status.ClusterStatus;
 import io.ringkv.coordinator.core.status.SafeToStop;
-import io.ringkv.coordinator.core.users.AccessWarnings;
 import io.ringkv.model.actor.WallClock;
 import io.ringkv.model.cluster.ViewReplies;
 import io.ringkv.protocol.ErrorCode;

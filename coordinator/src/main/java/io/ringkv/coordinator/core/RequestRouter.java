@@ -57,13 +57,13 @@ final class RequestRouter {
                 parts.network.sendReply(
                         connection,
                         sequence,
-                        UserReplies.list(parts.enforcedUsers.catalog(), request));
+                        UserReplies.list(parts.enforcedCatalog.catalog(), request));
             case GET_USERS ->
                 parts.network.sendReply(
                         connection,
                         sequence,
                         UserReplies.fullTable(
-                                parts.enforcedUsers.catalog(),
+                                parts.enforcedCatalog.catalog(),
                                 parts.handshakes.isNode(connection)
                                         || parts.handshakes.isCoordinator(connection)));
             case SUBSCRIBE_VIEW -> {
@@ -108,12 +108,12 @@ final class RequestRouter {
                         request,
                         reply -> parts.network.sendReply(connection, sequence, reply));
             case LIBRARIES, INDEXES, SET_CONFIG ->
-                parts.userChanges.changeShared(
+                parts.catalogChanges.changeShared(
                         parts.now,
                         request,
                         reply -> parts.network.sendReply(connection, sequence, reply));
             case SET_USER, DELETE_USER ->
-                parts.userChanges.change(
+                parts.catalogChanges.change(
                         parts.now,
                         request,
                         reply -> parts.network.sendReply(connection, sequence, reply));

@@ -14,7 +14,7 @@
  *   <li>{@code membership}: joining, returning and leaving
  *   <li>{@code loss}: lost majorities, and the operator's decision
  *   <li>{@code group}: several coordinators, and rebuilding
- *   <li>{@code users}: propagating ACL changes
+ *   <li>{@code catalog}: changing the users, settings, libraries and indexes
  *   <li>{@code status}: health reports
  * </ol>
  */

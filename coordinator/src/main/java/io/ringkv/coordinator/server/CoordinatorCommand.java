@@ -2,8 +2,8 @@ package io.ringkv.coordinator.server;
 
 import io.ringkv.coordinator.server.upgrade.UpgradingCoordinator;
 import io.ringkv.protocol.view.Address;
+import io.ringkv.runtime.CatalogGate;
 import io.ringkv.runtime.ServerLoop;
-import io.ringkv.runtime.UsersGate;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.LogSetup;
 import io.ringkv.runtime.process.Problems;
@@ -68,6 +68,6 @@ public final class CoordinatorCommand implements ServerCommand {
         CoordinatorSettings checked = Objects.requireNonNull(settings, "checked before");
         LogSetup.startAsync(checked.listen().logFormat());
         return new UpgradingCoordinator(
-                checked, ServerLoop.budgetOfHeap(), UsersGate.open(), onFailure);
+                checked, ServerLoop.budgetOfHeap(), CatalogGate.open(), onFailure);
     }
 }

@@ -162,7 +162,7 @@ public final class CoordinatorProcess implements ServerCommand.Running {
 
     /** A starting coordinator replays old epochs, which are no news. So only a leader's count as events. */
     private void journal(String event) {
-        if (access.usersGate().isClosed() && event.equals(Catalog.NO_USERS_WARNING)) {
+        if (access.catalogGate().isClosed() && event.equals(Catalog.NO_USERS_WARNING)) {
             // The server's configuration may be about to create them.
             return;
         }

@@ -127,7 +127,7 @@ public final class Catalog {
         return block == null ? NONE : decode(block);
     }
 
-    public boolean areKnown() {
+    public boolean isKnown() {
         return version >= 0;
     }
 

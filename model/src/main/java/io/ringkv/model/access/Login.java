@@ -122,8 +122,8 @@ public final class Login {
      * soon as the default user needs a password. Returns false if this connection's user was deleted; the connection
      * must then be closed.
      */
-    public boolean updateUsers(Catalog changed) {
-        boolean firstLoad = !catalog.areKnown();
+    public boolean updateCatalog(Catalog changed) {
+        boolean firstLoad = !catalog.isKnown();
         catalog = changed;
         if (firstLoad) {
             reset();
@@ -151,7 +151,7 @@ public final class Login {
 
     /** Whether requests that need authentication must wait for the user list. */
     public boolean waitsForUsers() {
-        return delaysRequests && !catalog.areKnown();
+        return delaysRequests && !catalog.isKnown();
     }
 
     /** Whether this request must wait for the user list. Handshakes between servers and status requests do not wait. */
@@ -206,7 +206,7 @@ public final class Login {
      * null if the request is allowed.
      */
     public @Nullable Reply unauthenticatedError(Request request) {
-        if (!catalog.areKnown()) {
+        if (!catalog.isKnown()) {
             return isIdentityProbe(request) ? null : Reply.error(ErrorCode.STARTING, USERS_UNKNOWN);
         }
         return Reply.error(

@@ -40,7 +40,7 @@ public final class ImpliedRules {
 
     /** Returns the users as this program must enforce them, with the same version. */
     public static Catalog addTo(Catalog catalog) {
-        return !catalog.areKnown() || catalog.settings().number(Setting.EXPLICIT_RULES) == 1
+        return !catalog.isKnown() || catalog.settings().number(Setting.EXPLICIT_RULES) == 1
                 ? catalog
                 : catalog.map(ImpliedRules::addTo);
     }

@@ -126,9 +126,9 @@ final class AcceptedConnection extends PausableConnection {
     }
 
     /** Applies a changed user list, and closes the connection if its user was deleted, or may no longer run its FOLLOW or its blocking command. */
-    void updateUsers(Catalog catalog) {
+    void updateCatalog(Catalog catalog) {
         Request blocked = responder.blocked();
-        boolean isAllowed = admission.updateUsers(catalog)
+        boolean isAllowed = admission.updateCatalog(catalog)
                 && (blocked == null || VerbPermissions.refusal(admission.login(), blocked) == null);
         if (!isAllowed && !isServer) {
             closeGracefully();

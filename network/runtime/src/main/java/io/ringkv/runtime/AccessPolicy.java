@@ -18,29 +18,29 @@ import org.jspecify.annotations.Nullable;
 public record AccessPolicy(
         AnonymousAccess anonymous,
         ClusterSecret secret,
-        UsersGate usersGate,
+        CatalogGate catalogGate,
         ServersWithoutSecret olderServers) {
 
-    public static AccessPolicy of(Listen listen, UsersGate usersGate) {
-        return of(listen.anonymous(), listen.serverSecret(), usersGate);
+    public static AccessPolicy of(Listen listen, CatalogGate catalogGate) {
+        return of(listen.anonymous(), listen.serverSecret(), catalogGate);
     }
 
     /** Returns the policy of a loop that belongs to no configured server. */
     static AccessPolicy byDefault() {
-        return of(AnonymousAccess.LOCAL, ServerSecret.random(), UsersGate.open());
+        return of(AnonymousAccess.LOCAL, ServerSecret.random(), CatalogGate.open());
     }
 
     private static AccessPolicy of(
-            AnonymousAccess anonymous, ServerSecret secret, UsersGate usersGate) {
+            AnonymousAccess anonymous, ServerSecret secret, CatalogGate catalogGate) {
         return new AccessPolicy(
                 anonymous,
                 new ClusterSecret(secret.text()),
-                usersGate,
+                catalogGate,
                 new ServersWithoutSecret(secret));
     }
 
     AccessPolicy withOpenGate() {
-        return new AccessPolicy(anonymous, secret, UsersGate.open(), olderServers);
+        return new AccessPolicy(anonymous, secret, CatalogGate.open(), olderServers);
     }
 
     /** @param ofPort null if the port has no rule of its own */

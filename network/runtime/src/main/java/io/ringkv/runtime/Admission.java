@@ -72,7 +72,7 @@ final class Admission {
             Future<?> unused = channel.eventLoop()
                     .schedule(closeUnlessServer, HANDSHAKE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
-        if (!login.catalog().areKnown()) {
+        if (!login.catalog().isKnown()) {
             login.waitForUsers(true);
             Runnable stopWaiting = () -> {
                 login.waitForUsers(false);
@@ -104,8 +104,8 @@ final class Admission {
     }
 
     /** Applies a changed user list. Returns false if the user was deleted, or may no longer receive its changes. */
-    boolean updateUsers(Catalog catalog) {
-        return login.updateUsers(catalog)
+    boolean updateCatalog(Catalog catalog) {
+        return login.updateCatalog(catalog)
                 && (followRequest == null || VerbPermissions.refusal(login, followRequest) == null);
     }
 }

@@ -94,7 +94,7 @@ final class Connections implements Network {
     private volatile boolean isDrained;
 
     private volatile Catalog catalog;
-    private volatile Catalog receivedUsers = Catalog.UNKNOWN;
+    private volatile Catalog receivedCatalog = Catalog.UNKNOWN;
     private @Nullable ServerTls tls;
 
     Connections(
@@ -117,7 +117,7 @@ final class Connections implements Network {
         this.table = actorLoop.network();
         this.siblings = new SiblingClients(this, table::newId);
         this.shards = shards;
-        this.catalog = shards.access().usersGate().filter(Catalog.NONE);
+        this.catalog = shards.access().catalogGate().filter(Catalog.NONE);
         this.links = new ShardLinks(loop, turns, shards, table::newId);
         this.memory = shards.memory().openAccount();
         this.connectionMemory = memory.reservation(Purpose.CONNECTIONS);
@@ -212,17 +212,17 @@ final class Connections implements Network {
         return catalog;
     }
 
-    Catalog receivedUsers() {
-        return receivedUsers;
+    Catalog receivedCatalog() {
+        return receivedCatalog;
     }
 
     @Override
     public void enforceCatalog(Catalog received) {
-        receivedUsers = received;
-        Catalog changed = shards.access().usersGate().filter(received);
+        receivedCatalog = received;
+        Catalog changed = shards.access().catalogGate().filter(received);
         catalog = changed;
-        inProcess.updateUsers(changed);
-        accepted().forEach(connection -> connection.updateUsers(changed));
+        inProcess.updateCatalog(changed);
+        accepted().forEach(connection -> connection.updateCatalog(changed));
     }
 
     @Override
@@ -279,9 +279,9 @@ final class Connections implements Network {
         clientCounts.tick(now);
         connectionMemory.resize((long) clientCounts.clients() * ClientState.IDLE_BYTES);
         resumeIfDue(now);
-        if (!catalog.areKnown()
-                && shards.access().usersGate().filter(receivedUsers).areKnown()) {
-            later(actor -> enforceCatalog(receivedUsers));
+        if (!catalog.isKnown()
+                && shards.access().catalogGate().filter(receivedCatalog).isKnown()) {
+            later(actor -> enforceCatalog(receivedCatalog));
         }
         if (idleNanosMax > 0 && now - idleCheckedAt >= TimeUnit.SECONDS.toNanos(1)) {
             idleCheckedAt = now;

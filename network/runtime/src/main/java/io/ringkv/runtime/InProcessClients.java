@@ -35,9 +35,9 @@ final class InProcessClients {
         return subscriptions;
     }
 
-    void updateUsers(Catalog changed) {
-        subscriptions.updateUsers(changed);
-        typed.updateUsers(changed);
+    void updateCatalog(Catalog changed) {
+        subscriptions.updateCatalog(changed);
+        typed.updateCatalog(changed);
     }
 
     /** Authorizes an HTTP client's subscription request, and then opens the subscription. */

@@ -55,10 +55,10 @@ final class InProcessSubscriptions {
     }
 
     /** Applies a changed user list, and closes the subscriptions of users who have lost the permission. */
-    void updateUsers(Catalog catalog) {
+    void updateCatalog(Catalog catalog) {
         for (Map.Entry<Long, ActiveSubscription> entry : List.copyOf(byConnection.entrySet())) {
             ActiveSubscription open = entry.getValue();
-            if (!open.login.updateUsers(catalog)
+            if (!open.login.updateCatalog(catalog)
                     || VerbPermissions.refusal(open.login, open.request) != null) {
                 open.subscriber.pushed(Push.of("END").withText("this user may no longer follow"));
                 open.subscriber.ended();

@@ -165,9 +165,9 @@ public final class ServerLoop implements AutoCloseable {
         return connections.catalog();
     }
 
-    /** Like {@link #catalog}, but also while the {@link UsersGate} is closed. */
-    public Catalog receivedUsers() {
-        return connections.receivedUsers();
+    /** Like {@link #catalog}, but also while the {@link CatalogGate} is closed. */
+    public Catalog receivedCatalog() {
+        return connections.receivedCatalog();
     }
 
     /** Whether the caller runs on the loop, and so must not wait for it. */

@@ -52,7 +52,7 @@ final class TypedRequests {
         Catalog catalog = owner.catalog();
         // A server with older users may have accepted a password that is no longer valid.
         boolean isCurrent =
-                catalog.areKnown() && runAs.longOption(Option.POS, -1) >= catalog.version();
+                catalog.isKnown() && runAs.longOption(Option.POS, -1) >= catalog.version();
         User user = isCurrent ? catalog.find(runAs.argument(0)) : null;
         if (user == null || !user.on()) {
             done.accept(
@@ -78,8 +78,8 @@ final class TypedRequests {
     }
 
     /** The remaining lines of a deleted user are refused, because its login is no longer authenticated. */
-    void updateUsers(Catalog changed) {
-        byConnection.values().forEach(lines -> lines.login.updateUsers(changed));
+    void updateCatalog(Catalog changed) {
+        byConnection.values().forEach(lines -> lines.login.updateCatalog(changed));
     }
 
     void onReply(long connection, long sequence, Reply reply) {

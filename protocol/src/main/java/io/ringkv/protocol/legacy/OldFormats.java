@@ -24,7 +24,7 @@ public final class OldFormats {
     }
 
     /** Whether a node with this saved view has no users file as long as its cluster has no users. */
-    public static boolean mayLackUsersFile(View saved) {
+    public static boolean mayLackCatalogFile(View saved) {
         return !saved.isNone() && saved.format() < FIRST_WITH_USERS_FILE;
     }
 

@@ -2,33 +2,34 @@ package io.ringkv.protocol.view;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** A host and a port, as {@code host:port}; an IPv6 literal is enclosed in brackets. */
-public record Address(String host, int port) {
+public record Address(String host, int port) implements Comparable<Address> {
+    /** In replies, an IPv6 literal may lack its brackets. It has at least two colons. */
+    private static final Pattern TEXT = Pattern.compile(
+            "(?:[A-Za-z][A-Za-z0-9+.-]*://)?(?:\\[([^\\s/]+)]|([^\\s:/]+|\\p{XDigit}*:\\p{XDigit}*:[\\w:.%]*)):([0-9]{1,5})/?");
+
     public static final String LOOPBACK = "127.0.0.1";
 
     /** The default port of the first coordinator, which clients try if they are given no address. */
     public static final int FIRST_PORT = 5000;
 
-    /** @throws IllegalArgumentException if the text is not an address */
+    /**
+     * Ignores a scheme, as in {@code http://host:port/}.
+     *
+     * @throws IllegalArgumentException if the text is not an address
+     */
     public static Address parse(String text) {
-        int colon = text.lastIndexOf(':');
-        String host = colon < 0 ? "" : text.substring(0, colon);
-        boolean bracketed = host.startsWith("[") && host.endsWith("]");
-        if (bracketed) {
-            host = host.substring(1, host.length() - 1);
+        Matcher parts = TEXT.matcher(text);
+        int port = parts.matches() ? Integer.parseInt(parts.group(3)) : 0;
+        if (port < 1 || port > 65_535) {
+            throw new IllegalArgumentException(
+                    "not an address: '" + text + "'; write host:port, the port 1 to 65535");
         }
-        if (host.isEmpty() || host.contains(" ") || !bracketed && host.contains(":")) {
-            throw new IllegalArgumentException("'" + text + "' is not host:port");
-        }
-        try {
-            int port = Integer.parseInt(text.substring(colon + 1));
-            if (port >= 1 && port <= 65_535) {
-                return new Address(host, port);
-            }
-        } catch (NumberFormatException e) {
-            // The exception below also covers this case.
-        }
-        throw new IllegalArgumentException("'" + text + "' has no port from 1 to 65535");
+        return new Address(Objects.requireNonNullElse(parts.group(1), parts.group(2)), port);
     }
 
     /** Parses an address from a server's reply. Returns null if it is absent or malformed. */
@@ -53,6 +54,12 @@ public record Address(String host, int port) {
         return host.equals("localhost")
                 || host.equals("::1")
                 || host.matches("127(\\.[0-9]+){1,3}");
+    }
+
+    @Override
+    public int compareTo(Address other) {
+        int byHost = host.compareTo(other.host);
+        return byHost != 0 ? byHost : Integer.compare(port, other.port);
     }
 
     @Override

@@ -91,7 +91,7 @@ class TextCodecTest {
         List<String> seen = new ArrayList<>();
         monitor.sendTo(line -> seen.add(new String(line, StandardCharsets.UTF_8)));
         Catalog catalog = Catalog.NONE.with("app", List.of("on", "~a", "+get", "+strlen"));
-        login.updateUsers(catalog.with("default", List.of("off")));
+        login.updateCatalog(catalog.with("default", List.of("off")));
 
         type("CALL AUTH app s3cret", "CALL HELLO 2 AUTH app s3cret", "GET a");
         assertThat(seen).isEmpty();
@@ -258,7 +258,7 @@ class TextCodecTest {
                 "FLUSHALL"
             })
     void permissions_apply_however_a_command_is_sent(String line) throws BadRuleException {
-        assertThat(login.updateUsers(
+        assertThat(login.updateCatalog(
                         Catalog.NONE.with(User.DEFAULT, List.of("resetkeys", "~a", "-flushall"))))
                 .isTrue();
         assertThat(type(line)).singleElement().asString().startsWith("ERR AUTH NOT_AUTHORIZED");

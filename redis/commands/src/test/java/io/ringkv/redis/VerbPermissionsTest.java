@@ -75,7 +75,7 @@ class VerbPermissionsTest {
     void an_anonymous_connection_loses_access_once_a_login_is_required() throws BadRuleException {
         Login login = new Login(Catalog.NONE);
         assertThat(login.isUnrestricted()).isTrue();
-        assertThat(login.updateUsers(with(Catalog.NONE, User.DEFAULT, "off"))).isTrue();
+        assertThat(login.updateCatalog(with(Catalog.NONE, User.DEFAULT, "off"))).isTrue();
         assertThat(refusal(login, get("a")).isError(ErrorCode.NOT_LOGGED_IN)).isTrue();
         assertThat(refusal(login, Request.builder(Verb.HELLO).argument("1"))).isNull();
     }
@@ -85,10 +85,10 @@ class VerbPermissionsTest {
         Catalog catalog = with(Catalog.NONE, "alice", "on", "nopass", "~a", "+get");
         Login login = new Login(catalog);
         login.logInAs(java.util.Objects.requireNonNull(catalog.find("alice")));
-        assertThat(login.updateUsers(with(catalog, "alice", "off"))).isTrue();
+        assertThat(login.updateCatalog(with(catalog, "alice", "off"))).isTrue();
         assertThat(refusal(login, get("a"))).isNull();
         assertThat(refusal(login, get("b")).isError(ErrorCode.NOT_AUTHORIZED)).isTrue();
-        assertThat(login.updateUsers(catalog.without(List.of("alice")))).isFalse();
+        assertThat(login.updateCatalog(catalog.without(List.of("alice")))).isFalse();
     }
 
     @Test

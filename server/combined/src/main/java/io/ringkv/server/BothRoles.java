@@ -3,7 +3,7 @@ package io.ringkv.server;
 import io.ringkv.coordinator.server.upgrade.UpgradingCoordinator;
 import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.node.server.NodeProcess;
-import io.ringkv.runtime.UsersGate;
+import io.ringkv.runtime.CatalogGate;
 import io.ringkv.runtime.process.ServerCommand;
 import io.ringkv.server.redis.RedisConfig;
 import io.ringkv.server.redis.RedisStart;
@@ -39,8 +39,8 @@ final class BothRoles implements ServerCommand.Running {
             throws IOException, InterruptedException {
         MemoryBudget memory = settings.node().newMemoryBudget();
         RedisConfig redis = settings.redis();
-        UsersGate gate =
-                redis == null ? UsersGate.open() : UsersGate.closed(!redis.admitsAnonymous());
+        CatalogGate gate =
+                redis == null ? CatalogGate.open() : CatalogGate.closed(!redis.admitsAnonymous());
         UpgradingCoordinator coordinator =
                 new UpgradingCoordinator(settings.coordinator(), memory, gate, onFailure);
         RedisStart redisStart = redis == null

@@ -13,7 +13,6 @@ import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.model.cluster.Port;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ConnectionOptions;
@@ -98,7 +97,7 @@ public final class GrpcCommand implements ServerCommand {
 
     private InetSocketAddress address = new InetSocketAddress(0);
     private @Nullable PortCertificate portCertificate;
-    private List<HostAndPort> servers = List.of();
+    private List<Address> servers = List.of();
 
     public static void main(String[] args) {
         ServerMain.run(new GrpcCommand(), args);
@@ -186,12 +185,12 @@ public final class GrpcCommand implements ServerCommand {
             CallerClients callers,
             ClusterHealth health,
             String host,
-            List<HostAndPort> servers)
+            List<Address> servers)
             implements Running {
         @Override
         public String ready() {
             return "ready grpc on " + new Address(host, server.getPort()) + " for the cluster of "
-                    + servers.stream().map(HostAndPort::toString).collect(Collectors.joining(","));
+                    + servers.stream().map(Address::toString).collect(Collectors.joining(","));
         }
 
         /** Gives in-flight calls a few seconds to finish, and then shuts down. */

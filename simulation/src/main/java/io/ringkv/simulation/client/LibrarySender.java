@@ -4,12 +4,12 @@ import io.ringkv.client.core.ClientCallback;
 import io.ringkv.client.core.ClientCore;
 import io.ringkv.client.core.ClientRequest;
 import io.ringkv.client.core.ClientSettings;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.client.core.Route;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimNetwork;
@@ -28,8 +28,8 @@ public final class LibrarySender implements RequestSender {
     public LibrarySender(
             SimHost host, SimNetwork network, SimCluster cluster, SplittableRandom random) {
         this.host = host;
-        List<HostAndPort> seeds = new ArrayList<>();
-        cluster.nodes().forEach(node -> seeds.add(new HostAndPort(node.name(), node.port())));
+        List<Address> seeds = new ArrayList<>();
+        cluster.nodes().forEach(node -> seeds.add(new Address(node.name(), node.port())));
         this.core = new ClientCore(ClientSettings.of(host.name(), seeds), network.of(host), random);
     }
 

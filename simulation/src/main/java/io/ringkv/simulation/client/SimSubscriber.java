@@ -2,7 +2,6 @@ package io.ringkv.simulation.client;
 
 import io.ringkv.client.core.ChangeSubscriber;
 import io.ringkv.client.core.ClientSettings;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.actor.Network;
 import io.ringkv.model.record.Row;
@@ -13,6 +12,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.ClientActor;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.simulation.check.Invariants;
@@ -72,7 +72,7 @@ public final class SimSubscriber implements ClientActor {
         this.settings = ClientSettings.of(
                 "follower",
                 cluster.nodes().stream()
-                        .map(node -> new HostAndPort(node.name(), node.port()))
+                        .map(node -> new Address(node.name(), node.port()))
                         .toList());
     }
 

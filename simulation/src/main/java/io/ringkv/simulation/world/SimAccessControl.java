@@ -27,9 +27,9 @@ final class SimAccessControl {
         return isServerConnection;
     }
 
-    void updateUsers(Catalog catalog) {
+    void updateCatalog(Catalog catalog) {
         if (!isServerConnection) {
-            boolean unused = login.updateUsers(catalog);
+            boolean unused = login.updateCatalog(catalog);
         }
     }
 

@@ -459,7 +459,7 @@ public final class SimNetwork {
             }
             for (ConnectionEnd end : endpoints.values()) {
                 if (end.owner == host) {
-                    end.accessControl.updateUsers(changed);
+                    end.accessControl.updateCatalog(changed);
                 }
             }
         }

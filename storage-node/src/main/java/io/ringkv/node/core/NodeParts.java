@@ -445,7 +445,7 @@ final class NodeParts {
                 backupSchedule,
                 subscriptions,
                 liveCopies);
-        coordinator.trackUsersVersion(
+        coordinator.trackCatalogVersion(
                 catalog::onVersion, () -> catalog.catalog().version());
         status = new NodeStatus(config, views, peers, coordinator);
         coordinator.whenAdmitted(suspectSlots::admitted);

@@ -26,7 +26,7 @@ public final class DataDirectory implements AutoCloseable {
     private final DirectoryLock lock;
     private final IdentityFile identityFile;
     private final ViewFile viewFile;
-    private final UsersFile usersFile;
+    private final CatalogFile catalogFile;
     private final StoreDirectory store;
     private final DiskSpace disk;
     private final boolean isNew;
@@ -38,7 +38,7 @@ public final class DataDirectory implements AutoCloseable {
         this.lock = lock;
         this.identityFile = new IdentityFile(directory.resolve("identity.properties"));
         this.viewFile = new ViewFile(directory.resolve("view"));
-        this.usersFile = new UsersFile(directory.resolve("users"));
+        this.catalogFile = new CatalogFile(directory.resolve("users"));
         this.store = new StoreDirectory(directory);
         this.disk = new DiskSpace(directory);
         disk.freeSpaceToOpen();
@@ -283,7 +283,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Saves the users. They are synced when the call returns. */
     public void saveCatalog(byte[] next) {
-        usersFile.save(next);
+        catalogFile.save(next);
     }
 
     /**
@@ -291,8 +291,8 @@ public final class DataDirectory implements AutoCloseable {
      *
      * @throws StoreException if the file is damaged
      */
-    public Optional<byte[]> savedUsers() {
-        return usersFile.load();
+    public Optional<byte[]> savedCatalog() {
+        return catalogFile.load();
     }
 
     /** Releases the directory. The next start assumes a crash unless {@link #markCleanStop} was called. */

@@ -18,9 +18,9 @@ import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.View;
 import io.ringkv.redis.state.SnapshotSaves;
 import io.ringkv.runtime.AccessPolicy;
+import io.ringkv.runtime.CatalogGate;
 import io.ringkv.runtime.ProcessShards;
 import io.ringkv.runtime.ServerLoop;
-import io.ringkv.runtime.UsersGate;
 import io.ringkv.runtime.legacy.OpenServers;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.ServerCommand;
@@ -63,7 +63,7 @@ public final class NodeProcess implements ServerCommand.Running {
     private NodeProcess(
             NodeSettings settings,
             MemoryBudget memory,
-            UsersGate usersGate,
+            CatalogGate catalogGate,
             OpenStore openStore,
             Consumer<Throwable> onFailure)
             throws IOException {
@@ -71,17 +71,17 @@ public final class NodeProcess implements ServerCommand.Running {
         this.openStore = openStore;
         ListenOptions.Listen listen = settings.listen();
         DataDirectory directory = openStore.directory();
-        AccessPolicy access = AccessPolicy.of(listen, usersGate);
+        AccessPolicy access = AccessPolicy.of(listen, catalogGate);
         if (directory.isOlderThan(Formats.SAFE_DEFAULTS)) {
             access.olderServers().useFormat(Formats.SAFE_DEFAULTS - 1);
             // Once this node registers, the format may be raised, and there is no way back.
-            if (!usersGate.setsPassword()) {
+            if (!catalogGate.setsPassword()) {
                 OpenServers.refuseIfOpen(
                         listen,
                         settings.redisPorts().anonymous() == null
                                 ? settings.redisPorts().hosts()
                                 : List.of(),
-                        directory.savedUsers().map(Catalog::decode).orElse(Catalog.NONE));
+                        directory.savedCatalog().map(Catalog::decode).orElse(Catalog.NONE));
             }
         }
         ShardDirectories directories = new ShardDirectories(listen.dataDir());
@@ -146,19 +146,19 @@ public final class NodeProcess implements ServerCommand.Running {
     /** Starts the node. It listens before it joins, so that a coordinator never gets an address that does not respond. */
     public static NodeProcess start(NodeSettings settings, Consumer<Throwable> onFailure)
             throws IOException {
-        return start(settings, settings.newMemoryBudget(), UsersGate.open(), onFailure);
+        return start(settings, settings.newMemoryBudget(), CatalogGate.open(), onFailure);
     }
 
     /** Starts a node that shares its memory budget with a coordinator. */
     public static NodeProcess start(
             NodeSettings settings,
             MemoryBudget memory,
-            UsersGate usersGate,
+            CatalogGate catalogGate,
             Consumer<Throwable> onFailure)
             throws IOException {
         try {
             NodeProcess process =
-                    listen(settings, memory, usersGate, OpenStore.open(settings), onFailure);
+                    listen(settings, memory, catalogGate, OpenStore.open(settings), onFailure);
             process.startShards();
             OpenStore store = process.openStore;
             if (!store.newlyCreated().isEmpty()) {
@@ -200,12 +200,12 @@ public final class NodeProcess implements ServerCommand.Running {
     private static NodeProcess listen(
             NodeSettings settings,
             MemoryBudget memory,
-            UsersGate usersGate,
+            CatalogGate catalogGate,
             OpenStore openStore,
             Consumer<Throwable> onFailure)
             throws IOException {
         try {
-            return new NodeProcess(settings, memory, usersGate, openStore, onFailure);
+            return new NodeProcess(settings, memory, catalogGate, openStore, onFailure);
         } catch (IOException | ServerMain.OperatorError e) {
             // Nothing has been written yet, so a power cut can lose nothing.
             openStore.closeCleanly();

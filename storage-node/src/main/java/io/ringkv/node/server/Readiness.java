@@ -30,7 +30,7 @@ final class Readiness {
             return "the cluster is loading the files of Redis";
         }
         String phase = stats.field("phase");
-        if (StartPhase.SERVING.name().equals(phase) && catalog.get().areKnown()) {
+        if (StartPhase.SERVING.name().equals(phase) && catalog.get().isKnown()) {
             wasReady = true;
         }
         if (wasReady) {

@@ -136,9 +136,9 @@ final class Shard {
         }
 
         Catalog catalog = store.directory()
-                .savedUsers()
+                .savedCatalog()
                 .map(Catalog::decode)
-                .orElse(OldFormats.mayLackUsersFile(saved) ? Catalog.NONE : Catalog.UNKNOWN);
+                .orElse(OldFormats.mayLackCatalogFile(saved) ? Catalog.NONE : Catalog.UNKNOWN);
         search.deleteAllExcept(catalog.indexes());
         core.restore(catalog);
         diskWatch = new DiskWatch(store, loop, disk, opened.guard, settings.storeReserveBytes());

@@ -2,10 +2,8 @@ package io.ringkv.benchmarks;
 
 import io.ringkv.cli.bench.Workload;
 import io.ringkv.client.RingKvClient;
-import io.ringkv.client.core.HostAndPort;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
@@ -43,14 +41,12 @@ public final class SteadyLoad {
             System.err.println("usage: host:port rate seconds keys [database]");
             System.exit(2);
         }
-        int colon = args[0].lastIndexOf(':');
-        HostAndPort server = new HostAndPort(
-                args[0].substring(0, colon), Integer.parseInt(args[0].substring(colon + 1)));
+
         int rate = Integer.parseInt(args[1]);
         int seconds = Integer.parseInt(args[2]);
         int keys = Integer.parseInt(args[3]);
         int database = args.length == 5 ? Integer.parseInt(args[4]) : 0;
-        try (RingKvClient client = RingKvClient.connect("steady-load", List.of(server))) {
+        try (RingKvClient client = RingKvClient.connect(args[0])) {
             SteadyLoad load = new SteadyLoad(
                     client.database(database),
                     keys,

@@ -1,9 +1,9 @@
 package io.ringkv.options;
 
 import io.ringkv.client.Credentials;
+import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.text.WhiteSpace;
 
@@ -98,7 +98,7 @@ public final class ConnectionOptions {
     }
 
     /** Returns the servers from the option, or else from the environment. */
-    public List<HostAndPort> servers(Map<String, String> environment) {
+    public List<Address> servers(Map<String, String> environment) {
         String given = server;
         String variable = WhiteSpace.strip(environment.getOrDefault("KV_SERVER", ""));
         // Compose files may set the variable to an empty string, which counts as unset.
@@ -106,7 +106,7 @@ public final class ConnectionOptions {
         try {
             return Arrays.stream(text.split(",", -1))
                     .map(WhiteSpace::strip)
-                    .map(HostAndPort::parse)
+                    .map(Address::parse)
                     .toList();
         } catch (IllegalArgumentException e) {
             throw new CommandException(
@@ -121,7 +121,12 @@ public final class ConnectionOptions {
      * @param name shown to the servers
      */
     public RingKvClient connect(
-            String name, List<HostAndPort> servers, Map<String, String> environment) {
-        return RingKvClient.connect(name, servers, credentials(environment), tls(environment));
+            String name, List<Address> servers, Map<String, String> environment) {
+        Credentials credentials = credentials(environment);
+        return ProtocolAccess.connect(
+                name,
+                servers,
+                credentials == null ? null : ProtocolAccess.login(credentials),
+                tls(environment));
     }
 }

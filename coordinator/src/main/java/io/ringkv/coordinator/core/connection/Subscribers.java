@@ -39,7 +39,7 @@ public final class Subscribers {
     }
 
     /** Saves the nodes the wait for their next heartbeat. */
-    public void announceUsers(long version) {
+    public void announceCatalog(long version) {
         Push push = Push.of(Push.USERS).with("users", version);
         nodes.forEach(connection -> network.push(connection, push));
     }

@@ -9,9 +9,9 @@ import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.runtime.AccessPolicy;
+import io.ringkv.runtime.CatalogGate;
 import io.ringkv.runtime.MemberClient;
 import io.ringkv.runtime.ServerLoop;
-import io.ringkv.runtime.UsersGate;
 import io.ringkv.runtime.legacy.OpenServers;
 import io.ringkv.runtime.process.AtomicFile;
 import io.ringkv.runtime.process.ListenOptions.Listen;
@@ -43,7 +43,7 @@ public final class UpgradingCoordinator implements ServerCommand.Running {
     private final CoordinatorSettings settings;
     private final Listen listen;
     private final MemoryBudget memory;
-    private final UsersGate usersGate;
+    private final CatalogGate catalogGate;
     private final Consumer<Throwable> onFailure;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile CoordinatorProcess process;
@@ -51,13 +51,13 @@ public final class UpgradingCoordinator implements ServerCommand.Running {
     public UpgradingCoordinator(
             CoordinatorSettings settings,
             MemoryBudget memory,
-            UsersGate usersGate,
+            CatalogGate catalogGate,
             Consumer<Throwable> onFailure)
             throws IOException, InterruptedException {
         this.settings = settings;
         this.listen = settings.listen();
         this.memory = memory;
-        this.usersGate = usersGate;
+        this.catalogGate = catalogGate;
         this.onFailure = onFailure;
         if (!Files.isDirectory(RatisLogConfig.directoryIn(listen.dataDir()))) {
             // The marker precedes the log, because the first start may fail after it has created
@@ -66,7 +66,7 @@ public final class UpgradingCoordinator implements ServerCommand.Running {
             mark();
         }
         boolean isOlder = !Files.exists(marker());
-        AccessPolicy access = AccessPolicy.of(listen, usersGate);
+        AccessPolicy access = AccessPolicy.of(listen, catalogGate);
         access.olderServers()
                 .useFormat(isOlder ? Formats.SAFE_DEFAULTS - 1 : Formats.SAFE_DEFAULTS);
         process = CoordinatorProcess.start(settings, memory, access, onFailure);
@@ -91,7 +91,7 @@ public final class UpgradingCoordinator implements ServerCommand.Running {
             boolean isChecked = false;
             do {
                 Catalog catalog = process.loop().catalog();
-                if (!isChecked && catalog.areKnown()) {
+                if (!isChecked && catalog.isKnown()) {
                     OpenServers.refuseIfOpen(listen, List.of(), catalog);
                     isChecked = true;
                 }
@@ -127,7 +127,7 @@ public final class UpgradingCoordinator implements ServerCommand.Running {
         if (listen.serverSecret().isShared()) {
             process.stop();
             process = CoordinatorProcess.start(
-                    settings, memory, AccessPolicy.of(listen, usersGate), onFailure);
+                    settings, memory, AccessPolicy.of(listen, catalogGate), onFailure);
             LOG.info("the coordinator has started again, and its log requires the cluster secret");
         }
     }

@@ -100,7 +100,7 @@ public final class PasswordRequests {
     // ---- AUTH
 
     private void logIn(Login login, String name, byte[] password, Client client) {
-        if (!login.catalog().areKnown()) {
+        if (!login.catalog().isKnown()) {
             // Released clients retry a login only if the server reports that it is busy.
             client.respond(Reply.error(ErrorCode.OVERLOADED, Login.USERS_UNKNOWN)
                     .with("retry-after", "1s"));

@@ -94,7 +94,7 @@ public final class Problems {
         try {
             return Address.parse(text);
         } catch (IllegalArgumentException e) {
-            add(option + ": " + e.getMessage() + "; write it as 127.0.0.1:5000");
+            add(option + ": " + e.getMessage());
             return new Address(Address.LOOPBACK, 1);
         }
     }

@@ -62,7 +62,7 @@ final class CommandGuard {
     private static @Nullable String denied(Args args, Session session) {
         Login login = session.login();
         ClientState client = session.client();
-        if (!login.catalog().areKnown() && !args.name().equals("quit")) {
+        if (!login.catalog().isKnown() && !args.name().equals("quit")) {
             return "LOADING " + Login.USERS_UNKNOWN;
         }
         if (!login.isAuthenticated()) {

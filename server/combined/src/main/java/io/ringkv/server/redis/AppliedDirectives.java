@@ -77,7 +77,7 @@ final class AppliedDirectives {
         if (!isFirstStart || config.users().isEmpty() && config.settings().isEmpty()) {
             return;
         }
-        List<String> ofCluster = AppliedLines.of(cluster.currentUsers().settings());
+        List<String> ofCluster = AppliedLines.of(cluster.currentCatalog().settings());
         if (ofCluster.isEmpty()) {
             return;
         }

@@ -99,7 +99,7 @@ final class InitialLoad implements AutoCloseable {
     void announce() throws IOException, InterruptedException {
         Path file = unannounced;
         unannounced = null;
-        if (file == null || cluster.currentUsers().settings().loadingServer().equals(id)) {
+        if (file == null || cluster.currentCatalog().settings().loadingServer().equals(id)) {
             return;
         }
         ListenOptions.Tls tls = settings.listen().tls();

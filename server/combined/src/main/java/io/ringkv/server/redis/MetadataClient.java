@@ -42,10 +42,10 @@ final class MetadataClient {
 
     /** Returns users that have all changes of this client, which its coordinator may learn after the leader. */
     Catalog catalog() throws InterruptedException {
-        while (coordinator.get().receivedUsers().version() < version) {
+        while (coordinator.get().receivedCatalog().version() < version) {
             pause("this coordinator has not heard from a leader");
         }
-        Catalog catalog = coordinator.get().receivedUsers();
+        Catalog catalog = coordinator.get().receivedCatalog();
         version = Math.max(version, catalog.version());
         return catalog;
     }
@@ -84,7 +84,7 @@ final class MetadataClient {
     }
 
     /** Like {@link #catalog}, with all changes that the leader has made so far. */
-    Catalog currentUsers() throws InterruptedException {
+    Catalog currentCatalog() throws InterruptedException {
         // This setting never decreases, so the leader only replies with its version.
         change(set(Setting.BACKUP_REQUESTED, "0"), "read the settings");
         return catalog();

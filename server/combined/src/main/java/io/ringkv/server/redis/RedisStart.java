@@ -4,8 +4,8 @@ import io.ringkv.model.access.BadRuleException;
 import io.ringkv.node.server.NodeProcess;
 import io.ringkv.node.server.NodeSettings;
 import io.ringkv.redis.state.SavePoints;
+import io.ringkv.runtime.CatalogGate;
 import io.ringkv.runtime.ServerLoop;
-import io.ringkv.runtime.UsersGate;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,7 +26,7 @@ public final class RedisStart implements AutoCloseable {
 
     private final String id;
     private final RedisConfig config;
-    private final UsersGate gate;
+    private final CatalogGate gate;
     private final MetadataClient cluster;
     private final AppliedDirectives applied;
     private final KnownFiles known;
@@ -45,7 +45,7 @@ public final class RedisStart implements AutoCloseable {
             Path dataDir,
             NodeSettings node,
             Supplier<ServerLoop> coordinator,
-            UsersGate gate)
+            CatalogGate gate)
             throws IOException {
         this.id = Objects.requireNonNull(node.id());
         this.config = config;
@@ -62,7 +62,7 @@ public final class RedisStart implements AutoCloseable {
             Path dataDir,
             NodeSettings node,
             Supplier<ServerLoop> coordinator,
-            UsersGate gate)
+            CatalogGate gate)
             throws InterruptedException, IOException {
         config.notes().stream().distinct().forEach(LOG::info);
         RedisStart start = new RedisStart(config, dataDir, node, coordinator, gate);

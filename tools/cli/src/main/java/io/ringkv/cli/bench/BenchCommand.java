@@ -12,10 +12,10 @@ import io.ringkv.client.Credentials;
 import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.codec.RequestEncoder;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
@@ -100,10 +100,10 @@ public final class BenchCommand extends InspectCommand {
     }
 
     /** Returns the configured servers plus all members, so that the run survives the loss of a configured server. */
-    private List<HostAndPort> servers(View view) {
-        Set<HostAndPort> servers = new LinkedHashSet<>(options().servers());
+    private List<Address> servers(View view) {
+        Set<Address> servers = new LinkedHashSet<>(options().servers());
         Servers.members(view).stream()
-                .map(member -> new HostAndPort(member.host(), member.port()))
+                .map(member -> new Address(member.host(), member.port()))
                 .forEach(servers::add);
         return List.copyOf(servers);
     }

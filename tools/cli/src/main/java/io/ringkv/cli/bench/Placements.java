@@ -2,11 +2,11 @@ package io.ringkv.cli.bench;
 
 import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
@@ -59,7 +59,7 @@ public final class Placements {
         long cumulativeKeys = 0;
         for (Map.Entry<String, NumberedKeys> server : keys.entrySet()) {
             cumulativeKeys += server.getValue().size();
-            HostAndPort address = HostAndPort.parse(server.getKey());
+            Address address = Address.parse(server.getKey());
             while (targets.size() < Math.round((double) cumulativeKeys * connections / totalKeys)) {
                 targets.add(new LoadTarget(
                         new InetSocketAddress(address.host(), address.port()),

@@ -9,7 +9,6 @@ import io.ringkv.cli.command.invocation.Streams;
 import io.ringkv.cli.command.output.OutputFormat;
 import io.ringkv.cli.quickstart.LocalStatus;
 import io.ringkv.cli.quickstart.Quickstart;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.view.Address;
@@ -267,7 +266,7 @@ final class QuickstartCommand implements Callable<Integer> {
                             "clean removes all data of the cluster in " + dir.toAbsolutePath(),
                             "nothing was removed");
         }
-        List<HostAndPort> addresses = quickstart.addresses();
+        List<Address> addresses = quickstart.addresses();
         int exitCode = quickstart.clean();
         if (exitCode == 0) {
             ServerCache.of(streams.env()).forget(addresses);

@@ -33,8 +33,8 @@ final class LocalCluster implements AutoCloseable {
     }
 
     static LocalCluster of(List<ServerProcess> servers) {
-        return new LocalCluster(RingKvClient.connect(
-                "quickstart", servers.stream().map(ServerProcess::address).toList()));
+        return new LocalCluster(ProtocolAccess.connect(
+                "quickstart", servers.stream().map(ServerProcess::address).toList(), null, null));
     }
 
     RingKvClient client() {

@@ -1,6 +1,5 @@
 package io.ringkv.cli.quickstart;
 
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.DirectoryTrees;
 
@@ -232,7 +231,7 @@ public final class Quickstart {
     }
 
     /** Returns the addresses of all servers that were ever started here. */
-    public List<HostAndPort> addresses() throws IOException {
+    public List<Address> addresses() throws IOException {
         return wasEverStarted()
                 ? StartedServers.includingRemoved(dir).all().stream()
                         .map(ServerProcess::address)

@@ -1,6 +1,5 @@
 package io.ringkv.cli.quickstart;
 
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.model.cluster.Port;
 import io.ringkv.protocol.view.Address;
 
@@ -45,12 +44,12 @@ record ServerProcess(String name, int port, long pid, long startedMs) {
     }
 
     /** Returns the address of this server's coordinator role. */
-    HostAndPort coordinator() {
-        return new HostAndPort(HOST, hasBothRoles() ? port + Port.COORDINATOR_OFFSET : port);
+    Address coordinator() {
+        return new Address(HOST, hasBothRoles() ? port + Port.COORDINATOR_OFFSET : port);
     }
 
-    HostAndPort address() {
-        return new HostAndPort(HOST, port);
+    Address address() {
+        return new Address(HOST, port);
     }
 
     static Path file(Path dir, String name) {

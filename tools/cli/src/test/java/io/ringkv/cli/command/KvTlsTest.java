@@ -75,7 +75,7 @@ class KvTlsTest extends InProcessKv {
     /** Sends a GET with both clients. Returns each one's value or error message. */
     private List<String> getWithBothClients(
             ScriptedServer target, @Nullable Tls trust, String... options) {
-        HostAndPort address = target.address();
+        HostAndPort address = HostAndPort.parse(target.address().toString());
         String library;
         try (RingKvClient client = RingKvClient.connect("test", List.of(address), null, trust)) {
             library = client.get("k").join().orElseThrow().text();
@@ -111,7 +111,7 @@ class KvTlsTest extends InProcessKv {
         try (ScriptedServer secure = serverWith(signer.sign("localhost")).withUsers(catalog);
                 RingKvClient client = RingKvClient.connect(
                         "test",
-                        List.of(secure.address()),
+                        List.of(HostAndPort.parse(secure.address().toString())),
                         new Credentials("app", "any"),
                         Tls.trusting(caFile))) {
             reply = "$3\r\njob\r\n";

@@ -10,12 +10,12 @@ import io.ringkv.client.core.ClientCallback;
 import io.ringkv.client.core.ClientCore;
 import io.ringkv.client.core.ClientRequest;
 import io.ringkv.client.core.ClientSettings;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.client.core.Route;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -59,7 +59,7 @@ class CallerLoopTest {
         }
     }
 
-    private static RecordingCallback send(HostAndPort server, Request request, long nanos)
+    private static RecordingCallback send(Address server, Request request, long nanos)
             throws InterruptedException {
         RecordingCallback result = new RecordingCallback();
         try (CallerLoop loop = CallerLoop.create(LIMITS, null)) {
@@ -105,7 +105,7 @@ class CallerLoopTest {
         try (ServerSocket smtpServer = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             Thread greeter = new Thread(() -> greetAll(smtpServer));
             greeter.start();
-            HostAndPort address = new HostAndPort("127.0.0.1", smtpServer.getLocalPort());
+            Address address = new Address("127.0.0.1", smtpServer.getLocalPort());
             assertThat(send(address, get(), TIMEOUT_NANOS).failure)
                     .startsWith("unreachable: cannot reach " + address);
             smtpServer.close();
@@ -131,16 +131,16 @@ class CallerLoopTest {
 
     @Test
     void aRefusedConnectionAndAnUnknownNameGiveDifferentErrors() throws Exception {
-        assertThat(send(new HostAndPort("127.0.0.1", 1), get(), TIMEOUT_NANOS).failure)
+        assertThat(send(new Address("127.0.0.1", 1), get(), TIMEOUT_NANOS).failure)
                 .contains("it refuses connections");
-        assertThat(send(new HostAndPort("no.such.invalid", 1), get(), TIMEOUT_NANOS).failure)
+        assertThat(send(new Address("no.such.invalid", 1), get(), TIMEOUT_NANOS).failure)
                 .contains("its name cannot be resolved");
     }
 
     @Test
     void anInterruptEndsTheWait() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            HostAndPort address = new HostAndPort("127.0.0.1", silent.getLocalPort());
+            Address address = new Address("127.0.0.1", silent.getLocalPort());
             Thread.currentThread().interrupt();
             assertThatThrownBy(() -> send(address, get(), TIMEOUT_NANOS))
                     .isInstanceOf(InterruptedException.class);

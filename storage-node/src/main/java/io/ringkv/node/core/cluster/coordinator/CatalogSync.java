@@ -61,7 +61,7 @@ public final class CatalogSync {
     public void restore(Catalog saved) {
         fetchedVersion = saved.version();
         enforce(saved);
-        if (!saved.areKnown()) {
+        if (!saved.isKnown()) {
             // Must be saved before any view: a saved view without a users file means that the
             // cluster has no users.
             disk.saveCatalog(saved);
@@ -99,7 +99,7 @@ public final class CatalogSync {
 
     /** Whether to fetch a peer's version. A new disk waits for the coordinator, because the peer may be behind too. */
     public boolean isBehind(long version) {
-        return catalog.areKnown() && version > fetchedVersion;
+        return catalog.isKnown() && version > fetchedVersion;
     }
 
     /** Handles a reply to {@code GET_USERS}. */

@@ -72,7 +72,7 @@ public final class CoordinatorLink {
     private Runnable whenRegistered = () -> {};
     private boolean admitted;
     private boolean unregistered;
-    private LongConsumer onUsersVersion = version -> {};
+    private LongConsumer onCatalogVersion = version -> {};
 
     public CoordinatorLink(
             NodeConfig config,
@@ -143,9 +143,9 @@ public final class CoordinatorLink {
      *
      * @param enforced returns the version that this node enforces
      */
-    public void trackUsersVersion(LongConsumer onVersion, LongSupplier enforced) {
-        onUsersVersion = onVersion;
-        heartbeatContent.reportUsersVersion(enforced);
+    public void trackCatalogVersion(LongConsumer onVersion, LongSupplier enforced) {
+        onCatalogVersion = onVersion;
+        heartbeatContent.reportCatalogVersion(enforced);
     }
 
     /** Makes the next tick send a heartbeat. */
@@ -307,7 +307,7 @@ public final class CoordinatorLink {
             return;
         }
         throttle.onHeartbeatReply(reply);
-        onUsersVersion.accept(reply.longField("users", 0));
+        onCatalogVersion.accept(reply.longField("users", 0));
         if (views.needsEpoch(reply.longField("epoch", 0))) {
             send(Request.builder(Verb.GET_VIEW), this::onViewReply);
         }
@@ -333,7 +333,7 @@ public final class CoordinatorLink {
     public void push(long now, Push push) {
         lastReceivedAt = now;
         if (push.event().equals(Push.USERS)) {
-            onUsersVersion.accept(push.longField("users", 0));
+            onCatalogVersion.accept(push.longField("users", 0));
         } else if (feed.isNextDelta(push)) {
             handleRejectionIfAny(now, feed.applyDelta(push));
         } else {

@@ -58,7 +58,7 @@ public final class HeartbeatContent {
         writes = count;
     }
 
-    void reportUsersVersion(LongSupplier enforced) {
+    void reportCatalogVersion(LongSupplier enforced) {
         users = enforced;
     }
 

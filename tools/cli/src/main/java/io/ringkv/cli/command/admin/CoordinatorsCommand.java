@@ -3,13 +3,13 @@ package io.ringkv.cli.command.admin;
 import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.output.Report;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Coordinator;
 
 import org.jspecify.annotations.Nullable;
@@ -101,7 +101,7 @@ public final class CoordinatorsCommand extends InspectCommand {
 
     private static Request addRequest(String coordinator) {
         Matcher matcher = ID_AND_ADDRESS.matcher(coordinator);
-        HostAndPort address = matcher.matches() ? HostAndPort.orNull(matcher.group(2)) : null;
+        Address address = matcher.matches() ? Address.orNull(matcher.group(2)) : null;
         if (address == null) {
             throw usage("'" + coordinator + "' is not a coordinator with its address; write: kv "
                     + "coordinators add c2=10.0.0.2:5000");

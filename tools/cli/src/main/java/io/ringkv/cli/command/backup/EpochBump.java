@@ -3,11 +3,11 @@ package io.ringkv.cli.command.backup;
 import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.FailureMessage;
 import io.ringkv.client.KvException;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 
 import java.time.Duration;
@@ -50,7 +50,7 @@ final class EpochBump {
     }
 
     private static void await(ClusterClient cluster, Member member, long epoch, long deadline) {
-        HostAndPort address = new HostAndPort(member.host(), member.port());
+        Address address = new Address(member.host(), member.port());
         Request request = Request.of(Verb.LIST_NODES);
         while (ClusterClient.throwIfError(cluster.send(request, address)).longField("epoch", 0)
                 < epoch) {

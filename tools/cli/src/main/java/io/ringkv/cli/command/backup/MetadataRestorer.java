@@ -5,7 +5,6 @@ import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.transfer.content.Definitions;
 import io.ringkv.cli.command.transfer.content.LeftOut;
 import io.ringkv.client.RingKvClient;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.model.access.Catalog;
 import io.ringkv.model.index.IndexDefinition;
 import io.ringkv.model.library.Libraries;
@@ -14,6 +13,7 @@ import io.ringkv.model.settings.Setting;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 
 import java.util.List;
@@ -84,7 +84,7 @@ record MetadataRestorer(
                 continue;
             }
             Reply stats =
-                    cluster.send(Request.of(Verb.STATS), new HostAndPort(node.host(), node.port()));
+                    cluster.send(Request.of(Verb.STATS), new Address(node.host(), node.port()));
             if (stats.isError()) {
                 return "it is not known whether the data fits: " + stats.text();
             }

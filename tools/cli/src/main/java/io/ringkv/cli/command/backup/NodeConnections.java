@@ -2,11 +2,11 @@ package io.ringkv.cli.command.backup;
 
 import io.ringkv.cli.command.cluster.LargeValues;
 import io.ringkv.cli.command.transfer.bulk.BackupSnapshot;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.MemberClient;
 import io.ringkv.runtime.process.NodeAccess;
 import io.ringkv.runtime.tls.ServerTls;
@@ -52,9 +52,9 @@ final class NodeConnections implements BackupSnapshot.Nodes {
     }
 
     @Override
-    public CompletableFuture<Reply> send(Request request, @Nullable HostAndPort node) {
-        HostAndPort to = Objects.requireNonNullElseGet(
-                node, () -> new HostAndPort(access.node().host(), access.node().port()));
+    public CompletableFuture<Reply> send(Request request, @Nullable Address node) {
+        Address to = Objects.requireNonNullElseGet(
+                node, () -> new Address(access.node().host(), access.node().port()));
         // The first TLS handshake of this process takes seconds on a busy machine.
         MemberClient.Target target =
                 new MemberClient.Target(access.cluster(), to.host(), to.port(), TIMEOUT, TIMEOUT);

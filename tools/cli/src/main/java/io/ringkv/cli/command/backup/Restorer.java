@@ -113,13 +113,13 @@ final class Restorer {
 
     /** Returns the backup's function libraries, search indexes and settings, which are in the file of its users. */
     Catalog metadata() {
-        byte[] file = usersFile();
+        byte[] file = catalogFile();
         return file == null ? Catalog.NONE : Catalog.decode(file);
     }
 
     /** Restores the backup's users, {@code default} last, since this command may be running as that user. */
     void setUsers(ClusterClient cluster) {
-        byte[] file = usersFile();
+        byte[] file = catalogFile();
         if (file == null) {
             throw new CommandException(
                     ExitCode.REJECTED,
@@ -136,7 +136,7 @@ final class Restorer {
         options.printMessage("restored " + users.size() + " users");
     }
 
-    private byte @Nullable [] usersFile() {
+    private byte @Nullable [] catalogFile() {
         try {
             return backup.last().users();
         } catch (IOException e) {

@@ -2,7 +2,6 @@ package io.ringkv.cli.command.backup;
 
 import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.output.Report;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.model.settings.BackupDestination;
 import io.ringkv.model.settings.BackupSchedule;
 import io.ringkv.model.settings.Setting;
@@ -13,6 +12,7 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 
 import org.jspecify.annotations.Nullable;
@@ -130,7 +130,7 @@ final class ScheduleOptions {
         for (Member node : cluster.view().members()) {
             if (node.isUp()) {
                 String refusal = destination.refusal(ClusterClient.throwIfError(
-                                cluster.send(status(), new HostAndPort(node.host(), node.port())))
+                                cluster.send(status(), new Address(node.host(), node.port())))
                         .items()
                         .stream()
                         .filter(item -> item.word(0).equals("ALLOWED"))

@@ -4,13 +4,13 @@ import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.ProgressWaiter;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.client.KvException;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
@@ -142,7 +142,7 @@ final class ClusterScrub implements ProgressWaiter.Progress {
             return "";
         }
         try {
-            HostAndPort address = new HostAndPort(node.member.host(), node.member.port());
+            Address address = new Address(node.member.host(), node.member.port());
             Request request = Request.builder(Verb.REPAIR).argument(action).build();
             node.lastReply = ClusterClient.throwIfError(cluster.send(request, address));
         } catch (KvException e) {

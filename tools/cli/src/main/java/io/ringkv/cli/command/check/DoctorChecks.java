@@ -7,7 +7,6 @@ import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.client.KvException;
 import io.ringkv.client.core.Health;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.model.access.Catalog;
 import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.protocol.ErrorClass;
@@ -15,6 +14,7 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 import io.ringkv.transport.tls.HandshakeProblem;
@@ -85,8 +85,8 @@ final class DoctorChecks {
     }
 
     /** @param othersKnown whether there are other servers to try if none of these responds */
-    void run(List<HostAndPort> servers, boolean othersKnown) {
-        for (HostAndPort server : servers) {
+    void run(List<Address> servers, boolean othersKnown) {
+        for (Address server : servers) {
             probe(
                     server(server),
                     server,
@@ -100,7 +100,7 @@ final class DoctorChecks {
         }
     }
 
-    private static String server(HostAndPort address) {
+    private static String server(Address address) {
         return "server " + address;
     }
 
@@ -130,7 +130,7 @@ final class DoctorChecks {
         }
     }
 
-    private void members(List<HostAndPort> servers) {
+    private void members(List<Address> servers) {
         List<Member> members;
         try {
             View view = cluster.view();
@@ -142,7 +142,7 @@ final class DoctorChecks {
             return;
         }
         for (Member member : members) {
-            HostAndPort advertised = new HostAndPort(member.host(), member.port());
+            Address advertised = new Address(member.host(), member.port());
             String node = "node " + member.id() + " at " + advertised;
             String subject = servers.contains(advertised) ? server(advertised) : node;
             if (!servers.contains(advertised)) {
@@ -159,7 +159,7 @@ final class DoctorChecks {
         }
     }
 
-    private void probe(String subject, HostAndPort address, String fix) {
+    private void probe(String subject, Address address, String fix) {
         long before = System.currentTimeMillis();
         ServerProcessInfo info;
         try {
@@ -179,7 +179,7 @@ final class DoctorChecks {
         checkProcess(subject, info, before, System.currentTimeMillis());
     }
 
-    private void checkStore(String subject, HostAndPort address) {
+    private void checkStore(String subject, Address address) {
         try {
             Request hello = Request.builder(Verb.HELLO).argument("1").build();
             recordValueLimit(

@@ -4,8 +4,8 @@ import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.output.OutputFormat;
 import io.ringkv.cli.command.output.Report;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.view.Address;
 
 import picocli.CommandLine.Command;
 
@@ -20,7 +20,7 @@ import java.util.List;
 public final class DoctorCommand extends InspectCommand {
     @Override
     public int inspect(ClusterClient cluster) {
-        List<HostAndPort> servers = options().servers();
+        List<Address> servers = options().servers();
         DoctorChecks checks = new DoctorChecks(cluster);
         checks.run(servers, !options().context().knownServers().get().isEmpty());
         Report report = new Report("findings", List.of("level", "about", "finding", "fix"));

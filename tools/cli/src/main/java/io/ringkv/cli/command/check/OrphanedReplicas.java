@@ -3,11 +3,11 @@ package io.ringkv.cli.command.check;
 import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.ProgressWaiter;
 import io.ringkv.client.KvException;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
@@ -78,7 +78,7 @@ final class OrphanedReplicas implements ProgressWaiter.Progress {
 
     private static long storedSlots(ClusterClient cluster, Member member) {
         try {
-            HostAndPort address = new HostAndPort(member.host(), member.port());
+            Address address = new Address(member.host(), member.port());
             Reply stats = ClusterClient.throwIfError(cluster.send(Request.of(Verb.STATS), address));
             return stats.items().stream()
                     .filter(item -> HELD_SLOT_COUNTERS.contains(item.word(0)))

@@ -14,7 +14,6 @@ import io.ringkv.client.core.ChangeSubscriber;
 import io.ringkv.client.core.ClientCore;
 import io.ringkv.client.core.ClientRequest;
 import io.ringkv.client.core.ClientSettings;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.client.core.Route;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
@@ -25,6 +24,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
@@ -59,12 +59,12 @@ public final class ClusterClient implements AutoCloseable {
     private final Duration timeout;
     private final Function<Request, Duration> timeoutFor;
     private int database;
-    private final List<HostAndPort> seeds;
+    private final List<Address> seeds;
     private final ServerCache serverCache;
     private ClientCore core;
     private long lastRequestAt = System.nanoTime();
 
-    public ClusterClient(List<HostAndPort> servers, Duration timeout) {
+    public ClusterClient(List<Address> servers, Duration timeout) {
         this(loop(null), servers, timeout, any -> timeout, 0, null, ServerCache.of(Map.of()));
     }
 
@@ -75,7 +75,7 @@ public final class ClusterClient implements AutoCloseable {
      */
     private ClusterClient(
             CallerLoop loop,
-            List<HostAndPort> servers,
+            List<Address> servers,
             Duration timeout,
             Function<Request, Duration> timeoutFor,
             int database,
@@ -97,7 +97,7 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** @param others further servers of the same cluster */
-    public static ClusterClient of(CommonOptions options, List<HostAndPort> others) {
+    public static ClusterClient of(CommonOptions options, List<Address> others) {
         return new ClusterClient(
                 loop(options.tls()),
                 union(options.servers(), others),
@@ -114,15 +114,15 @@ public final class ClusterClient implements AutoCloseable {
             View view = cluster.serverCache.lookup(cluster.seeds) == null
                     ? View.none()
                     : cluster.view();
-            List<HostAndPort> nodes = view.members().stream()
+            List<Address> nodes = view.members().stream()
                     .filter(Member::isUp)
-                    .map(node -> new HostAndPort(node.host(), node.port()))
+                    .map(node -> new Address(node.host(), node.port()))
                     .toList();
             return options.connect(name, union(cluster.seeds, nodes));
         }
     }
 
-    private static List<HostAndPort> union(List<HostAndPort> first, List<HostAndPort> second) {
+    private static List<Address> union(List<Address> first, List<Address> second) {
         return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 
@@ -133,12 +133,12 @@ public final class ClusterClient implements AutoCloseable {
                 tls == null ? null : tls.protection());
     }
 
-    private ClientSettings settings(List<HostAndPort> servers) {
+    private ClientSettings settings(List<Address> servers) {
         return ClientSettings.of("kv", servers)
                 .withLogin(credentials == null ? null : ProtocolAccess.login(credentials));
     }
 
-    private ClientCore client(List<HostAndPort> servers) {
+    private ClientCore client(List<Address> servers) {
         ClientCore client = new ClientCore(settings(servers), loop, new SplittableRandom());
         ServerCache.CachedCluster cached = serverCache.lookup(seeds);
         if (cached != null) {
@@ -186,12 +186,12 @@ public final class ClusterClient implements AutoCloseable {
         return await(ClientRequest.of(request, Route.PRIMARY, timeout.toNanos()));
     }
 
-    public Reply send(Request request, HostAndPort to) {
+    public Reply send(Request request, Address to) {
         return send(request, to, timeout);
     }
 
     /** Sends a request to one server, with the given timeout or the command's, whichever is shorter. */
-    public Reply send(Request request, HostAndPort to, Duration maxWait) {
+    public Reply send(Request request, Address to, Duration maxWait) {
         long nanos = Math.min(timeout.toNanos(), maxWait.toNanos());
         return await(ClientRequest.of(request, Route.to(to), nanos));
     }
@@ -248,9 +248,9 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** Adds servers that another connection has discovered, unless this client has the cluster's view itself. */
-    public void addServers(List<HostAndPort> others) {
+    public void addServers(List<Address> others) {
         if (core.view().epoch() == 0 && !core.servers().containsAll(others)) {
-            List<HostAndPort> all = union(core.servers(), others);
+            List<Address> all = union(core.servers(), others);
             core.close();
             core = client(all);
         }

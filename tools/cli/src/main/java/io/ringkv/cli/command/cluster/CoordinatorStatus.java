@@ -1,12 +1,12 @@
 package io.ringkv.cli.command.cluster;
 
 import io.ringkv.client.KvException;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,7 @@ import java.util.Set;
  */
 public record CoordinatorStatus(
         Reply status,
-        @Nullable HostAndPort coordinator,
+        @Nullable Address coordinator,
         String fallbackWarning,
         String unreachableError) {
     static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
@@ -43,11 +43,11 @@ public record CoordinatorStatus(
             return new CoordinatorStatus(
                     LeaderlessStatus.withNodeFallback(cluster, status), null, "", "");
         }
-        Set<HostAndPort> unreachable = new LinkedHashSet<>();
-        Deque<HostAndPort> candidates = new ArrayDeque<>(named(status));
-        Set<HostAndPort> tried = new LinkedHashSet<>();
+        Set<Address> unreachable = new LinkedHashSet<>();
+        Deque<Address> candidates = new ArrayDeque<>(named(status));
+        Set<Address> tried = new LinkedHashSet<>();
         while (!candidates.isEmpty() && tried.size() < PROBES_MAX) {
-            HostAndPort address = candidates.remove();
+            Address address = candidates.remove();
             if (!tried.add(address)) {
                 continue;
             }
@@ -74,11 +74,11 @@ public record CoordinatorStatus(
                         + ", and a node cannot decide this");
     }
 
-    private static List<HostAndPort> named(Reply status) {
+    private static List<Address> named(Reply status) {
         String named = status.field("coordinator");
-        List<HostAndPort> addresses = new ArrayList<>();
+        List<Address> addresses = new ArrayList<>();
         for (String address : (named == null ? "" : named).split(",", -1)) {
-            HostAndPort parsed = HostAndPort.orNull(address);
+            Address parsed = Address.orNull(address);
             if (parsed != null) {
                 addresses.add(parsed);
             }
@@ -100,7 +100,7 @@ public record CoordinatorStatus(
 
     /** Sends a request to the coordinator that replied, and throws if the reply is an error. */
     public Reply sendChecked(ClusterClient cluster, Request request) {
-        HostAndPort named = coordinator;
+        Address named = coordinator;
         return named == null
                 ? cluster.sendToCoordinator(request)
                 : ClusterClient.throwIfError(cluster.send(request, named));

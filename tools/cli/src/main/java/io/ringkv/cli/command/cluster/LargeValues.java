@@ -1,11 +1,11 @@
 package io.ringkv.cli.command.cluster;
 
 import io.ringkv.client.KvException;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 
 import java.time.Duration;
@@ -52,7 +52,7 @@ public final class LargeValues {
     private static Optional<Limits> limits(ClusterClient cluster, Member node, Duration timeout) {
         Request hello = Request.builder(Verb.HELLO).argument("1").build();
         try {
-            Reply reply = cluster.send(hello, new HostAndPort(node.host(), node.port()), timeout);
+            Reply reply = cluster.send(hello, new Address(node.host(), node.port()), timeout);
             long value = reply.longField("value", Limits.DEFAULT.valueBytesMax());
             long string = reply.longField("string", value);
             return Optional.of(Limits.DEFAULT

@@ -1,11 +1,11 @@
 package io.ringkv.cli.command.cluster;
 
 import io.ringkv.client.KvException;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ final class LeaderlessStatus {
             try {
                 Reply status = ClusterClient.throwIfError(cluster.send(
                         Request.of(Verb.STATUS),
-                        new HostAndPort(member.host(), member.port()),
+                        new Address(member.host(), member.port()),
                         CoordinatorStatus.PROBE_TIMEOUT));
                 if (status.field(CoordinatorStatus.ANSWERED_BY_FIELD) != null) {
                     return status;

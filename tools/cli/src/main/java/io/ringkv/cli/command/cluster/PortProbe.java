@@ -1,6 +1,5 @@
 package io.ringkv.cli.command.cluster;
 
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.Lookups;
 
@@ -15,7 +14,7 @@ public final class PortProbe {
 
     private PortProbe() {}
 
-    public static boolean acceptsConnections(HostAndPort address) {
+    public static boolean acceptsConnections(Address address) {
         try {
             Lookups.connect(new Address(address.host(), address.port()), CONNECT_MILLIS_MAX)
                     .close();

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.cluster;
 
-import io.ringkv.client.core.HostAndPort;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 
@@ -25,7 +25,7 @@ public final class ServerCache {
     private static final int SERVERS_MAX = 10;
 
     /** The servers of one cluster. The id makes servers of any other cluster refuse the client. */
-    record CachedCluster(String cluster, List<HostAndPort> servers) {}
+    record CachedCluster(String cluster, List<Address> servers) {}
 
     private final @Nullable Path file;
 
@@ -42,7 +42,7 @@ public final class ServerCache {
 
     /** Returns the servers that were discovered through these seed addresses, or null. */
     @Nullable
-    CachedCluster lookup(List<HostAndPort> seeds) {
+    CachedCluster lookup(List<Address> seeds) {
         String start = joined(seeds) + " ";
         return lines().stream()
                 .filter(line -> line.startsWith(start))
@@ -51,18 +51,18 @@ public final class ServerCache {
                 .map(parts -> new CachedCluster(
                         parts[0],
                         Arrays.stream(parts[1].split(",", -1))
-                                .map(HostAndPort::parse)
+                                .map(Address::parse)
                                 .toList()))
                 .findFirst()
                 .orElse(null);
     }
 
     /** Caches the nodes of a view that are UP. The new line goes first, and the oldest lines are dropped. */
-    void save(List<HostAndPort> seeds, View view) {
-        List<HostAndPort> servers = view.members().stream()
+    void save(List<Address> seeds, View view) {
+        List<Address> servers = view.members().stream()
                 .filter(Member::isUp)
                 .limit(SERVERS_MAX)
-                .map(member -> new HostAndPort(member.host(), member.port()))
+                .map(member -> new Address(member.host(), member.port()))
                 .toList();
         String start = joined(seeds) + " ";
         String line = start + view.clusterId() + " " + joined(servers);
@@ -79,8 +79,8 @@ public final class ServerCache {
     }
 
     /** Removes each cluster that has one of these servers. */
-    public void forget(List<HostAndPort> gone) {
-        List<String> names = gone.stream().map(HostAndPort::toString).toList();
+    public void forget(List<Address> gone) {
+        List<String> names = gone.stream().map(Address::toString).toList();
         List<String> lines = lines();
         List<String> kept = lines.stream()
                 .filter(line -> Arrays.stream(line.split("[ ,]")).noneMatch(names::contains))
@@ -90,8 +90,8 @@ public final class ServerCache {
         }
     }
 
-    private static String joined(List<HostAndPort> servers) {
-        return servers.stream().map(HostAndPort::toString).collect(Collectors.joining(","));
+    private static String joined(List<Address> servers) {
+        return servers.stream().map(Address::toString).collect(Collectors.joining(","));
     }
 
     private List<String> lines() {

@@ -1,8 +1,8 @@
 package io.ringkv.cli.command.cluster;
 
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
@@ -19,16 +19,16 @@ import java.util.Map;
  */
 public final class Servers {
     /** One server with its address. */
-    public record Server(String name, HostAndPort address) {}
+    public record Server(String name, Address address) {}
 
     private Servers() {}
 
-    public static List<Server> all(ClusterClient cluster, List<HostAndPort> servers) {
-        Map<HostAndPort, String> names = new LinkedHashMap<>();
+    public static List<Server> all(ClusterClient cluster, List<Address> servers) {
+        Map<Address, String> names = new LinkedHashMap<>();
         servers.forEach(server -> names.put(server, server.toString()));
         View view = cluster.view();
         for (Coordinator coordinator : view.coordinators()) {
-            names.put(new HostAndPort(coordinator.host(), coordinator.port()), coordinator.id());
+            names.put(new Address(coordinator.host(), coordinator.port()), coordinator.id());
         }
         nodes(view).forEach(node -> names.put(node.address(), node.name()));
         List<Server> all = new ArrayList<>();
@@ -68,6 +68,6 @@ public final class Servers {
     }
 
     private static Server node(Member member) {
-        return new Server(member.id(), new HostAndPort(member.host(), member.port()));
+        return new Server(member.id(), new Address(member.host(), member.port()));
     }
 }

@@ -6,12 +6,12 @@ import io.ringkv.cli.command.invocation.FailureMessage;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.client.CannotConnectException;
 import io.ringkv.client.KvException;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -116,7 +116,7 @@ public final class ExplainCommand extends InspectCommand {
     private Reply replicaState(ClusterClient cluster, Item item) {
         try {
             return ClusterClient.throwIfError(
-                    cluster.send(explainRequest(), HostAndPort.parse(item.word(2))));
+                    cluster.send(explainRequest(), Address.parse(item.word(2))));
         } catch (KvException | IllegalArgumentException e) {
             partial = true;
             warn(FailureMessage.text(e, "the other replicas are shown"));

@@ -7,7 +7,6 @@ import io.ringkv.cli.command.invocation.Bounds;
 import io.ringkv.cli.command.invocation.FailureMessage;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.client.KvException;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.ErrorCode;
@@ -15,6 +14,7 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +72,7 @@ public final class GossipCommand extends InspectCommand {
     }
 
     private static List<Servers.Server> others(ClusterClient cluster, List<Servers.Server> given) {
-        List<HostAndPort> queried = given.stream().map(Servers.Server::address).toList();
+        List<Address> queried = given.stream().map(Servers.Server::address).toList();
         return Servers.nodes(cluster).stream()
                 .filter(server -> !queried.contains(server.address()))
                 .toList();

@@ -2,11 +2,11 @@ package io.ringkv.cli.command.inspect;
 
 import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.client.KvException;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.model.cluster.LiveCopy;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 
 import java.time.Duration;
@@ -50,8 +50,8 @@ record LiveCopies(List<Attached> all, List<KvException> failures) {
                 cluster.view().members().stream().filter(Member::isUp).toList()) {
             long askedAt = System.nanoTime();
             try {
-                Reply reply = cluster.send(
-                        info, new HostAndPort(node.host(), node.port()), timeoutPerNode);
+                Reply reply =
+                        cluster.send(info, new Address(node.host(), node.port()), timeoutPerNode);
                 LiveCopy.listOf(ClusterClient.throwIfError(reply))
                         .forEach(copy -> all.add(new Attached(node.id(), copy, askedAt)));
             } catch (KvException e) {

@@ -5,9 +5,9 @@ import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.cluster.ProgressWaiter;
 import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.cli.command.output.Report;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.model.cluster.LiveCopy;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 
 import org.jspecify.annotations.Nullable;
@@ -42,10 +42,10 @@ public final class LiveCopyCommand extends InspectCommand {
         wait
     }
 
-    static final class Address implements ITypeConverter<HostAndPort> {
+    static final class AddressConverter implements ITypeConverter<Address> {
         @Override
-        public HostAndPort convert(String text) {
-            return HostAndPort.parse(text);
+        public Address convert(String text) {
+            return Address.parse(text);
         }
     }
 
@@ -73,9 +73,9 @@ public final class LiveCopyCommand extends InspectCommand {
             index = "1",
             arity = "0..1",
             paramLabel = "HOST:PORT",
-            converter = Address.class,
+            converter = AddressConverter.class,
             description = "Only this copy, as status lists it.")
-    private @Nullable HostAndPort only;
+    private @Nullable Address only;
 
     @Override
     public int inspect(ClusterClient cluster) {

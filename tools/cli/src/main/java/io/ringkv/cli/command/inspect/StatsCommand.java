@@ -8,13 +8,13 @@ import io.ringkv.cli.command.output.OutputFormat;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.cli.command.output.Sizes;
 import io.ringkv.client.KvException;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 
 import picocli.CommandLine.Command;
@@ -55,7 +55,7 @@ public final class StatsCommand extends InspectCommand {
         List<Member> members = Servers.members(cluster.view());
         for (Member member : members) {
             try {
-                HostAndPort address = new HostAndPort(member.host(), member.port());
+                Address address = new Address(member.host(), member.port());
                 Reply reply =
                         ClusterClient.throwIfError(cluster.send(Request.of(Verb.STATS), address));
                 Map<String, Object> counters = counters(reply, columns);

@@ -6,13 +6,13 @@ import io.ringkv.client.Credentials;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
 import io.ringkv.client.core.Durations;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.hashing.Slots;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ConnectionOptions;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.DefaultTimeout;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
 
@@ -161,11 +161,11 @@ public abstract class CommonOptions {
     }
 
     /** Returns a client of the Java library, for commands that send many requests at once. */
-    public final RingKvClient connect(String name, List<HostAndPort> to) {
+    public final RingKvClient connect(String name, List<Address> to) {
         return connection.connect(name, to, streams.env());
     }
 
-    public final List<HostAndPort> servers() {
+    public final List<Address> servers() {
         return connection.servers(streams.env());
     }
 }

@@ -1,7 +1,7 @@
 package io.ringkv.cli.command.invocation;
 
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ public record RunContext(
         @Nullable ToIntFunction<Request> sharedSender,
         Supplier<String> errorPrefix,
         boolean stdoutIsTerminal,
-        Supplier<List<HostAndPort>> knownServers) {
+        Supplier<List<Address>> knownServers) {
     public static RunContext standalone(Streams streams) {
         return new RunContext(
                 Prompter.at(streams), null, () -> "", streams.stdoutIsTerminal(), List::of);

@@ -6,11 +6,11 @@ import io.ringkv.cli.command.invocation.RunContext;
 import io.ringkv.cli.command.invocation.Streams;
 import io.ringkv.cli.command.keys.DataCommand;
 import io.ringkv.cli.command.keys.PublishCommand;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.codec.TypedWords;
 import io.ringkv.protocol.codec.TypedWords.TypedWord;
+import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
 
@@ -188,7 +188,7 @@ final class LineCommands {
     }
 
     /** Returns the fallback servers; none if the line names a server with {@code --server}. */
-    private Supplier<List<HostAndPort>> known(List<String> lineArguments) {
+    private Supplier<List<Address>> known(List<String> lineArguments) {
         boolean namesServer =
                 lineArguments.stream().anyMatch(word -> optionName(word).equals("--server"));
         return namesServer ? List::of : source.knownServers();

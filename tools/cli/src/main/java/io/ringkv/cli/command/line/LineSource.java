@@ -4,7 +4,7 @@ import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.invocation.NoInput;
 import io.ringkv.cli.command.invocation.Prompter;
 import io.ringkv.cli.command.invocation.Streams;
-import io.ringkv.client.core.HostAndPort;
+import io.ringkv.protocol.view.Address;
 
 import java.io.InputStream;
 import java.util.List;
@@ -24,7 +24,7 @@ record LineSource(
         List<String> commonOptions,
         Prompter prompter,
         boolean numbered,
-        Supplier<List<HostAndPort>> knownServers) {
+        Supplier<List<Address>> knownServers) {
     /** The single line of {@code --command}. Its command may read stdin, because no other code does. */
     static LineSource ofCommandOption(CommonOptions options) {
         Streams streams = options.streams();
@@ -42,7 +42,7 @@ record LineSource(
     }
 
     static LineSource shell(
-            CommonOptions options, Prompter prompter, Supplier<List<HostAndPort>> knownServers) {
+            CommonOptions options, Prompter prompter, Supplier<List<Address>> knownServers) {
         return new LineSource(
                 new NoInput("the shell reads its commands from it"),
                 options.toArguments(),

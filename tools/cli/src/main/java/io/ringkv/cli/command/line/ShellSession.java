@@ -18,9 +18,9 @@ import io.ringkv.cli.shell.Shell;
 import io.ringkv.cli.shell.Vocabulary;
 import io.ringkv.client.KvException;
 import io.ringkv.client.core.Health;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 
@@ -75,7 +75,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
     private final Vocabulary vocabulary;
     private final HealthPrompt prompt;
     /** Fallback servers. Without them, the whole cluster would seem down when the one named server fails. */
-    private volatile List<HostAndPort> members = List.of();
+    private volatile List<Address> members = List.of();
     /** The terminal of the line that is running. */
     private @Nullable Screen screen;
 
@@ -237,7 +237,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
 
     private void updateNodes(View view) {
         members = view.members().stream()
-                .map(member -> new HostAndPort(member.host(), member.port()))
+                .map(member -> new Address(member.host(), member.port()))
                 .toList();
         vocabulary.nodes(view.members().stream().map(Member::id).toList());
     }

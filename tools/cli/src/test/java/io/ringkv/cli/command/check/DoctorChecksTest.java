@@ -3,9 +3,9 @@ package io.ringkv.cli.command.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.cli.command.cluster.ClusterClient;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.view.Address;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class DoctorChecksTest {
     private static final long NOW = 1_700_000_000_000L;
 
     private final ClusterClient cluster =
-            new ClusterClient(List.of(new HostAndPort("127.0.0.1", 1)), Duration.ofSeconds(1));
+            new ClusterClient(List.of(new Address("127.0.0.1", 1)), Duration.ofSeconds(1));
     private final DoctorChecks checks = new DoctorChecks(cluster);
 
     @AfterEach
@@ -152,8 +152,8 @@ class DoctorChecksTest {
     @Test
     void aHungServerGetsOtherAdviceThanAStoppedOne() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            HostAndPort address = new HostAndPort("127.0.0.1", silent.getLocalPort());
-            checks.run(List.of(address, new HostAndPort("127.0.0.1", 1)), false);
+            Address address = new Address("127.0.0.1", silent.getLocalPort());
+            checks.run(List.of(address, new Address("127.0.0.1", 1)), false);
         }
         assertThat(checks.findings())
                 .extracting(Finding::fix)

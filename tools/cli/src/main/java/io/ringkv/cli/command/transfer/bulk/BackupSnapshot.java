@@ -7,7 +7,6 @@ import io.ringkv.client.CannotConnectException;
 import io.ringkv.client.KvException;
 import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.model.keys.CollectionPart;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
@@ -19,6 +18,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.keys.ListedKeys;
+import io.ringkv.protocol.view.Address;
 
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +46,7 @@ public final class BackupSnapshot implements AutoCloseable {
     /** The connections to the cluster. Closing them makes the nodes release the snapshot. */
     public interface Nodes extends AutoCloseable {
         /** @param node null for any */
-        CompletableFuture<Reply> send(Request request, @Nullable HostAndPort node);
+        CompletableFuture<Reply> send(Request request, @Nullable Address node);
 
         @Override
         void close();
@@ -54,7 +54,7 @@ public final class BackupSnapshot implements AutoCloseable {
 
     /** A pending request for a node's next page. */
     private record PendingPage(
-            String node, HostAndPort address, CompletableFuture<Reply> page, long number) {}
+            String node, Address address, CompletableFuture<Reply> page, long number) {}
 
     /** A page may hold a 64 MiB value, and memory use must not grow with the number of nodes. */
     private static final int PAGES_IN_FLIGHT_MAX = 3;
@@ -73,7 +73,7 @@ public final class BackupSnapshot implements AutoCloseable {
         RingKvClient client = ClusterClient.connect(options, "kv-backup");
         return new BackupSnapshot(new Nodes() {
             @Override
-            public CompletableFuture<Reply> send(Request request, @Nullable HostAndPort node) {
+            public CompletableFuture<Reply> send(Request request, @Nullable Address node) {
                 return node == null
                         ? ProtocolAccess.send(client, request, options.requestTimeout())
                         : ProtocolAccess.send(client, request, node, pageTimeout);
@@ -101,7 +101,7 @@ public final class BackupSnapshot implements AutoCloseable {
         this.nodes = nodes;
         for (Item item : beginReply.items()) {
             if (isRead.test(item.word(1))) {
-                requestPage(item.word(1), HostAndPort.parse(item.word(2)), 0);
+                requestPage(item.word(1), Address.parse(item.word(2)), 0);
             }
         }
     }
@@ -132,7 +132,7 @@ public final class BackupSnapshot implements AutoCloseable {
     }
 
     /** Requests a page from a node, which prepares it while other pages are read. */
-    private void requestPage(String node, HostAndPort address, long page) {
+    private void requestPage(String node, Address address, long page) {
         Request.Builder builder = Request.builder(Verb.BACKUP)
                 .option(Option.POS, page)
                 .argument("READ")

@@ -79,7 +79,7 @@ class DefinitionsTest {
         try (ScriptedServer node = ScriptedServer.node(request -> seen.add(request.name())
                         ? null
                         : Reply.ok().withBlock("+OK\r\n".getBytes(UTF_8)));
-                RingKvClient client = RingKvClient.connect(List.of(node.address()))) {
+                RingKvClient client = RingKvClient.connect(node.address().toString())) {
             Definitions cluster = Definitions.of(client, Duration.ofMinutes(1));
 
             assertThat(cluster.create(redis.indexes(leftOut).get(0), leftOut)).isTrue();

@@ -1,7 +1,7 @@
 package io.ringkv.cli.command.transfer.redis.source;
 
 import io.ringkv.cli.command.transfer.content.KeyCalls;
-import io.ringkv.client.core.HostAndPort;
+import io.ringkv.protocol.view.Address;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * @param password empty for none
  */
 public record RedisAddress(
-        HostAndPort server, boolean secure, int database, String user, String password) {
+        Address server, boolean secure, int database, String user, String password) {
     /** The same variable that {@code redis-cli} reads. */
     public static final String PASSWORD_VARIABLE = "REDISCLI_AUTH";
 
@@ -55,7 +55,7 @@ public record RedisAddress(
         String[] hostAndDatabase = given.substring(at + 1).split("/", 2);
         boolean hasPort = hostAndDatabase[0].matches(".*:[0-9]+");
         return new RedisAddress(
-                HostAndPort.parse(url && !hasPort ? hostAndDatabase[0] + PORT : hostAndDatabase[0]),
+                Address.parse(url && !hasPort ? hostAndDatabase[0] + PORT : hostAndDatabase[0]),
                 url && !scheme.group(1).isEmpty(),
                 hostAndDatabase.length < 2 || hostAndDatabase[1].isEmpty()
                         ? 0
@@ -93,7 +93,7 @@ public record RedisAddress(
     }
 
     /** Returns the address of another server or database, with the same credentials. */
-    public RedisAddress at(HostAndPort other, int otherDatabase) {
+    public RedisAddress at(Address other, int otherDatabase) {
         return new RedisAddress(other, secure, otherDatabase, user, password);
     }
 

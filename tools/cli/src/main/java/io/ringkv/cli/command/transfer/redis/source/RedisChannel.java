@@ -11,9 +11,9 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ringkv.client.Tls;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.transport.IoThread;
 import io.ringkv.transport.tls.HandshakeProblem;
 
@@ -31,8 +31,7 @@ final class RedisChannel implements AutoCloseable {
      * @param tls null for plaintext
      * @param timeout the timeout for connecting
      */
-    RedisChannel(
-            HostAndPort server, @Nullable Tls tls, Duration timeout, ChannelHandler... handlers) {
+    RedisChannel(Address server, @Nullable Tls tls, Duration timeout, ChannelHandler... handlers) {
         SslHandler secure = tls == null
                 ? null
                 : new SslHandler(tls.protection().newEngine(server.host(), server.port()));
@@ -67,7 +66,7 @@ final class RedisChannel implements AutoCloseable {
         }
     }
 
-    private CommandException unreachable(HostAndPort server, String reason) {
+    private CommandException unreachable(Address server, String reason) {
         close();
         return new CommandException(
                 ExitCode.CANNOT_CONNECT, "cannot reach the Redis at " + server + ": " + reason);

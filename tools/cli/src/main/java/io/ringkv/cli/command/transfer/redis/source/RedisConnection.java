@@ -6,7 +6,7 @@ import io.netty.handler.codec.redis.RedisBulkStringAggregator;
 import io.netty.handler.codec.redis.RedisDecoder;
 import io.ringkv.cli.command.transfer.content.Window;
 import io.ringkv.client.Tls;
-import io.ringkv.client.core.HostAndPort;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ public final class RedisConnection implements AutoCloseable {
      * @param tls null for plaintext
      * @param timeout the timeout for connecting, and for each reply
      */
-    RedisConnection(HostAndPort server, @Nullable Tls tls, Duration timeout) {
+    RedisConnection(Address server, @Nullable Tls tls, Duration timeout) {
         calls = new RedisCalls(server.toString(), timeout);
         channel = new RedisChannel(server, tls, timeout, handlers(calls));
     }

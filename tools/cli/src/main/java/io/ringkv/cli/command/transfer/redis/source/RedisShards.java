@@ -3,10 +3,10 @@ package io.ringkv.cli.command.transfer.redis.source;
 import io.ringkv.cli.command.transfer.content.KeyCalls;
 import io.ringkv.cli.command.transfer.content.Window;
 import io.ringkv.client.Tls;
-import io.ringkv.client.core.HostAndPort;
 import io.ringkv.hashing.Slots;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ public final class RedisShards implements AutoCloseable {
             Set.of("success", "completed", "failed", "cancelled", "canceled");
 
     private final RedisServer seed;
-    private final Map<HostAndPort, RedisServer> primaries = new LinkedHashMap<>();
+    private final Map<Address, RedisServer> primaries = new LinkedHashMap<>();
     private final RedisServer[] bySlot = new RedisServer[Slots.COUNT];
 
     /** @param tls null for none */
@@ -67,7 +67,7 @@ public final class RedisShards implements AutoCloseable {
         RedisAddress given = seed.address();
         // A node that does not know its own host leaves it empty.
         RedisServer primary = primaries.computeIfAbsent(
-                new HostAndPort(host.isEmpty() ? given.server().host() : host, (int) port),
+                new Address(host.isEmpty() ? given.server().host() : host, (int) port),
                 server -> new RedisServer(given.at(server, 0), tls, timeout));
         Arrays.fill(bySlot, (int) first, (int) last + 1, primary);
     }

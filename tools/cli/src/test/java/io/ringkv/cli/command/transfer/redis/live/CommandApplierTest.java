@@ -31,7 +31,7 @@ class CommandApplierTest {
     private void apply(String command, int repliesLost) throws IOException {
         try (ScriptedServer node = ScriptedServer.node(
                         request -> received.incrementAndGet() > repliesLost ? OK : null);
-                RingKvClient client = RingKvClient.connect(List.of(node.address()))) {
+                RingKvClient client = RingKvClient.connect(node.address().toString())) {
             LeftOut leftOut = new LeftOut(messages::add, false);
             CommandApplier applier = new CommandApplier(
                     client,

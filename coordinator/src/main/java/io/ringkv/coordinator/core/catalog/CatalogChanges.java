@@ -1,4 +1,4 @@
-package io.ringkv.coordinator.core.users;
+package io.ringkv.coordinator.core.catalog;
 
 import io.ringkv.coordinator.core.group.FormatUpgrade;
 import io.ringkv.coordinator.core.liveness.NodeStates;
@@ -27,21 +27,21 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Changes the users, the function libraries, the search indexes and the settings at the leader. The reply waits until the nodes enforce the change, see {@link UserPropagation}. */
-public final class UserChanges {
+/** Changes the users, the function libraries, the search indexes and the settings at the leader. The reply waits until the nodes enforce the change, see {@link CatalogPropagation}. */
+public final class CatalogChanges {
 
     private final Metadata metadata;
     private final NodeStates nodeStates;
     private final Proposals proposals;
     private final FormatUpgrade formatUpgrade;
-    private final UserPropagation propagation;
+    private final CatalogPropagation propagation;
 
-    public UserChanges(
+    public CatalogChanges(
             Metadata metadata,
             NodeStates nodeStates,
             Proposals proposals,
             FormatUpgrade formatUpgrade,
-            UserPropagation propagation) {
+            CatalogPropagation propagation) {
 
         this.metadata = metadata;
         this.nodeStates = nodeStates;

@@ -1,4 +1,4 @@
-package io.ringkv.coordinator.core.users;
+package io.ringkv.coordinator.core.catalog;
 
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.Metadata;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * Delays the reply to a change of the users until every node enforces it. Nodes fetch the users when a push or a
  * heartbeat reply has a new version, and their next heartbeat confirms it. After a timeout, the reply is an error that names the nodes that have not confirmed.
  */
-public final class UserPropagation {
+public final class CatalogPropagation {
 
     /** Shorter than the timeouts of the servers that forward the change. */
     private static final long TIMEOUT_NANOS = 2_700_000_000L;
@@ -34,7 +34,7 @@ public final class UserPropagation {
     private final NodeStates nodeStates;
     private List<Waiting> pending = new ArrayList<>();
 
-    public UserPropagation(Metadata metadata, NodeStates nodeStates) {
+    public CatalogPropagation(Metadata metadata, NodeStates nodeStates) {
         this.metadata = metadata;
         this.nodeStates = nodeStates;
     }

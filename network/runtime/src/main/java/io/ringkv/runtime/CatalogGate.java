@@ -6,23 +6,23 @@ import io.ringkv.model.access.Catalog;
  * Makes a starting server treat its users as unknown, and so admit nobody, until it has those that its configuration
  * declares. Any thread may use this class.
  */
-public final class UsersGate {
+public final class CatalogGate {
     private volatile long versionMin;
 
     private final boolean setsPassword;
 
-    private UsersGate(long versionMin, boolean setsPassword) {
+    private CatalogGate(long versionMin, boolean setsPassword) {
         this.setsPassword = setsPassword;
         this.versionMin = versionMin;
     }
 
-    public static UsersGate open() {
-        return new UsersGate(0, false);
+    public static CatalogGate open() {
+        return new CatalogGate(0, false);
     }
 
     /** @param setsPassword whether the declared users end anonymous access */
-    public static UsersGate closed(boolean setsPassword) {
-        return new UsersGate(Long.MAX_VALUE, setsPassword);
+    public static CatalogGate closed(boolean setsPassword) {
+        return new CatalogGate(Long.MAX_VALUE, setsPassword);
     }
 
     public boolean setsPassword() {

@@ -1,4 +1,4 @@
-package io.ringkv.coordinator.core.users;
+package io.ringkv.coordinator.core.catalog;
 
 import io.ringkv.coordinator.core.connection.ConnectionOwner;
 import io.ringkv.coordinator.core.connection.CoordinatorHello;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * The users that this coordinator enforces. After a start its log may be empty or partly replayed, and so seem to allow
  * unrestricted access. It therefore admits nobody until it leads, or has fetched the users from the leader.
  */
-public final class EnforcedUsers implements ConnectionOwner {
+public final class EnforcedCatalog implements ConnectionOwner {
     private static final long RETRY_NANOS = 1_000_000_000L;
     private static final String TAG = "users";
 
@@ -30,7 +30,7 @@ public final class EnforcedUsers implements ConnectionOwner {
     private long leaderConnection = -1;
     private long retryAt = Long.MIN_VALUE;
 
-    public EnforcedUsers(
+    public EnforcedCatalog(
             Network network, String secret, Metadata metadata, Supplier<LogGroup> group) {
         this.network = network;
         this.secret = secret;
@@ -48,7 +48,7 @@ public final class EnforcedUsers implements ConnectionOwner {
 
     /** @param upToDate whether the metadata is known to have every committed change */
     public void metadataChanged(boolean upToDate) {
-        if (upToDate || catalog.areKnown()) {
+        if (upToDate || catalog.isKnown()) {
             enforce(metadata.catalog());
         }
     }
@@ -62,7 +62,7 @@ public final class EnforcedUsers implements ConnectionOwner {
 
     @Override
     public void tick(long now) {
-        if (catalog.areKnown() || now < retryAt) {
+        if (catalog.isKnown() || now < retryAt) {
             return;
         }
         Coordinator leader = group.get().remoteLeader();

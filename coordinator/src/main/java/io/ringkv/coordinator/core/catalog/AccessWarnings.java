@@ -1,4 +1,4 @@
-package io.ringkv.coordinator.core.users;
+package io.ringkv.coordinator.core.catalog;
 
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.model.access.Catalog;

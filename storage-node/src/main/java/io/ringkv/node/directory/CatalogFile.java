@@ -17,10 +17,10 @@ import java.util.Optional;
  * The users that the node enforces before a coordinator responds. The file has password hashes, so only its owner may
  * read it. Format: [checksum 4][bytes].
  */
-final class UsersFile {
+final class CatalogFile {
     private final Path file;
 
-    UsersFile(Path file) {
+    CatalogFile(Path file) {
         this.file = file;
     }
 
