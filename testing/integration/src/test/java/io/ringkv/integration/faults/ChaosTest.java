@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  */
 class ChaosTest extends FaultTestBase {
     private static final int NODES = 9;
-    private static final int FAULTS = 20;
+    private static final int FAULTS = scaled(20);
     private static final int REPLICAS = 5;
     private static final int OPERATIONS_BETWEEN_FAULTS = 500;
 
@@ -58,7 +58,7 @@ class ChaosTest extends FaultTestBase {
         network = new Network(Map.of());
         cluster = RealCluster.start(NODES, Network.options(), network);
         useFiveReplicas();
-        run("20 times one or two of nine nodes killed, stopped or cut off", () -> {
+        run(FAULTS + " times one or two of nine nodes killed, stopped or cut off", () -> {
             for (int i = 0; i < FAULTS; i++) {
                 List<RealServer> victims = new ArrayList<>(cluster.nodes());
                 Collections.shuffle(victims, random);

@@ -24,7 +24,7 @@ import java.util.Random;
 @Tag("faults")
 class FailoverLoopTest {
     private static final int NODES = 10;
-    private static final int ROUNDS = 19;
+    private static final int ROUNDS = FaultTestBase.scaled(19);
     private static final int KEYS = 200;
 
     private long slowestNanos;

@@ -21,8 +21,11 @@ import java.util.concurrent.locks.LockSupport;
  */
 @Tag("faults")
 abstract class FaultTestBase {
+    private static final int DEFAULT_SECONDS = 30;
+
     /** How long a fault lasts. */
-    protected static final int SECONDS = Integer.getInteger("ringkv.faults.seconds", 30);
+    protected static final int SECONDS =
+            Integer.getInteger("ringkv.faults.seconds", DEFAULT_SECONDS);
 
     private static final int WARM_UP_OPERATIONS = 300;
 
@@ -36,6 +39,11 @@ abstract class FaultTestBase {
     protected RealCluster cluster;
     protected RecordedLoad load;
     private long deadline;
+
+    /** Returns a number of rounds or writes. A run with shorter faults has fewer, down to a third. */
+    static int scaled(int byDefault) {
+        return Math.max(byDefault / 3, (int) ((long) byDefault * SECONDS / DEFAULT_SECONDS));
+    }
 
     /** Starts the cluster with these environment variables, by process name. */
     protected void start(Map<String, List<String>> variables) throws IOException {

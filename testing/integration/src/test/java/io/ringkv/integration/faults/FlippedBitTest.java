@@ -30,7 +30,7 @@ import java.util.function.IntFunction;
 @Tag("faults")
 class FlippedBitTest {
     private static final int NODES = 5;
-    private static final int WRITES = 1_367_069;
+    private static final int WRITES = FaultTestBase.scaled(1_367_069);
     private static final int IN_FLIGHT_MAX = 1_000;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 

@@ -18,8 +18,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 @Tag("faults")
 class TurnoverTest {
     private static final int WRITERS = 4;
-    private static final int KEYS = 50_000;
-    private static final int WRITES = 100_000;
+    private static final int KEYS = FaultTestBase.scaled(50_000) / WRITERS * WRITERS;
+    private static final int WRITES = 2 * KEYS;
     private static final int REPLICAS = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 

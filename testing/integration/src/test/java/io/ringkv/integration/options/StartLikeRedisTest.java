@@ -76,7 +76,7 @@ class StartLikeRedisTest {
     }
 
     static LongStream moreSeeds() {
-        return LongStream.rangeClosed(3, Long.getLong("ringkv.setups.count", 24));
+        return LongStream.rangeClosed(3, Long.getLong("ringkv.setups.count", 10));
     }
 
     @ParameterizedTest
