@@ -35,12 +35,6 @@ final class Options {
         return options[i];
     }
 
-    /** Returns the value of the option at this index, or null if it has none. */
-    @Nullable
-    String value(int i) {
-        return values[i];
-    }
-
     int indexOf(Option option) {
         for (int i = 0; (filter & bitOf(option)) != 0 && i < options.length; i++) {
             if (options[i] == option) {

@@ -220,16 +220,6 @@ public final class Request implements Inbound {
         return parts;
     }
 
-    /** Whether this is an {@code EVAL}, or a batch with one. */
-    public boolean hasScript() {
-        for (int i = 0; i < parts.size(); i++) {
-            if (parts.get(i).verb == Verb.EVAL) {
-                return true;
-            }
-        }
-        return verb == Verb.EVAL;
-    }
-
     /** Returns the size of the value, or the total size of all values of a batch. */
     public long valueBytes() {
         long bytes = invocation != null ? invocation.size() : value == null ? 0 : value.length;

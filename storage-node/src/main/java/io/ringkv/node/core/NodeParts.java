@@ -205,7 +205,6 @@ final class NodeParts {
                         roleTable,
                         rows,
                         totals,
-                        durableEffects,
                         capacity,
                         accessTimes,
                         replyCache,

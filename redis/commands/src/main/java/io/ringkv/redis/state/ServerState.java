@@ -68,10 +68,6 @@ public final class ServerState {
         return isStrict;
     }
 
-    public BackupSchedule backups() {
-        return backups;
-    }
-
     public SnapshotSaves snapshotSaves() {
         return snapshotSaves;
     }

@@ -6,11 +6,6 @@ public final class Vectors {
 
     private Vectors() {}
 
-    /** Whether the sums use the Vector API. */
-    public static boolean usesSimd() {
-        return USES_SIMD;
-    }
-
     public static float dotProduct(float[] a, float[] b) {
         int i = USES_SIMD ? SimdSums.lengthCovered(a) : 0;
         float first = i == 0 ? 0 : SimdSums.dotProduct(a, b);

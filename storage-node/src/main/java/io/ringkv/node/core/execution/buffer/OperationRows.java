@@ -152,11 +152,6 @@ public final class OperationRows {
         return bytes;
     }
 
-    /** Returns the size of all rows that the operation produced, including those that it later overwrote. */
-    public long bytesProduced() {
-        return bytesProduced;
-    }
-
     /** Returns how many bytes the new rows and pages have more than those that they replace. */
     public long growth() {
         long growth = bytes + pages().growth();

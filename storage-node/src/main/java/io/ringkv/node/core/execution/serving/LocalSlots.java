@@ -4,7 +4,6 @@ import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.scrub.ReadRepairQueue;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.node.core.storage.rows.AccessTimes;
-import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.core.storage.slot.SlotTotals;
@@ -16,7 +15,7 @@ public record LocalSlots(
         RoleTable roles,
         Rows rows,
         SlotTotals totals,
-        DurableEffects effects,
+
         StoreCapacity capacity,
         AccessTimes accessTimes,
         ReplyCache cache,

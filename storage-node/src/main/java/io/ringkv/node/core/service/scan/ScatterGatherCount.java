@@ -54,16 +54,6 @@ final class ScatterGatherCount extends ScatterGatherRequest {
     }
 
     @Override
-    ScanRequest subRequest(ScanRequest part, int nodes) {
-        return part;
-    }
-
-    @Override
-    void recordPart(Reply part) {
-        // A count changes nothing.
-    }
-
-    @Override
     @Nullable
     Reply merge(List<Reply> parts) {
         if (asksOnePrimary && parts.get(0).block() == null) {

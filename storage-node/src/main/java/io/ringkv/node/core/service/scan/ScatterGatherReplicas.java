@@ -35,11 +35,6 @@ final class ScatterGatherReplicas extends ScatterGatherRequest {
     }
 
     @Override
-    void recordPart(Reply part) {
-        // Only a complete round tells anything.
-    }
-
-    @Override
     @Nullable
     Reply merge(List<Reply> parts) {
         replicas = Math.max(replicas, ScatterGatherSync.lowest(parts, SyncWaits.REPLICAS_FIELD));

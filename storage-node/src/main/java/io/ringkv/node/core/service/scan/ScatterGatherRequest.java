@@ -49,10 +49,14 @@ abstract class ScatterGatherRequest {
     abstract List<String> targets();
 
     /** Completes the request that the next round sends to each node. */
-    abstract ScanRequest subRequest(ScanRequest part, int nodes);
+    ScanRequest subRequest(ScanRequest part, int nodes) {
+        return part;
+    }
 
     /** Records the effects of one node's successful reply, even if the round fails because of another node. */
-    abstract void recordPart(Reply part);
+    void recordPart(Reply part) {
+        // Most requests change nothing, so only a complete round counts.
+    }
 
     /** Merges the replies of a round. Returns the reply to the client, or null if another round is needed. */
     abstract @Nullable Reply merge(List<Reply> parts);

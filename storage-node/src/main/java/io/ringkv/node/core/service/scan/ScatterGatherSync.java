@@ -25,16 +25,6 @@ final class ScatterGatherSync extends ScatterGatherRequest {
     }
 
     @Override
-    ScanRequest subRequest(ScanRequest part, int nodes) {
-        return part;
-    }
-
-    @Override
-    void recordPart(Reply part) {
-        // Only a complete round tells anything.
-    }
-
-    @Override
     Reply merge(List<Reply> parts) {
         return SyncWaits.reply(lowest(parts, SyncWaits.LOCAL_FIELD), lowest(parts, countedField));
     }
