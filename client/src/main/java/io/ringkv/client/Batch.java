@@ -118,10 +118,6 @@ public final class Batch {
         if (requests.isEmpty()) {
             throw new IllegalArgumentException("the batch has no requests");
         }
-        Request.Builder batch = Request.builder(Verb.BATCH);
-        if (options.level() != Level.QUORUM) {
-            batch.option(Option.LEVEL, options.level().wireName());
-        }
-        return batch.parts(requests).build();
+        return Requests.atLevel(Verb.BATCH, options.level()).parts(requests).build();
     }
 }

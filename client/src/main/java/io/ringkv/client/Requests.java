@@ -19,14 +19,11 @@ final class Requests {
     private Requests() {}
 
     static Request read(Verb verb, byte[] key, ReadOptions options) {
-        Request.Builder request = Request.builder(verb);
-        level(request, options.level());
-        return request.argument(key).build();
+        return atLevel(verb, options.level()).argument(key).build();
     }
 
     static Request.Builder write(Verb verb, byte[] key, WriteOptions options) {
-        Request.Builder request = Request.builder(verb);
-        level(request, options.level());
+        Request.Builder request = atLevel(verb, options.level());
         if (!options.condition().isEmpty()) {
             request.option(Option.IF, options.condition());
         }
@@ -83,9 +80,8 @@ final class Requests {
         return time.toMillis() + "ms";
     }
 
-    private static void level(Request.Builder request, Level level) {
-        if (level != Level.QUORUM) {
-            request.option(Option.LEVEL, level.wireName());
-        }
+    static Request.Builder atLevel(Verb verb, Level level) {
+        Request.Builder request = Request.builder(verb);
+        return level == Level.QUORUM ? request : request.option(Option.LEVEL, level.wireName());
     }
 }

@@ -33,13 +33,13 @@ final class Links {
         void lost(long now, Call call, Address address);
 
         /** The connection failed. All its calls have already been returned. */
-        void failed(long now, Link link);
+        void failed(long now);
 
         /** The server rejected the client's login. */
         void refused(long now, Call call, Reply why);
 
         /** A server reported its epoch. */
-        void epochReported(long now, long epoch, Address from);
+        void epochReported(long epoch, Address from);
     }
 
     private static final String HELLO_TAG = "hello";
@@ -214,7 +214,7 @@ final class Links {
                 "coordinator".equals(reply.field("role")) ? Link.Role.COORDINATOR : Link.Role.NODE;
         link.node = reply.field("node");
         session.adopt(now, reply);
-        listener.epochReported(now, reply.longField("epoch", 0), link.address());
+        listener.epochReported(reply.longField("epoch", 0), link.address());
         sendQueued(now, link);
     }
 
@@ -222,7 +222,7 @@ final class Links {
     void sendQueued(long now, Link link) {
         while (link.canSend(settings.pipelineMax())) {
             Call call = link.next();
-            if (wrongRole(call, link)) {
+            if (link.role == call.route().roleThatCannotServe()) {
                 listener.wrongRole(now, call);
                 continue;
             }
@@ -238,14 +238,6 @@ final class Links {
     /** Releases the call's request id in the session. The call has its outcome, or is about to. */
     void ended(Call call) {
         session.ended(call.number(), !call.mayBeApplied());
-    }
-
-    private static boolean wrongRole(Call call, Link link) {
-        return switch (call.route().kind()) {
-            case COORDINATOR -> link.role == Link.Role.NODE;
-            case NODE -> link.role == Link.Role.COORDINATOR;
-            case PRIMARY, ANY_SERVER, ADDRESS -> false;
-        };
     }
 
     void disconnected(long now, long connection) {
@@ -297,7 +289,7 @@ final class Links {
         List<Call> sent = link.takeSent();
         sent.forEach(call -> listener.lost(now, call, link.address()));
         queued.forEach(call -> listener.notSent(now, call));
-        listener.failed(now, link);
+        listener.failed(now);
     }
 
     void close() {

@@ -32,4 +32,13 @@ public record Route(Kind kind, @Nullable Address address) {
     public static Route to(Address address) {
         return new Route(Kind.ADDRESS, address);
     }
+
+    /** Returns the role of servers that would only redirect the request; null if any server will do. */
+    Link.@Nullable Role roleThatCannotServe() {
+        return switch (kind) {
+            case NODE -> Link.Role.COORDINATOR;
+            case COORDINATOR -> Link.Role.NODE;
+            case PRIMARY, ADDRESS, ANY_SERVER -> null;
+        };
+    }
 }

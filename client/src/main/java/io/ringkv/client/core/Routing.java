@@ -180,21 +180,12 @@ final class Routing {
         }
         if (call.failedConnects() > 0 && address == null) {
             for (Address known : cachedServers) {
-                if (links.role(known) != roleThatCannotServe(call)) {
+                if (links.role(known) != call.route().roleThatCannotServe()) {
                     all.add(known);
                 }
             }
         }
         return new ArrayList<>(all);
-    }
-
-    /** Returns the role of servers that would only redirect the call; null if any server will do. */
-    private static Link.@Nullable Role roleThatCannotServe(Call call) {
-        return switch (call.route().kind()) {
-            case NODE -> Link.Role.COORDINATOR;
-            case COORDINATOR -> Link.Role.NODE;
-            case PRIMARY, ADDRESS, ANY_SERVER -> null;
-        };
     }
 
     private void addForKey(Set<Address> all, Call call) {
